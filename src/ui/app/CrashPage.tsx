@@ -49,9 +49,7 @@ export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
           <Button variant="outlined" onPress={onRetry}>
             {t('crash.again')}
           </Button>
-          <Button onPress={() => window.location.reload()}>
-            {t('crash.reload')}
-          </Button>
+          <Button onPress={() => window.location.reload()}>{t('crash.reload')}</Button>
           <Button onPress={() => void runAccess.openStart().then(onRetry)}>
             {t('crash.reset')}
           </Button>

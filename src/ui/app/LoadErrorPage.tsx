@@ -40,17 +40,11 @@ export function LoadErrorPage({ trouble }: { readonly trouble: LoadError }): Rea
       </ul>
       {hiddenCount > 0 && <p>{t('trouble.more', { count: hiddenCount })}</p>}
       <div className="trouble__ways">
-        <Button
-          variant="primary"
-          onPress={() => void runAccess.openStart()}
-        >
+        <Button variant="primary" onPress={() => void runAccess.openStart()}>
           {t('trouble.start')}
         </Button>
         {runAccess.hasWork() && (
-          <Button
-            variant="outlined"
-            onPress={() => void runAccess.keepWork()}
-          >
+          <Button variant="outlined" onPress={() => void runAccess.keepWork()}>
             {t('trouble.keep')}
           </Button>
         )}

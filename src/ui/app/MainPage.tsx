@@ -158,8 +158,8 @@ function ProgramEditorSlot(): ReactNode {
     return (
       session.scenario.program !== undefined && (
         <Button
-          
-          variant="outlined" className="page__edit-code"
+          variant="outlined"
+          className="page__edit-code"
           onPress={() => openProgramEditor(app)}
         >
           {t('editor.showCode')}

@@ -30,11 +30,7 @@ export function PageHeader(): ReactNode {
       <span className="title-row__gap" />
       <LearnButton />
       <div className="title-row__wide">
-        <ActionButton
-          action="scenarios"
-          showLabel
-          expanded={dialog === 'scenarios'}
-        />
+        <ActionButton action="scenarios" showLabel expanded={dialog === 'scenarios'} />
         <MenuButton menu="tools" label={t('tools.group')}>
           {t('tools.group')}
           <ChevronDown size={16} aria-hidden />
@@ -71,7 +67,8 @@ function LearnButton(): ReactNode {
   };
   return (
     <Button
-      variant="primary" className="title-row__lesson"
+      variant="primary"
+      className="title-row__lesson"
       icon={ArrowLeft}
       onPress={returnToLesson}
     >

@@ -53,7 +53,14 @@ interface TextButtonProps extends Omit<ButtonProps, 'label' | 'children'> {
 }
 
 export function Button(props: ButtonProps | TextButtonProps): ReactNode {
-  const { onPress, variant = 'quiet', icon: Icon, children, shortcut, disabledReason = null } = props;
+  const {
+    onPress,
+    variant = 'quiet',
+    icon: Icon,
+    children,
+    shortcut,
+    disabledReason = null,
+  } = props;
   const label = 'label' in props ? props.label : props.children;
   const tip = [props.tip ?? label, shortcut && `(${shortcut.shown})`].filter(Boolean).join(' ');
   const tooltip = disabledReason === null ? tip : `${tip}. ${disabledReason}`;

@@ -123,7 +123,8 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
   return (
     <>
       <Button
-        variant="primary" className="button--play"
+        variant="primary"
+        className="button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
         onPress={controls.toggle}

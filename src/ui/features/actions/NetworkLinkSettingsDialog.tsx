@@ -114,12 +114,7 @@ function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
         {problem ?? ''}
       </p>
       <div className="rules__done">
-        <Button
-          variant="primary"
-          disabledReason={problem}
-          submits
-          onPress={() => undefined}
-        >
+        <Button variant="primary" disabledReason={problem} submits onPress={() => undefined}>
           {t('rules.apply')}
         </Button>
         <Button variant="outlined" onPress={close}>

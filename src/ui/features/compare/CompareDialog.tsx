@@ -18,7 +18,7 @@ import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
 import { ParamField } from '../settings/ParamField';
-import { getParamLabel, getVariantLabel } from '../settings/paramLabel';
+import { getParamLabel, getVariantLabel } from '../../lib/labels/paramLabel';
 import { useParamFormatter } from '../settings/useParamFormatter';
 import { useSettingsOptions } from '../settings/useSettingsForm';
 import { getAlgorithmName } from '../../state/context/algorithmName';
@@ -105,11 +105,7 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
         );
       })}
       {choices.length < MAX_COMPARED_CLUSTERS - 1 && (
-        <Button
-          variant="outlined"
-          icon={Plus}
-          onPress={() => setChoices([...choices, third])}
-        >
+        <Button variant="outlined" icon={Plus} onPress={() => setChoices([...choices, third])}>
           {t('compare.third')}
         </Button>
       )}

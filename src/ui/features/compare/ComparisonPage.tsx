@@ -155,12 +155,7 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
       <MoreButton />
       {/* A comparison opened by a lesson is closed by leaving the lesson. */}
       {!isLesson && (
-        <Button
-          variant="outlined"
-          label={t('compare.leave')}
-          icon={X}
-          onPress={now.leave}
-        >
+        <Button variant="outlined" label={t('compare.leave')} icon={X} onPress={now.leave}>
           {t('compare.leaveShort')}
           <span className="visually-hidden"> {t('compare.leaveWhat')}</span>
         </Button>

@@ -7,7 +7,7 @@ import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import { getNamedVariant } from '../../../scenario/exercise/definitions';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { getParamLabel, getVariantLabel } from '../settings/paramLabel';
+import { getParamLabel, getVariantLabel } from '../../lib/labels/paramLabel';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 
 type Texts = { readonly [key: string]: string };

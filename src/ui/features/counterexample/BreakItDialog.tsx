@@ -92,11 +92,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
       </fieldset>
       <div className="break-it__footer">
         <SearchStatusText status={status} />
-        <Button
-          ref={button}
-          variant={isRunning ? 'outlined' : 'primary'}
-          {...action}
-        >
+        <Button ref={button} variant={isRunning ? 'outlined' : 'primary'} {...action}>
           {action.label}
         </Button>
       </div>

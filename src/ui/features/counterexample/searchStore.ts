@@ -16,7 +16,7 @@ import type { Scenario } from '../../../scenario/types';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import type { App } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { createDedicatedWorkers } from '../experiments/workerPool';
+import { createDedicatedWorkers } from '../../lib/workers/workerPool';
 
 export type SearchStatus =
   | { readonly is: 'idle' }

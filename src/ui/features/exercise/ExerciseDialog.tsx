@@ -151,10 +151,7 @@ export function ExerciseDialog(): ReactNode {
       <p className="exercise__hint">{t('exercise.intro')}</p>
       {isRunUnsupported && <p className="exercise__hint">{t('exercise.unsupported')}</p>}
       {replaced !== null && (
-        <Button
-          variant="outlined" className="exercise__restore"
-          onPress={restoreReplacedDraft}
-        >
+        <Button variant="outlined" className="exercise__restore" onPress={restoreReplacedDraft}>
           {t('exercise.restore')}
         </Button>
       )}
@@ -190,10 +187,7 @@ export function ExerciseDialog(): ReactNode {
         <Button submits variant="primary">
           {t('exercise.showAnswer')}
         </Button>
-        <Button
-          variant="outlined"
-          onPress={() => void submit('start')}
-        >
+        <Button variant="outlined" onPress={() => void submit('start')}>
           {t('exercise.stepThrough')}
         </Button>
         <Button className="exercise__reset" onPress={clearDraft}>

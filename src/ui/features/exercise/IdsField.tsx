@@ -99,10 +99,7 @@ function IdGenerator(props: {
         ))}
       </select>
       {ORDERS.filter((order) => isRing || order !== 'reversed').map((order) => (
-        <Button
-          key={order}
-          onPress={() => onChange(formatIds(reorder(order)))}
-        >
+        <Button key={order} onPress={() => onChange(formatIds(reorder(order)))}>
           {t(`exercise.order.${order}`)}
         </Button>
       ))}

@@ -60,11 +60,7 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
             </Button>
           ))}
           {live !== undefined && (
-            <Button
-              variant="outlined"
-              pressed={isAll}
-              onPress={() => setText(isAll ? '' : 'all')}
-            >
+            <Button variant="outlined" pressed={isAll} onPress={() => setText(isAll ? '' : 'all')}>
               {t('exercise.all')}
             </Button>
           )}

@@ -13,7 +13,7 @@ import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
-import { formulaPlotRequestStore } from './formulaPlotRequest';
+import { formulaPlotRequestStore } from '../../state/stores/formulaPlotRequest';
 import { canShuffleNodes } from './planExperiment';
 import { useClusters } from './useClusters';
 
@@ -170,11 +170,7 @@ export function ExperimentForm(): ReactNode {
         </label>
       )}
       {progress === null ? (
-        <Button
-          variant="primary"
-          disabledReason={reason}
-          onPress={begin}
-        >
+        <Button variant="primary" disabledReason={reason} onPress={begin}>
           {t('batch.start')}
         </Button>
       ) : (

@@ -109,10 +109,7 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
               </td>
               <td>
                 {row !== undefined && (
-                  <Button
-                    variant="outlined"
-                    onPress={() => onOpen(point, row)}
-                  >
+                  <Button variant="outlined" onPress={() => onOpen(point, row)}>
                     {t('batch.promises.open', { seed: row.seed })}
                   </Button>
                 )}

@@ -8,8 +8,8 @@ import { findSweepHint } from '../../../lab/sweepHints';
 import { groupBy } from '../../../lib/groupBy';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
-import { formatCommand } from '../history/formatCommand';
-import { getParamLabel } from '../settings/paramLabel';
+import { formatCommand } from '../../lib/labels/formatCommand';
+import { getParamLabel } from '../../lib/labels/paramLabel';
 import type { ExperimentResultGroup } from './experimentStore';
 
 /** Commands that are not faults but still affect how a cluster recovers. */

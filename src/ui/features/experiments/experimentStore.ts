@@ -14,8 +14,8 @@ import { getNamedVariant } from '../../../scenario/exercise/definitions';
 import type { Problem } from '../../../scenario/types';
 import type { ExperimentCluster, ExperimentRequest, PlannedCluster } from './planExperiment';
 import { planExperiment } from './planExperiment';
-import type { WorkerPool } from './workerPool';
-import { createWorkerPool } from './workerPool';
+import type { WorkerPool } from '../../lib/workers/workerPool';
+import { createWorkerPool } from '../../lib/workers/workerPool';
 
 /** The results of all runs for one cluster and one sweep value, which is null without a sweep. */
 export interface ExperimentResultGroup extends Omit<PlannedCluster, 'scenario'> {

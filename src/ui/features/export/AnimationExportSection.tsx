@@ -59,10 +59,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
     return (
       <div className="export__making">
         <progress value={making.fraction} aria-label={t('export.making', { percent })} />
-        <Button
-          variant="outlined"
-          onPress={cancelAnimationExport}
-        >
+        <Button variant="outlined" onPress={cancelAnimationExport}>
           {t('export.cancel')}
         </Button>
         <p>{t('export.goesOn')}</p>

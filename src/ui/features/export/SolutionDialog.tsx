@@ -44,11 +44,7 @@ interface ActionProps {
 
 function Action({ run, ...look }: ActionProps): ReactNode {
   return (
-    <Button
-      variant="outlined"
-      {...look}
-      onPress={() => void runExportAndReportErrors(run)}
-    >
+    <Button variant="outlined" {...look} onPress={() => void runExportAndReportErrors(run)}>
       {look.label}
     </Button>
   );

@@ -67,9 +67,7 @@ export function GlossaryCard({ open }: { readonly open: OpenGlossaryTerm }): Rea
         <Button variant="outlined" onPress={openGlossary}>
           {t('glossary.all')}
         </Button>
-        <Button onPress={closeGlossaryCard}>
-          {t('glossary.close')}
-        </Button>
+        <Button onPress={closeGlossaryCard}>{t('glossary.close')}</Button>
       </div>
     </div>,
     document.body,

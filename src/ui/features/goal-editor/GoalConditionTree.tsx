@@ -71,10 +71,7 @@ export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
         <div className="goal__tail">
           {isNegated && <NegateButton isNegated reason={null} onNegate={negate} />}
           {level > 0 && (
-            <Button
-              variant="outlined"
-              onPress={() => onChange(null)}
-            >
+            <Button variant="outlined" onPress={() => onChange(null)}>
               {t('goal.removeAll')}
             </Button>
           )}

@@ -11,7 +11,7 @@ import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { formatCommand } from './formatCommand';
+import { formatCommand } from '../../lib/labels/formatCommand';
 import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
 import type { ParsedCommandTime } from './parseCommandTime';
 
@@ -100,11 +100,7 @@ function TimeEditor({
         }}
       />
       {typed !== null && typed !== formatted && (
-        <Button
-          submits
-          variant="outlined"
-          aria-label={t('done.moveIt', { what })}
-        >
+        <Button submits variant="outlined" aria-label={t('done.moveIt', { what })}>
           {t('done.move')}
         </Button>
       )}

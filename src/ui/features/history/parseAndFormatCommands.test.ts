@@ -7,7 +7,7 @@ import type { CommandAction, Scenario } from '../../../scenario/types';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
 import { registerUiTranslations, initTranslations } from '../../../i18n/initTranslations';
-import { formatCommand } from './formatCommand';
+import { formatCommand } from '../../lib/labels/formatCommand';
 import { parseCommandTime } from './parseCommandTime';
 
 const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 5000 };

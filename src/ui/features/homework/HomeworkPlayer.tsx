@@ -103,10 +103,7 @@ function StudentStatus({
     return (
       <p className="lesson__status">
         <span>{t('student.preview')}</span>
-        <Button
-          className="lesson__see"
-          onPress={() => leaveLesson(app)}
-        >
+        <Button className="lesson__see" onPress={() => leaveLesson(app)}>
           {t('student.endPreview')}
         </Button>
       </p>
@@ -170,10 +167,7 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
   return (
     <footer className="lesson__ways">
       {at > 0 && (
-        <Button
-          icon={ArrowLeft}
-          onPress={() => goToLessonScene(app, at - 1)}
-        >
+        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
           {t('lesson.back')}
         </Button>
       )}
@@ -196,10 +190,7 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
               {t('student.reviewShort')}
             </Button>
           )}
-          <Button
-            variant="primary"
-            onPress={() => goToLessonScene(app, at + 1)}
-          >
+          <Button variant="primary" onPress={() => goToLessonScene(app, at + 1)}>
             {nextLabel}
           </Button>
         </span>

@@ -81,10 +81,7 @@ export function ReceiptDialog(): ReactNode {
         </tbody>
       </table>
       {canGrade && (
-        <Button
-          variant="outlined"
-          onPress={() => openInGrading(text)}
-        >
+        <Button variant="outlined" onPress={() => openInGrading(text)}>
           {t('receipt.grade')}
         </Button>
       )}

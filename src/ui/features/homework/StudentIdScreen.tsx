@@ -111,10 +111,7 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
         <Button submits variant="primary">
           {startLabel}
         </Button>
-        <Button
-          variant="outlined"
-          onPress={() => (current === null ? leaveLesson(app) : onDone())}
-        >
+        <Button variant="outlined" onPress={() => (current === null ? leaveLesson(app) : onDone())}>
           {t('student.cancel')}
         </Button>
       </div>

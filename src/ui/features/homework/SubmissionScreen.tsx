@@ -162,18 +162,10 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
   return (
     <>
       <div className="lesson__row">
-        <Button
-          variant="primary"
-          icon={Copy}
-          onPress={() => void copy()}
-        >
+        <Button variant="primary" icon={Copy} onPress={() => void copy()}>
           {t('student.copy')}
         </Button>
-        <Button
-          variant="outlined"
-          icon={Download}
-          onPress={download}
-        >
+        <Button variant="outlined" icon={Download} onPress={download}>
           {t('student.download')}
         </Button>
       </div>

@@ -38,9 +38,7 @@ export function EventListBox({ filter }: { readonly filter: EventFilter }): Reac
       <div className="events__counts">
         <EventCounts filtered={filtered} />
         {!isFollowing && current >= 0 && (
-          <Button onPress={cursor.follow}>
-            {t('events.back')}
-          </Button>
+          <Button onPress={cursor.follow}>{t('events.back')}</Button>
         )}
       </div>
       {isEmpty && filtered.done && <p className="events__none">{t('events.none')}</p>}

@@ -68,11 +68,7 @@ export function ManualSchedulingPanel(): ReactNode {
         <p className="choosing__more">{t('choosing.more', { count: all.length - MAX_ROWS })}</p>
       )}
       <div className="choosing__foot">
-        <Button
-          variant="outlined"
-          shortcut={getActionShortcut('hold')}
-          onPress={controls.unhold}
-        >
+        <Button variant="outlined" shortcut={getActionShortcut('hold')} onPress={controls.unhold}>
           {t('choosing.leave')}
         </Button>
       </div>

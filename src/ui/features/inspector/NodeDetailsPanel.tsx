@@ -12,7 +12,7 @@ import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { describeNeighbors } from '../stage/describeNeighbors';
+import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { findCurrentLeader } from '../../state/player/quickNodeActions';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { NodeLeaseSection } from './NodeLeaseSection';

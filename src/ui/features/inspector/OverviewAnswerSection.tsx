@@ -64,7 +64,8 @@ export function OverviewAnswer(): ReactNode {
             action="exercise"
             label={t('exerciseAnswer.edit')}
             showLabel
-            variant="outlined" className="exercise-answer__edit"
+            variant="outlined"
+            className="exercise-answer__edit"
             onPress={() => pageStore.setState({ dialog: 'editExercise' })}
           />
         )}

@@ -9,7 +9,7 @@ import { LiveMessageCounts } from '../../../session/liveMessageCounts';
 import type { Election } from '../../../session/types';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { useTimeSlicedScan } from './useTimeSlicedScan';
+import { useTimeSlicedScan } from '../../lib/useTimeSlicedScan';
 
 export function OverviewElection(): ReactNode {
   const { t } = useTranslation();

@@ -12,7 +12,7 @@ import { listStarters } from '../../../scenario/exercise/exerciseScenario';
 import { toggleNodeSelection } from '../../state/actions/clusterShortcutHandlers';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
-import { createAlgorithmTranslator } from '../stage/nodeDescriptionsAndLabels';
+import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
 import { getLeaderStatus } from './leaderStatus';
 import type { NodeTable } from './buildOverviewNodeTables';
 import { buildNodeTables } from './buildOverviewNodeTables';

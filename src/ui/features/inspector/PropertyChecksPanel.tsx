@@ -59,7 +59,8 @@ export function PropertyChecksPanel(): ReactNode {
       )}
       {sections.filter(hasViolations).map(renderSection)}
       <Button
-        variant="outlined" className="checks__break"
+        variant="outlined"
+        className="checks__break"
         icon={Hammer}
         iconSize={16}
         onPress={() => pageStore.setState({ dialog: 'breakIt' })}
@@ -80,9 +81,7 @@ export function ViolationPanelHeader(): ReactNode {
   return (
     <>
       <h2 className="done__title">{t('checks.how')}</h2>
-      <Button onPress={() => stores.view.setState({ panel: 'checks' })}>
-        {t('panel.checks')}
-      </Button>
+      <Button onPress={() => stores.view.setState({ panel: 'checks' })}>{t('panel.checks')}</Button>
     </>
   );
 }
@@ -218,10 +217,7 @@ function ViolationDetails(props: {
         {t('checks.rule', { claim: statement })}
         {result.unmet !== '' && ` ${t('checks.unmet', { why: result.unmet })}`}
       </p>
-      <Button
-        variant="outlined"
-        onPress={() => controls.seekEvent(violation.event + 1)}
-      >
+      <Button variant="outlined" onPress={() => controls.seekEvent(violation.event + 1)}>
         {jumpLabel}
       </Button>
       <Button variant="outlined" onPress={explain}>

@@ -9,7 +9,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { EventLabels } from './eventLabels';
 import type { EventFilter } from './filteredEventList';
 import { FilteredEventList } from './filteredEventList';
-import { useTimeSlicedScan } from './useTimeSlicedScan';
+import { useTimeSlicedScan } from '../../lib/useTimeSlicedScan';
 
 export interface FilteredEvents {
   readonly list: FilteredEventList;

@@ -64,11 +64,7 @@ export function DraftSceneList(): ReactNode {
           >
             {t('writing.findScenario')}
           </Button>
-          <Button
-            variant="outlined"
-            icon={ListChecks}
-            onPress={() => openPicker()}
-          >
+          <Button variant="outlined" icon={ListChecks} onPress={() => openPicker()}>
             {t('writing.readyMade')}
           </Button>
         </>

@@ -60,11 +60,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
           {t(prefersComputed ? 'writing.chooseQuestion' : 'writing.ask')}
         </p>
         {questions.map(({ id, ask, until }) => (
-          <Button
-            key={id}
-            variant="outlined"
-            onPress={() => add({ ask, ...(until && { until }) })}
-          >
+          <Button key={id} variant="outlined" onPress={() => add({ ask, ...(until && { until }) })}>
             {hidePlaceholders(ask.text)}
           </Button>
         ))}
@@ -82,11 +78,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
           {t('writing.task')}
         </p>
         {tasks.map(({ id, task }) => (
-          <Button
-            key={id}
-            variant="outlined"
-            onPress={() => add({ task, until: undefined })}
-          >
+          <Button key={id} variant="outlined" onPress={() => add({ task, until: undefined })}>
             {task.text}
           </Button>
         ))}
@@ -99,11 +91,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
           </Button>
         )}
         {!showAll && (
-          <Button
-            className="writing__quiet"
-            expanded={false}
-            onPress={() => setShowAll(true)}
-          >
+          <Button className="writing__quiet" expanded={false} onPress={() => setShowAll(true)}>
             {t('writing.more')}
           </Button>
         )}

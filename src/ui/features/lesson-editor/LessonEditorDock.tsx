@@ -158,10 +158,7 @@ function EditorHeader(): ReactNode {
       {told !== null && (
         <p className="writing__alert" role="status">
           {t(`writing.${told}`)}{' '}
-          <Button
-            variant="outlined"
-            onPress={draftStore.heard}
-          >
+          <Button variant="outlined" onPress={draftStore.heard}>
             {t('writing.understood')}
           </Button>
         </p>
@@ -185,11 +182,7 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
   return (
     <footer className="writing__ways">
       {onEdit !== null ? (
-        <Button
-          variant="outlined"
-          icon={Pencil}
-          onPress={onEdit}
-        >
+        <Button variant="outlined" icon={Pencil} onPress={onEdit}>
           {t('writing.editChosen', { count })}
         </Button>
       ) : (
@@ -213,10 +206,7 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
       >
         {t('writing.try')}
       </Button>
-      <Button
-        variant={isHomework && !isEmpty ? 'primary' : 'outlined'}
-        onPress={onExport}
-      >
+      <Button variant={isHomework && !isEmpty ? 'primary' : 'outlined'} onPress={onExport}>
         {t('writing.handOn')}
       </Button>
       {isHomework && !isEmpty && (

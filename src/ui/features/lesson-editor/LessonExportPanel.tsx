@@ -63,12 +63,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
   const reason = emptyReason ?? (problems.length > 0 ? t('writing.fixProblems') : null);
   return (
     <div className="writing__body">
-      <Button
-        className="writing__quiet"
-        icon={ArrowLeft}
-        autoFocus
-        onPress={onBack}
-      >
+      <Button className="writing__quiet" icon={ArrowLeft} autoFocus onPress={onBack}>
         {t('writing.back')}
       </Button>
       <ProblemList problems={problems} />
@@ -153,7 +148,13 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
           >
             {t('writing.newHomework')}
           </Button>
-          <FileButton label={t('writing.open')} accept=".json,application/json" onChoose={([file]) => void openLessonFileInEditor(file).then((isOpen) => isOpen && onBack())} />
+          <FileButton
+            label={t('writing.open')}
+            accept=".json,application/json"
+            onChoose={([file]) =>
+              void openLessonFileInEditor(file).then((isOpen) => isOpen && onBack())
+            }
+          />
         </div>
       </section>
     </div>

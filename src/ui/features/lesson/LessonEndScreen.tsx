@@ -33,10 +33,7 @@ export function LessonEndScreen({
             <p>
               {t('lesson.following')}: <strong>{next.title}</strong>
             </p>
-            <Button
-              variant="primary"
-              onPress={() => void openCatalogLesson(app, next.id)}
-            >
+            <Button variant="primary" onPress={() => void openCatalogLesson(app, next.id)}>
               {t('lesson.following')}
             </Button>
           </>
@@ -47,33 +44,21 @@ export function LessonEndScreen({
         >
           {t('lesson.home')}
         </Button>
-        <Button
-          variant="outlined"
-          onPress={() => pageStore.setState({ dialog: 'lessons' })}
-        >
+        <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'lessons' })}>
           {t('lesson.more')}
         </Button>
         {activeLesson.instance === null &&
           activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
-            <Button
-              variant="outlined"
-              onPress={() => pageStore.setState({ dialog: 'answers' })}
-            >
+            <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'answers' })}>
               {t('key.answers')}
             </Button>
           )}
-        <Button
-          variant="outlined"
-          onPress={() => restartLesson(app)}
-        >
+        <Button variant="outlined" onPress={() => restartLesson(app)}>
           {t('lesson.restart')}
         </Button>
       </div>
       <footer className="lesson__ways">
-        <Button
-          icon={ArrowLeft}
-          onPress={() => goToLessonScene(app, at - 1)}
-        >
+        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
           {t('lesson.back')}
         </Button>
       </footer>

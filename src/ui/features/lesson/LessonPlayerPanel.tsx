@@ -135,12 +135,7 @@ export function ExploreButton(): ReactNode {
     document.querySelector<HTMLElement>('.title-row__lesson')?.focus();
   };
   return (
-    <Button
-      className="lesson__explore"
-      icon={SlidersHorizontal}
-      iconSize={16}
-      onPress={explore}
-    >
+    <Button className="lesson__explore" icon={SlidersHorizontal} iconSize={16} onPress={explore}>
       {t('lesson.explore')}
     </Button>
   );
@@ -171,10 +166,7 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
   return (
     <footer className="lesson__ways" data-checks={offersCheck}>
       {at > 0 && questionIndex === null && (
-        <Button
-          icon={ArrowLeft}
-          onPress={() => goToLessonScene(app, at - 1)}
-        >
+        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
           {t('lesson.back')}
         </Button>
       )}
@@ -201,10 +193,7 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
             </Button>
           )
         ) : (
-          <Button
-            variant="primary"
-            onPress={() => goToLessonScene(app, questionIndex)}
-          >
+          <Button variant="primary" onPress={() => goToLessonScene(app, questionIndex)}>
             {t(backLabelKey)}
           </Button>
         )}

@@ -38,10 +38,7 @@ export function PracticeStatus({
           ? t('lesson.practice')
           : t('lesson.tally', { right: results.filter(Boolean).length, all: results.length })}
       </span>
-      <Button
-        className="lesson__see"
-        onPress={() => pageStore.setState({ dialog: 'practice' })}
-      >
+      <Button className="lesson__see" onPress={() => pageStore.setState({ dialog: 'practice' })}>
         {t('lesson.topics')}
       </Button>
     </p>

@@ -73,10 +73,7 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
         </Button>
       )}
       {phase === 'seen' && !revealed && (
-        <Button
-          variant="primary"
-          onPress={() => setAnswerRevealed(app, true)}
-        >
+        <Button variant="primary" onPress={() => setAnswerRevealed(app, true)}>
           {t('lesson.reveal')}
         </Button>
       )}
@@ -104,11 +101,7 @@ function ExerciseFollowUps({ activeLesson, run }: Pick<Props, 'activeLesson' | '
           {t('lesson.solution')}
         </Button>
       )}
-      <Button
-        variant="outlined"
-        icon={Play}
-        onPress={watch}
-      >
+      <Button variant="outlined" icon={Play} onPress={watch}>
         {t('lesson.watch')}
       </Button>
     </div>
@@ -256,10 +249,7 @@ function Explanation({ answer, at, isCorrect = false }: ExplanationProps): React
         </ul>
       )}
       {explainingScene >= 0 && explainingScene !== at && (
-        <Button
-          className="lesson__see"
-          onPress={() => goToLessonScene(app, explainingScene, at)}
-        >
+        <Button className="lesson__see" onPress={() => goToLessonScene(app, explainingScene, at)}>
           {t('lesson.see', { title: see })}
         </Button>
       )}

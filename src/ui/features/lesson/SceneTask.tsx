@@ -72,10 +72,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
       </div>
       <div className="lesson__row">
         {!isDone && hint !== undefined && !isHinted && (
-          <Button
-            variant="outlined"
-            onPress={() => setHinted(true)}
-          >
+          <Button variant="outlined" onPress={() => setHinted(true)}>
             {t('lesson.hint')}
           </Button>
         )}

@@ -8,12 +8,7 @@ export function NewExerciseOffer(): ReactNode {
   const { t } = useTranslation();
   return (
     <p className="library__exercise">
-      <ActionButton
-        action="exercise"
-        showLabel
-        icon={PencilLine}
-        variant="outlined"
-      />
+      <ActionButton action="exercise" showLabel icon={PencilLine} variant="outlined" />
       {t('library.exercise')}
     </p>
   );
@@ -23,12 +18,7 @@ export function PracticeOffer(): ReactNode {
   const { t } = useTranslation();
   return (
     <p className="library__exercise">
-      <ActionButton
-        action="practice"
-        showLabel
-        icon={Dumbbell}
-        variant="outlined"
-      />
+      <ActionButton action="practice" showLabel icon={Dumbbell} variant="outlined" />
       {t('library.practice')}
     </p>
   );

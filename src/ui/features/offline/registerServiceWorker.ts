@@ -7,9 +7,12 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { offlineTexts } from '../../../i18n/en/offline';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
-import { isNotFoundResponse } from './hostedFileCache';
-import { getCacheName } from './cacheNames';
-import { getAppFolderUrl, getServiceWorkerContainerIfEnabled } from './serviceWorkerSupport';
+import { isNotFoundResponse } from '../../lib/offline/hostedFileCache';
+import { getCacheName } from '../../lib/offline/cacheNames';
+import {
+  getAppFolderUrl,
+  getServiceWorkerContainerIfEnabled,
+} from '../../lib/offline/serviceWorkerSupport';
 import type { ServiceWorkerReply, ServiceWorkerRequest } from './worker';
 
 registerUiTranslations(offlineTexts);

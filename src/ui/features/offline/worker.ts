@@ -4,8 +4,8 @@
  * is downloaded but not served until the user accepts it.
  */
 
-import { fetchWithCacheFallback, getHostedFilesCacheName } from './hostedFileCache';
-import { getCacheName } from './cacheNames';
+import { fetchWithCacheFallback, getHostedFilesCacheName } from '../../lib/offline/hostedFileCache';
+import { getCacheName } from '../../lib/offline/cacheNames';
 
 /** Describes this version of the app. The build injects the values. */
 interface BuildManifest {

@@ -39,11 +39,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
     const label = t(`way.${end.remedy}`, { node: end.node ?? '' });
     return (
       <div className="next">
-        <Button
-          variant="primary"
-          icon={ArrowRight}
-          onPress={() => applyRemedy(app, end)}
-        >
+        <Button variant="primary" icon={ArrowRight} onPress={() => applyRemedy(app, end)}>
           {label}
         </Button>
       </div>

@@ -61,12 +61,8 @@ export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void })
         {error ?? help}
       </p>
       <div className="time-sheet__ways">
-        <Button onPress={() => stores.time.setState({ sheet: 'stops' })}>
-          {t('go.stops')}
-        </Button>
-        <Button onPress={() => stores.time.setState({ sheet: 'key' })}>
-          {t('go.key')}
-        </Button>
+        <Button onPress={() => stores.time.setState({ sheet: 'stops' })}>{t('go.stops')}</Button>
+        <Button onPress={() => stores.time.setState({ sheet: 'key' })}>{t('go.key')}</Button>
       </div>
     </>
   );

@@ -118,7 +118,8 @@ export function PlaybackButtons(): ReactNode {
       <StepButton direction="Back" />
       <ActionButton
         action="toggle"
-        variant="primary" className="button--play"
+        variant="primary"
+        className="button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
         iconLabel={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}

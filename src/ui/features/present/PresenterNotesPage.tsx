@@ -247,18 +247,10 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
         </p>
       )}
       <div className="notes__row">
-        <Button
-          variant="outlined"
-          icon={ChevronLeft}
-          onPress={click('back')}
-        >
+        <Button variant="outlined" icon={ChevronLeft} onPress={click('back')}>
           {t('present.back')}
         </Button>
-        <Button
-          variant="primary" className="notes__on"
-          icon={ChevronRight}
-          onPress={click('on')}
-        >
+        <Button variant="primary" className="notes__on" icon={ChevronRight} onPress={click('on')}>
           {t('present.on')}
         </Button>
         <Button

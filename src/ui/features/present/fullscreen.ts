@@ -1,5 +1,5 @@
 /** Fullscreen handling and text scaling for presentation mode. */
-import { getPresentationScreenScale } from '../stage/stageScale';
+import { getPresentationScreenScale } from '../../state/context/stageScale';
 
 /** Opening a popup makes browsers exit fullscreen, which must not end presentation mode. */
 let isExitExpected = false;

@@ -79,10 +79,7 @@ function KeptCodeNote({ choice }: { readonly choice: AssignmentChoice }): ReactN
   return (
     <div className="editor__warning">
       <p>{t('assignment.keptCode', { name })}</p>
-      <Button
-        variant="outlined"
-        onPress={() => chooseAssignment(app, choice)}
-      >
+      <Button variant="outlined" onPress={() => chooseAssignment(app, choice)}>
         {label}
       </Button>
     </div>
@@ -182,7 +179,15 @@ export function AssignmentTab(): ReactNode {
             </option>
           ))}
         </select>
-        <FileButton label={t('assignment.open')} accept=".json,.jsonc" onChoose={([file]) => void openAssignmentFile(file).then(setProblems, (error: Error) => setProblems([{ path: '', problem: error.message, hint: '' }]))} />
+        <FileButton
+          label={t('assignment.open')}
+          accept=".json,.jsonc"
+          onChoose={([file]) =>
+            void openAssignmentFile(file).then(setProblems, (error: Error) =>
+              setProblems([{ path: '', problem: error.message, hint: '' }]),
+            )
+          }
+        />
       </div>
       <FileProblems heading={t('assignment.fileFailed')} problems={problems} />
       <FileProblems heading={t('assignment.fileWarnings')} problems={choice?.warnings ?? []} />

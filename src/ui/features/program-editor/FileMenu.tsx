@@ -104,7 +104,12 @@ export function FileMenu(): ReactNode {
           <FileMenuItems onOpenFile={() => picker.current?.click()} />
         </MenuPopover>
       )}
-      <FileInput ref={picker} label={t('editor.open')} accept=".js,.mjs,.ts,.mts,.py,.txt" onChoose={([file]) => void openProgram(file)} />
+      <FileInput
+        ref={picker}
+        label={t('editor.open')}
+        accept=".js,.mjs,.ts,.mts,.py,.txt"
+        onChoose={([file]) => void openProgram(file)}
+      />
     </>
   );
 }

@@ -7,7 +7,7 @@ import { translateApiNames } from '../../../lib/programApiNames';
 import { getProgramOutput } from '../../../session/programEventDetails';
 import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { useTimeSlicedScan } from '../inspector/useTimeSlicedScan';
+import { useTimeSlicedScan } from '../../lib/useTimeSlicedScan';
 import { useDraftLanguage } from './useDraftLanguage';
 
 const LINES_BEFORE = 100;

@@ -186,7 +186,8 @@ export function ProgramEditor(): ReactNode {
           {t(isStarting ? 'editor.running' : `editor.status.${status}`)}
         </p>
         <Button
-          variant="outlined" className="editor__toggle"
+          variant="outlined"
+          className="editor__toggle"
           onPress={() => setCollapsed(!isCollapsed)}
         >
           {toggleLabel}

@@ -31,10 +31,7 @@ export function TutorialTab(): ReactNode {
   return (
     <div className="assignment" ref={keepScrollPosition}>
       <Markdown text={before} />
-      <Button
-        variant="outlined"
-        onPress={() => openExample('raft-with-bug', language)}
-      >
+      <Button variant="outlined" onPress={() => openExample('raft-with-bug', language)}>
         {t('assignment.openBugHunt')}
       </Button>
       <Markdown text={bugHunt} />

@@ -4,7 +4,7 @@ import { skipTest, stopsLaterTests } from '../../../assignments/testLimits';
 import { failWithoutRun } from '../../../assignments/testResults';
 import type { TestJob, TestProgress, TestResult } from '../../../assignments/types';
 import { ProgramError } from '../../../lib/programError';
-import { createDedicatedWorkers } from '../experiments/workerPool';
+import { createDedicatedWorkers } from '../../lib/workers/workerPool';
 import { assignmentStore } from './assignmentStore';
 import type { AssignmentChoice } from './assignmentStore';
 import type { Draft } from './draftStorage';

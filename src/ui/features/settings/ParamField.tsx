@@ -12,7 +12,7 @@ import { Button } from '../../components/Button';
 import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumberErrors';
 import type { FormParamSpec, ParamDraft } from './paramFormValues';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramFormValues';
-import { getParamLabel } from './paramLabel';
+import { getParamLabel } from '../../lib/labels/paramLabel';
 import { useParamFormatter } from './useParamFormatter';
 import type { ParamFormatter } from './useParamFormatter';
 

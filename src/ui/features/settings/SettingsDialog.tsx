@@ -14,7 +14,7 @@ import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotic
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { paramValuesToDrafts } from './paramFormValues';
-import { getParamLabel } from './paramLabel';
+import { getParamLabel } from '../../lib/labels/paramLabel';
 import type { SettingsChangePlan } from './planSettingsChange';
 import { PlainMessageLabelsSwitch } from './PlainMessageLabelsSwitch';
 import type { ParamsSectionProps } from './SettingsSections';
@@ -167,12 +167,7 @@ function FormWithApplyButtons({
         </p>
         <div className="setup__ways">
           {live !== null && (
-            <Button
-              variant="primary"
-              disabledReason={reason}
-              submits
-              onPress={() => undefined}
-            >
+            <Button variant="primary" disabledReason={reason} submits onPress={() => undefined}>
               {t('setup.here')}
             </Button>
           )}

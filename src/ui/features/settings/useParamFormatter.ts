@@ -9,7 +9,7 @@ import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamBounds } from '../../../scenario/algorithmCompatibility';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { FormParamSpec } from './paramFormValues';
-import { getVariantLabel } from './paramLabel';
+import { getVariantLabel } from '../../lib/labels/paramLabel';
 
 export interface ParamFormatter {
   unit(unit: ParamSpec['unit']): string;

@@ -142,14 +142,14 @@ function FileSection(): ReactNode {
       <h3>{t('share.file')}</h3>
       <p>{t('share.fileIntro')}</p>
       <div className="share__buttons">
-        <Button
-          variant="outlined"
-          icon={Download}
-          onPress={runAccess.saveFile}
-        >
+        <Button variant="outlined" icon={Download} onPress={runAccess.saveFile}>
           {t('share.save')}
         </Button>
-        <FileButton label={t('share.open')} accept=".json,application/json,text/plain,.eml,.md" onChoose={([file]) => void openScenarioOrLessonFile(app, file)} />
+        <FileButton
+          label={t('share.open')}
+          accept=".json,application/json,text/plain,.eml,.md"
+          onChoose={([file]) => void openScenarioOrLessonFile(app, file)}
+        />
       </div>
     </section>
   );

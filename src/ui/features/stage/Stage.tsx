@@ -128,12 +128,7 @@ function ResetZoomButton(): ReactNode {
   if (!isZoomed) return null;
   return (
     <div className="whole-picture">
-      <ActionButton
-        action="zoom"
-        label={t('stage.resetZoom')}
-        showLabel
-        variant="outlined"
-      />
+      <ActionButton action="zoom" label={t('stage.resetZoom')} showLabel variant="outlined" />
     </div>
   );
 }

@@ -19,9 +19,12 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { describeNeighbors } from './describeNeighbors';
+import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
-import { createAlgorithmTranslator, describeNode } from './nodeDescriptionsAndLabels';
+import {
+  createAlgorithmTranslator,
+  describeNode,
+} from '../../lib/labels/nodeDescriptionsAndLabels';
 
 registerUiTranslations(screenReaderTexts);
 

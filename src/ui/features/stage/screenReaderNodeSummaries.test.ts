@@ -11,7 +11,7 @@ import {
   createTestViewOptions,
 } from '../../../scene/testing/fixtures';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
-import { describeNode, nodeMarkToSummary } from './nodeDescriptionsAndLabels';
+import { describeNode, nodeMarkToSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 
 /** A fake translator that returns the key and its values. */
 const t = ((key: string, values?: object) =>

@@ -6,7 +6,7 @@ import type { NodeView } from '../../../engine/protocol';
 import { isDiskWiped } from '../../../scene/buildNodeMarks';
 import type { NodeDrawingData } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
-import type { NodeSummary } from './nodeDescriptionsAndLabels';
+import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 
 export function getNodeSummaries(run: RunView): readonly NodeSummary[] {
   return run.world.ids.map((id) => summarizeNode(run, run.world.node(id)));

@@ -20,12 +20,12 @@ import type { StageHandle } from '../../state/context/gestureState';
 import { StageRenderer } from './stageRenderer';
 import type { StageRendererOptions } from './stageRenderer';
 import type { StageGestureContext, OpenNodeToolbarState } from './stageGestureHandlers';
-import { getStageScale } from './stageScale';
+import { getStageScale } from '../../state/context/stageScale';
 import {
   createAlgorithmTranslator,
   describeNode,
   nodeMarkToSummary,
-} from './nodeDescriptionsAndLabels';
+} from '../../lib/labels/nodeDescriptionsAndLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
 
 /** The minimum wall-clock time between updates of React with the latest drawing. */

@@ -137,10 +137,7 @@ function SwitchActions({ app, bug, onFindCounterexample }: SwitchProps): ReactNo
         <span className="visually-hidden"> {bug.question}</span>
       </Button>
       {isOn && (
-        <Button
-          variant="outlined"
-          onPress={closeAnd(() => compareWithCorrectAlgorithm(app))}
-        >
+        <Button variant="outlined" onPress={closeAnd(() => compareWithCorrectAlgorithm(app))}>
           {t('whatIf.compare')}
         </Button>
       )}

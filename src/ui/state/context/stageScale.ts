@@ -2,7 +2,7 @@
  * Computes the cluster view's scale, in CSS px per drawing unit. The scale is normally 1, and
  * larger in presentation mode or with an enlarged browser font.
  */
-import { pageStore } from '../../state/stores/globalUiStore';
+import { pageStore } from '../stores/globalUiStore';
 import { getTextScale } from '../../lib/pageWidth';
 
 /** In presentation mode, message labels grow from 14 to 22 px, and node names from 18 to 28 px. */

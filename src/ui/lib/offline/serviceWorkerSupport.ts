@@ -1,5 +1,5 @@
 /** Whether and where the app is cached for offline use. */
-import { isSingleFileBuild, isLocalhost } from '../../lib/detectHosting';
+import { isSingleFileBuild, isLocalhost } from '../detectHosting';
 
 /** The URL of the folder that contains the app, which is the service worker's scope. */
 export const getAppFolderUrl = (): string => new URL('./', window.location.href).href;

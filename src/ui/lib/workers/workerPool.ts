@@ -4,9 +4,9 @@
  */
 import type { JobRunner } from '../../../lab/runBatchExperiment';
 import { ProgramError } from '../../../lib/programError';
-import { startWatchedWorker as startWorker } from '../../lib/workers/watchedWorker';
-import type { JobWorker } from '../../lib/workers/watchedWorker';
-import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
+import { startWatchedWorker as startWorker } from './watchedWorker';
+import type { JobWorker } from './watchedWorker';
+import type { WorkerResponse, WorkerRequest } from './worker';
 
 const WORKERS_MAX = 8;
 const START_FAILURE = 'A worker could not be started.';
