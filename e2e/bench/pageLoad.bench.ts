@@ -1,12 +1,13 @@
 /**
  * Measures page load: the initial download size, the time to interactive relative to a minimal
- * React page, and layout shifts.
+ * React page, the time to open the scenario list, and layout shifts.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright/test';
 import { preview } from 'vite';
 import { ConclavePage } from '../support/conclavePageObject';
+import { Library } from '../support/libraryPageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 import { buildBaselinePage } from './baselinePage';
@@ -20,6 +21,7 @@ const MAX_KB = 320;
  */
 const MAX_LAYOUT_SHIFT = 0.001;
 const MAX_BASELINE_RATIO = 5;
+const MAX_LIST_SCRIPTS = 10;
 
 /**
  * Injected before the page's scripts. Clicks Pause until the page responds, and records the time.
@@ -114,6 +116,38 @@ test('time to interactive stays within budget relative to a minimal React page',
   } finally {
     await Promise.all([bare.close(), ours.close()]);
   }
+});
+
+/** Opens the scenario list in an uncached page that prefetches nothing. */
+async function measureScenarioList(browser: Browser, url: string) {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
+  try {
+    const page = await context.newPage();
+    await page.addInitScript(() => void (window.requestIdleCallback = () => 0));
+    await page.addInitScript(recordFirstResponse);
+    await page.goto(url, { waitUntil: 'networkidle' });
+    const firstMs = Number(await page.locator('html').getAttribute('data-answered-ms'));
+    let scripts = 0;
+    page.on('request', (request) => (scripts += Number(request.url().endsWith('.js'))));
+    const fromMs = performance.now();
+    await new Library(new ConclavePage(page)).open();
+    const ratio = (performance.now() - fromMs) / firstMs;
+    await page.locator('.thumbnail[data-state="drawn"]').first().waitFor();
+    return { ratio, scripts };
+  } finally {
+    await context.close();
+  }
+}
+
+test('the scenario list is compared with the first screen', async ({ browser, baseURL }) => {
+  const loads = [];
+  for (let load = 0; load < 5; load += 1) loads.push(await measureScenarioList(browser, baseURL!));
+  const ratio = median(loads.map((load) => load.ratio));
+  const scripts = median(loads.map((load) => load.scripts));
+  reportBenchmarkResult('scenario list/ratio to first screen', ratio, '', '<= 1', ratio <= 1);
+  const isFew = scripts <= MAX_LIST_SCRIPTS;
+  reportBenchmarkResult('scenario list/scripts', scripts, '', `<= ${MAX_LIST_SCRIPTS}`, isFew);
+  expect([ratio <= 1, isFew]).toEqual([true, true]);
 });
 
 test('the initial download stays within the size budget', async () => {
