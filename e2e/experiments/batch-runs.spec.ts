@@ -100,6 +100,7 @@ test('split brain that never ends is shown as never recovered', FULL, async ({ p
     await page.keyboard.press('Escape');
     await new ComparisonPage(conclave).exit.click();
     await new Library(conclave).openScenario('Ring of eight, started by 17');
+    await expect(conclave.title).toContainText('Ring of eight');
     await new ComparisonPage(conclave).start('FloodMax');
     await batch.open();
     await expect(batch.dialog).toContainText('FloodMax has a different setup from Ring');

@@ -17,6 +17,7 @@ const APP_SOURCES = [
   'index.html',
   'vite.config.ts',
   'scripts/lib/browserTargets.mjs',
+  'scripts/lib/bundle.mjs',
   'scripts/lib/csp.mjs',
   'scripts/lib/embedBuild.mjs',
   'scripts/lib/licenses.mjs',

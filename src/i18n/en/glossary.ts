@@ -128,7 +128,7 @@ export const glossaryTexts = {
 
   'term.flp.name': 'FLP result',
   'term.flp.text':
-    'In an asynchronous system, no deterministic consensus algorithm can guarantee termination if even one node may crash. Partial synchrony, the leader detector Ω with a live majority, or randomization gets around this.',
+    'In an asynchronous system, no deterministic consensus algorithm can guarantee termination if even one node may crash. If a majority stays up, partial synchrony, the leader detector Ω or randomization gets around this.',
   'term.flp.source': 'Fischer, Lynch and Paterson 1985',
 
   'term.follower.name': 'follower',

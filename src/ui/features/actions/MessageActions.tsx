@@ -44,7 +44,6 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
         .map(({ act, choices: [choice] }) => (
           <Button
             key={act.id}
-
             variant="outlined"
             onPress={() => choice !== undefined && choose(choice)}
           >
