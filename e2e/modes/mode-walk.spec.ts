@@ -45,7 +45,10 @@ async function expectMode(tab: Tab): Promise<void> {
   await expect(tab.isInLesson ? modes.exitLesson : conclave.nodes.first()).toBeVisible();
   expect(await modes.listFailures()).toEqual([]);
   await expect(conclave.dialog).toHaveCount(0);
-  if (mode === 'lesson' && tab.isLessonFromFile) return;
+  if (mode === 'lesson' && tab.isLessonFromFile) {
+    await expect(page, 'the URL of the previous lesson').not.toHaveURL(/#(l=|practice)/);
+    return;
+  }
   // A URL holds the program, but not whether the editor is open.
   const urlModes = mode === 'run' || mode === 'program' ? ['run', 'program'] : [mode];
   await expect

@@ -42,7 +42,8 @@ export function openLesson(
   const { active } = app.stores.lesson.getState();
   const template = instance?.template ?? loaded;
   // Another instance or another student continues the same lesson.
-  if (active === null || getLessonAsWritten(active) !== template) {
+  const isNew = active === null || getLessonAsWritten(active) !== template;
+  if (isNew) {
     const kind = instance?.purpose === 'homework' ? 'homework' : 'lesson';
     enterLessonMode(app, kind, template, (left) =>
       openLesson(app, left.loaded, left.id, left.at, left.tried, left.instance),
@@ -51,9 +52,7 @@ export function openLesson(
   app.stores.lesson.setState({ isExploring: false });
   app.stores.view.setState({ panel: null, timeline: false });
   pageStore.setState({ dialog: null, loadError: null });
-  void openScene(app, { loaded, instance, id, tried }, at, {
-    entry: active === null ? 'push' : 'keep',
-  });
+  void openScene(app, { loaded, instance, id, tried }, at, { entry: isNew ? 'push' : 'keep' });
 }
 
 /**
