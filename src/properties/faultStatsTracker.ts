@@ -46,6 +46,7 @@ interface FaultStatsMark {
   readonly stalls: readonly (readonly [string, OngoingStall])[];
   readonly waits: readonly (readonly [NodeId, InboxWait])[];
   readonly forced: readonly NodeId[];
+  readonly isBlocking: boolean;
 }
 
 /** A stuck disk is tracked as a pause, under this key. */
@@ -78,6 +79,7 @@ export class FaultStatsTracker {
    * from other manually scheduled events.
    */
   private forced = new Set<NodeId>();
+  private isBlocking = false;
 
   constructor(clockPpm: readonly number[]) {
     this.stats = {
@@ -128,7 +130,7 @@ export class FaultStatsTracker {
     const { event } = step;
     if (event.kind === 'deliver') this.recordDelivery(event, sends);
     if (event.kind === 'arrive') this.recordWait(event, sends);
-    if (event.kind === 'drop') this.recordDrop(event.message, sends);
+    if (event.kind === 'drop') this.recordDrop(step, sends);
     if (step.byHand && event.kind !== 'arrive') this.recordManualEvent(step);
     for (const effect of step.effects) {
       if (effect.do === 'persist') {
@@ -170,8 +172,13 @@ export class FaultStatsTracker {
     else this.lastOnLink.set(link, sent);
   }
 
-  private recordDrop(sent: number | null, sends: SentMessageLookup): void {
-    if (sent === null || sent < 0) return;
+  private recordDrop({ event, world }: Step, sends: SentMessageLookup): void {
+    const { message: sent, actor } = event;
+    if (sent === null || sent < 0) {
+      // The trace has no record of a message that a node sends to itself.
+      if (this.isBlocking && actor !== null && world.node(actor).up) this.stats.blocked += 1;
+      return;
+    }
     const fate = sends.fateOf(sent);
     if (fate === 'lost') this.stats.lost += 1;
     if (fate === 'cut') this.stats.cut += 1;
@@ -185,6 +192,9 @@ export class FaultStatsTracker {
         stats.crashes += 1;
         this.forced.delete(fact.node);
         this.endPause(fact.node, fact.us);
+        break;
+      case 'blocks':
+        this.isBlocking = fact.blocked.length > 0;
         break;
       case 'up':
         stats.restarts += 1;
@@ -258,6 +268,7 @@ export class FaultStatsTracker {
       stalls: [...this.stalls],
       waits: [...this.waits],
       forced: [...this.forced],
+      isBlocking: this.isBlocking,
     };
   }
 
@@ -270,5 +281,6 @@ export class FaultStatsTracker {
     this.stalls = new Map(mark.stalls);
     this.waits = new Map(mark.waits);
     this.forced = new Set(mark.forced);
+    this.isBlocking = mark.isBlocking;
   }
 }

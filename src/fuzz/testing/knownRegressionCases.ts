@@ -25,6 +25,14 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
   { algorithm: 'ring', seed: 129848326, was: 'too many events at one instant' },
   { algorithm: 'ring', seed: 175460952, was: 'G4 counted overlapping elections as one' },
   {
+    algorithm: 'ring',
+    seed: 573921351,
+    was: 'a blocked message to the sender itself was no fault',
+  },
+  { algorithm: 'ring', seed: 573922310, was: 'G2 ignored the messages of an earlier election' },
+  { algorithm: 'consul', seed: 573922323, was: 'R11 ignored how often the quorum is checked' },
+  { algorithm: 'zookeeper-fle', seed: 573920474, was: 'F11 did not count an initial log' },
+  {
     algorithm: 'zookeeper',
     workload: 'payments',
     seed: 113465470,

@@ -168,9 +168,10 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
   // A lease is about a tenth shorter than the timeout, and the reply that renews it may wait for a
   // disk write.
   const needsQuorumContact = params.leaderLease || params.checkQuorum;
+  const contactUs = Math.min(leastUs, params.quorumUs ?? Infinity);
   if (
     needsQuorumContact &&
-    heartbeatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > leastUs * 10
+    heartbeatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > contactUs * 10
   ) {
     return 'the heartbeat interval is too long for the lease or the quorum check';
   }

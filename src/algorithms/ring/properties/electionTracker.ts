@@ -79,13 +79,15 @@ function trackStart(step: Step, tracker: Tracker): void {
     lateStart.now = formatClause`${transition.node} started an election while an announcement was circulating`;
 }
 
-function trackMessages(step: Step, { inFlight, counts }: Tracker): void {
+function trackMessages(step: Step, { inFlight, counts, unfinishedElection }: Tracker): void {
   const { kind, message: index } = step.event;
   const isEnd =
     (kind === 'deliver' || kind === 'drop') && index !== null && isRingMessage(step.message);
   const sentCount = step.effects.filter(
     (effect) => effect.do === 'send' && effect.sent >= 0 && isRingMessage(effect.message),
   ).length;
+  if (isEnd && inFlight.now === 0)
+    unfinishedElection.now ||= 'a message from an earlier election was still in flight';
   inFlight.now += sentCount - (isEnd ? 1 : 0);
   const messages = getSentMessages(step);
   if (messages.length === 0) return;

@@ -189,15 +189,24 @@ export const committedByQuorum = defineProperty({
   claim: 'A leader commits a transaction only after a quorum has written it to disk.',
   ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper Internals, Active Messaging: a leader commits once a quorum has acknowledged',
-  memory: ({ candidates }) => ({ candidates }),
-  holds(step, { candidates }) {
+  memory: ({ candidates }) => ({ candidates, initialLogs: createRewindableMap<NodeId, Log>() }),
+  holds(step, { candidates, initialLogs }) {
     const transition = getTransition(step);
-    // Entries from the scenario's initial state are assumed to be validly committed.
-    if (transition === null || step.event.kind === 'start') return true;
+    if (transition === null) return true;
     const { node, before, after } = transition;
+    // Entries from the scenario's initial state are assumed to be validly committed.
+    if (step.event.kind === 'start') {
+      initialLogs.set(node, after.stable.log);
+      return true;
+    }
     if (!isActiveLeader(after) || after.committed <= before.committed) return true;
+    // An initial log counts as being on disk, even while the server's first write is in progress.
+    const getStoredLog = (id: NodeId): Log => {
+      const { log, acceptedEpoch } = getDurableState(step.world, id);
+      return acceptedEpoch === 0 ? (initialLogs.get(id) ?? log) : log;
+    };
     const have = candidates.filter(
-      (id) => countEntriesUpToZxid(getDurableState(step.world, id).log, after.committed) >= 0,
+      (id) => countEntriesUpToZxid(getStoredLog(id), after.committed) >= 0,
     ).length;
     if (have >= getMajoritySize(candidates)) return true;
     return formatClause`${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
