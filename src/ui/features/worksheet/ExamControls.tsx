@@ -6,7 +6,6 @@ import { worksheetTexts } from '../../../i18n/en/worksheet';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { Problem, Result } from '../../../scenario/types';
 import { failWithProblem } from '../../../scenario/validationProblems';
-import { Button } from '../../components/Button';
 import type { ExamBuild } from './useExamBuild';
 import './worksheetDialog.css';
 
