@@ -53,6 +53,7 @@ const PAIRS: readonly (readonly [string, string, number])[] = [
   ['muted', 'lead-soft', 4.5],
   ['ink', 'blue-soft', 4.5],
   ['blue-text', 'blue-soft', 4.5],
+  ['green-text', 'green-soft', 4.5],
   ['lead-rim', 'lead', 4.5],
   ['ground', 'ink', 4.5],
   ['ground', 'muted', 4.5],

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { LANGUAGE_NAMES, PROGRAM_LANGUAGES, recognizeLanguage } from '../../../lib/programLanguage';
 import type { ProgramLanguage } from '../../../lib/programLanguage';
-import { Button } from '../../components/Button';
+import { Segmented } from '../../components/Segmented';
 import { writeLocalStorage } from '../../lib/browserStorage';
 import { useApp } from '../../state/context/appContext';
 import type { App } from '../../state/context/appContext';
@@ -52,18 +52,16 @@ export function LanguageSwitch(): ReactNode {
   const reason =
     only === undefined ? null : t('editor.onlyLanguage', { language: LANGUAGE_NAMES[only] });
   return (
-    <div className="segments editor__languages" role="group" aria-label={t('editor.language')}>
-      {PROGRAM_LANGUAGES.map((language) => (
-        <Button
-          key={language}
-          tip={t('editor.writeIn', { language: LANGUAGE_NAMES[language] })}
-          pressed={language === current}
-          disabledReason={language === only ? null : reason}
-          onPress={() => switchLanguage(app, language)}
-        >
-          {LANGUAGE_NAMES[language]}
-        </Button>
-      ))}
-    </div>
+    <Segmented
+      label={t('editor.language')}
+      segments={PROGRAM_LANGUAGES.map((id) => ({
+        id,
+        label: LANGUAGE_NAMES[id],
+        tip: t('editor.writeIn', { language: LANGUAGE_NAMES[id] }),
+        disabledReason: id === only ? null : reason,
+      }))}
+      selected={current}
+      onSelect={(language) => switchLanguage(app, language)}
+    />
   );
 }

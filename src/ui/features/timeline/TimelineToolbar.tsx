@@ -13,6 +13,7 @@ import {
 } from '../../../scene/timeline/timeWindow';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { Segmented } from '../../components/Segmented';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { TimelineController } from './timelineController';
 import { MessageFilterDialog } from './MessageFilterDialog';
@@ -36,18 +37,16 @@ export function TimelineToolbar({ driver, children }: TimelineToolbarProps): Rea
   const hidden = useStore(stores.timeline, (state) => state.hidden.size);
   return (
     <div className="timeline__head">
-      <span className="segments" role="group" aria-label={t('timeline.window')}>
-        {PRESETS.map((one) => (
-          <Button
-            key={one}
-            tip={t(`timeline.${one}Tip`)}
-            pressed={preset === one}
-            onPress={() => driver.show(one)}
-          >
-            {t(`timeline.${one}`)}
-          </Button>
-        ))}
-      </span>
+      <Segmented
+        label={t('timeline.window')}
+        segments={PRESETS.map((id) => ({
+          id,
+          label: t(`timeline.${id}`),
+          tip: t(`timeline.${id}Tip`),
+        }))}
+        selected={preset}
+        onSelect={(id) => driver.show(id)}
+      />
       <ZoomControls driver={driver} />
       {children}
       <Button
