@@ -5,7 +5,10 @@
 import '@fontsource-variable/atkinson-hyperlegible-next/wght.css';
 import '@fontsource-variable/atkinson-hyperlegible-mono/wght.css';
 import './styles/theme.css';
+import './ui/app/topBar.css';
 import './ui/app/layout.css';
+import './ui/app/playbackBar.css';
+import './ui/app/faultPalette.css';
 import './ui/features/notices/notices.css';
 import './ui/components/errors.css';
 import './styles/leaderBar.css';

@@ -37,8 +37,7 @@ function Side({ app }: { readonly app: App }): ReactNode {
       <section className="side" aria-label={app.session.algorithm.id}>
         <ClusterStage />
         <div>
-          <LeaderBar />
-          <PlaybackBar />
+          <PlaybackBar leaderBar={<LeaderBar />} />
         </div>
       </section>
     </AppContext>

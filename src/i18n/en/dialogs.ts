@@ -2,10 +2,8 @@
 export const dialogTexts = {
   'dialog.close': 'Close',
 
-  'lessons.title': 'Library',
-  'practice.title': 'Practice',
   'receipt.title': 'Homework submission',
-  'scenarios.title': 'Library',
+  'scenarios.title': 'Scenarios',
 
   'share.title': 'Share this run',
   'share.intro':
@@ -58,7 +56,7 @@ export const dialogTexts = {
 
   'exercise.title': 'New exercise',
   'editExercise.title': 'Edit exercise',
-  'cluster.title': 'Nodes and seed',
+  'setup.cluster': 'Nodes and seed',
   'cluster.help':
     'The seed determines every random timeout and message delay, so the same seed always gives the same run. Changing either value restarts the run.',
 
@@ -75,6 +73,6 @@ export const dialogTexts = {
   'solution.title': 'Worked solution',
   'worksheet.title': 'Print worksheets',
   'quiz.title': 'Export a question bank',
-  'palette.title': 'Search commands',
+  'palette.title': 'Search',
   'rules.title': 'Network settings',
 } as const;

@@ -112,15 +112,14 @@ export const faultActionTexts = {
   'rules.apply': 'Apply',
   'rules.cancel': 'Cancel',
 
-  'palette.field': 'Command',
-  'palette.hint': 'pause n3, crash leader, loss 20%…',
-  'palette.list': 'Matching commands',
+  'palette.field': 'Search',
+  'palette.hint': 'Bully, quorum, assignment, pause n3…',
+  'palette.list': 'Results',
   'palette.do': '{{act}} {{subject}}',
   'palette.of': '{{subject}}: {{act}}',
   'palette.choice': '{{line}}:',
-  'palette.lesson': 'Lesson: {{title}}',
   'palette.count_one': '{{count}} result',
   'palette.count_other': '{{count}} results',
   'palette.none':
-    'No matching commands. Try a node name or a word such as crash, pause, partition, loss, delay or clock.',
+    'No results. Try an algorithm, a term such as quorum, or a command such as crash n2.',
 } as const;

@@ -55,10 +55,4 @@ export const homeworkPlayerTexts = {
   'receipt.note':
     'The submission is intact and contains these answers. Opening it here does not hand it in.',
   'receipt.grade': 'For lecturers: grade this submission',
-
-  'practice.intro':
-    'Choose a topic. Each exercise is drawn at random, checked at once, and has a worked solution.',
-  'practice.copy': 'Copy link to {{title}}',
-  'practice.link': 'Link to {{title}}',
-  'practice.copied': 'Link copied. It gives each student new exercises.',
 } as const;

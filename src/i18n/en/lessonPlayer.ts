@@ -1,7 +1,7 @@
 /** English texts for the lesson player. Loaded with the player. */
 export const lessonPlayerTexts = {
   'lesson.place': '{{at}} of {{of}}',
-  'lesson.close': 'Exit the lesson and return to your run',
+  'lesson.close': 'Exit the lesson',
   'lesson.explore': 'Explore this run',
   'lesson.madeRoom': 'Your place in the lesson is saved.',
   'lesson.return': 'Continue',
@@ -63,9 +63,11 @@ export const lessonPlayerTexts = {
   'lesson.endSaid': 'You have finished “{{title}}”.',
   'lesson.score': 'Correct on the first try: {{right}} of {{all}}.',
   'lesson.lookAgain': 'Scenes to review:',
-  'lesson.following': 'Next lesson',
   'lesson.more': 'All lessons',
-  'lesson.home': 'Back to my run',
+  'lesson.backTo.simulate': 'Back to the editor',
+  'lesson.backTo.teach': 'Back to Teach',
+  'lesson.scenes': 'Scenes',
+  'lesson.sceneList': 'Scene {{place}}: list all scenes',
   'lesson.answers': 'For teachers: check answers',
   'lesson.restart': 'Restart lesson',
 } as const;

@@ -1,19 +1,13 @@
-/** English texts for the Tools, More and Speed menus. Loaded when the first menu opens. */
+/** English texts for the page's menus. Loaded when the first menu opens. */
 export const menuTexts = {
   'algorithms.own': 'Your own',
-  'menus.whatIfHint': 'Remove a rule and see what breaks',
-  'menus.analyze': 'Analyze',
-  'menus.faults': 'Faults and events',
+  'menus.ownIds': 'Your own IDs',
   'menus.allLinks': 'Actions for all links',
-  'menus.teach': 'Teach',
 
-  'menus.explore': 'Explore',
   'menus.run': 'This run',
-  'menus.cluster': 'Nodes and seed',
   'menus.goTo': 'Go to',
   'menus.loop': 'Loop',
   'menus.page': 'Page',
-  'menus.view': 'Theme and messages',
   'menus.selection': 'Select and zoom',
   'menus.theme': 'Theme',
   'menus.theme.light': 'Light mode',
@@ -24,7 +18,6 @@ export const menuTexts = {
   'menus.messages.all': 'Label every message',
   'menus.labels': 'Message labels',
   'menus.labels.real': 'Real message names',
-  'menus.help': 'Help',
   'menus.legend': 'Legend',
   'menus.about': 'About Conclave',
 

@@ -3,8 +3,8 @@
  * dialogs.
  */
 export const scenarioLibraryTexts = {
-  'library.search': 'Search the library',
-  'library.hint': 'Search: split brain, Lamport, quorum…',
+  'library.search': 'Filter the scenarios',
+  'library.hint': 'Filter: split brain, Lamport, quorum…',
   'library.owner': 'Algorithm or workload',
   'library.anyOwner': 'All algorithms',
   'library.level': 'Level',
@@ -16,24 +16,23 @@ export const scenarioLibraryTexts = {
   'library.count_other': '{{count}} results',
   'library.none': 'No results. Try a word such as crash, partition, pause, clock or lease.',
 
-  'library.sections': 'Library sections',
-  'library.section.lessons': 'Lessons',
-  'library.section.scenarios': 'Scenarios',
-  'library.section.textbook': 'Textbook',
-  'library.section.drafts': 'Your lessons',
-  'library.lessons': 'Lessons',
   'library.scenes': 'Ready-made scenes with questions',
-  'library.practice': 'Exam-style questions with instant feedback, as many as you like.',
-  'library.exercise': 'Enter a question from your textbook, with its own IDs.',
   'library.essentials': 'Essential scenarios',
   'library.textbook': 'Textbook exercises',
   'library.ownerSection': 'More scenarios: {{owner}}',
 
+  'library.kind.practice': 'Practice',
+  'library.kind.assignment': 'Lab: a programming assignment',
+  'library.kind.lecture': 'Lecture',
+  'library.kind.scenario': 'Scenario: {{subtitle}}',
+  'library.kind.exercise': 'Textbook exercise: {{subtitle}}',
+  // Words that find each kind of material. They are never shown.
+  'library.names.practice': 'practice|practise|drill|quiz|revision',
+  'library.names.assignment': 'assignment|lab|programming',
+  'library.names.lecture': 'lecture',
   'library.lesson': 'Lesson',
   'library.lessonSubtitle_one': 'Lesson, {{count}} scene',
   'library.lessonSubtitle_other': 'Lesson, {{count}} scenes',
-  'library.lessonProgress': 'Continue: scene {{at}} of {{of}}',
-  'library.lessonCompleted': 'Lesson completed',
   'library.scenarioSubtitle': '{{owner}}, {{level}}',
   'library.questionSubtitle': '{{owner}}: {{text}}',
   'library.taskSubtitle': '{{owner}} (task): {{text}}',
@@ -52,7 +51,6 @@ export const scenarioLibraryTexts = {
     'Click + to add a scenario to your lesson. The scene starts just before the action and ends at the scenario’s highlight.',
   'library.add': 'Add “{{title}}” to the lesson',
   'library.added': '“{{title}}” was added to the lesson',
-  'library.line': 'Scenario: {{title}}',
 
   'about.title': 'About this scenario',
   'about.watch': 'What to watch for',

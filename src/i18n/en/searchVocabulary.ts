@@ -51,15 +51,3 @@ export const searchSynonyms: readonly string[] = [
   'lesson|tutorial|course',
   'start here|introduction|intro|getting started|basics',
 ];
-
-/** A search for any of these also offers the New exercise form. Write them in lowercase. */
-export const exerciseSearchPhrases: readonly string[] =
-  'exercise|new exercise|homework|assignment|exam|textbook|problem set|worksheet|custom|my own|your own|own ids|own id|my ids|node ids|process ids'.split(
-    '|',
-  );
-
-/** A search for one of these also offers practice. */
-export const practiceSearchPhrases: readonly string[] =
-  'practice|practise|exercise|exam|quiz|question|drill|revision|revise|study|self test|test myself'.split(
-    '|',
-  );

@@ -2,13 +2,14 @@
  * The edge tab that opens the details panel, and the panel's container: a sidebar on wide screens
  * and a bottom sheet on narrow ones. The content loads on first use.
  */
-import { ChevronLeft } from 'lucide-react';
+import { PanelRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
 import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
+import { Button } from '../components/Button';
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { LazyBoundary } from '../components/LazyBoundary';
 import { setInspectorOpen } from './openOverviewByDefault';
@@ -26,18 +27,14 @@ export function DetailsPanelTab(): ReactNode {
   const open = useStore(stores.view, ({ panel }) => panel !== null);
   if (open) return null;
   return (
-    <button
-      type="button"
+    <Button
       className="edge-tab"
-      aria-expanded={false}
-      onClick={() => setInspectorOpen(app, true)}
+      icon={PanelRight}
+      expanded={false}
+      onPress={() => setInspectorOpen(app, true)}
     >
-      <ChevronLeft size={16} aria-hidden />
-      <span>{t('app.panels')}</span>
-      <span className="button__word" aria-hidden>
-        {t('word.stats')}
-      </span>
-    </button>
+      {t('app.panels')}
+    </Button>
   );
 }
 

@@ -1,8 +1,4 @@
-/**
- * The page layout: header, cluster view, caption and fault buttons, leader bar, playback toolbar,
- * details panel, dialogs and notifications. Each section gets its own data and has its own error
- * boundary.
- */
+/** The top bar, the current page and the open dialog. Each section has its own error boundary. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -27,7 +23,9 @@ import {
   LazyDialogHost,
   LazyPresentationToolbar,
   LazyComparisonPage,
+  LazyLearnPage,
   LazyProgramEditor,
+  LazyTeachPage,
 } from './lazyComponents';
 import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
 import { Tooltips } from '../components/Tooltips';
@@ -36,7 +34,9 @@ import { ScenarioHintNotifier } from '../features/notices/ScenarioHintNotifier';
 import { ToastNotices } from '../features/notices/ToastNotices';
 import { LessonPanelSlot, DetailsPanelDock, DetailsPanelTab } from './DetailsPanelDock';
 import { Button } from '../components/Button';
-import { PageHeader } from './PageHeader';
+import type { IndexView } from '../lib/pageUrl';
+import { RunToolbar } from './RunToolbar';
+import { TopBar } from './TopBar';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
 import { closeProgramEditor, openProgramEditor } from '../state/actions/editorActions';
 
@@ -44,26 +44,51 @@ export function MainPage(): ReactNode {
   const app = useApp();
   const comparison = useComparison();
   const loadError = useStore(pageStore, (state) => state.loadError);
-  const isCompared = comparison !== null && loadError === null;
+  const index = useStore(pageStore, (state) => (loadError === null ? state.index : null));
+  const isCompared = comparison !== null && loadError === null && index === null;
   return (
     <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
       <AppContext value={isCompared ? comparison.combinedApp : app}>
-        {isCompared ? (
-          <LazyBoundary>
-            <LazyComparisonPage
-              lessonPanel={<LessonPanelSlot />}
-              presentationControls={<PresentationControls />}
-            />
-          </LazyBoundary>
-        ) : (
-          <SingleRunLayout trouble={loadError} />
-        )}
+        <div className="app">
+          <SectionBoundary name="title">
+            <TopBar showsTitle={index === null && !isCompared} />
+          </SectionBoundary>
+          {index !== null ? (
+            <IndexPage view={index} />
+          ) : isCompared ? (
+            <LazyBoundary>
+              <LazyComparisonPage
+                lessonPanel={<LessonPanelSlot />}
+                presentationControls={<PresentationControls />}
+              />
+            </LazyBoundary>
+          ) : (
+            <SingleRunLayout trouble={loadError} />
+          )}
+        </div>
         <OpenDialog />
       </AppContext>
       <ErrorBoundary fallback={() => null}>
         <Tooltips />
       </ErrorBoundary>
     </ErrorBoundary>
+  );
+}
+
+function IndexPage({ view }: { readonly view: IndexView }): ReactNode {
+  return (
+    <main key={view} className="index-page">
+      <SectionBoundary name="trouble">
+        <LazyBoundary>
+          {view === 'teach' ? (
+            <LazyTeachPage />
+          ) : (
+            <LazyLearnPage showsPractice={view === 'practice'} />
+          )}
+        </LazyBoundary>
+      </SectionBoundary>
+      <ToastNotices />
+    </main>
   );
 }
 
@@ -76,9 +101,11 @@ function SingleRunLayout({
   const { t } = useTranslation();
   return (
     <PageLayout>
-      <SectionBoundary name="title">
-        <PageHeader />
-      </SectionBoundary>
+      {loadError === null && (
+        <SectionBoundary name="toolbar">
+          <RunToolbar />
+        </SectionBoundary>
+      )}
       <main className="page__main">
         {loadError === null ? (
           <Cluster />
@@ -97,15 +124,16 @@ function SingleRunLayout({
       )}
       {loadError === null && (
         <section className="page__time" aria-label={t('app.time')}>
-          <SectionBoundary name="strip">
-            <LeaderBar />
-          </SectionBoundary>
           <SectionBoundary name="transport">
-            <PlaybackBar>
-              <div className="edge-tabs">
-                <TimelineTab />
-                <DetailsPanelTab />
-              </div>
+            <PlaybackBar
+              leaderBar={
+                <SectionBoundary name="strip">
+                  <LeaderBar />
+                </SectionBoundary>
+              }
+            >
+              <TimelineTab />
+              <DetailsPanelTab />
             </PlaybackBar>
           </SectionBoundary>
         </section>
@@ -229,12 +257,14 @@ function CaptionAndActions(): ReactNode {
   return (
     <>
       <Caption content={caption} />
-      <SectionBoundary name="faults">
-        <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
-      </SectionBoundary>
-      <SectionBoundary name="next">
-        <NextStepPrompt end={caption.end} />
-      </SectionBoundary>
+      <div className="page__actions">
+        <SectionBoundary name="faults">
+          <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
+        </SectionBoundary>
+        <SectionBoundary name="next">
+          <NextStepPrompt end={caption.end} />
+        </SectionBoundary>
+      </div>
     </>
   );
 }

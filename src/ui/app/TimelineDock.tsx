@@ -30,13 +30,13 @@ export function TimelineTab(): ReactNode {
     <button
       ref={tab}
       type="button"
-      className="edge-tab edge-tab--timeline"
+      className="button edge-tab edge-tab--timeline"
       aria-expanded={false}
       onClick={({ detail }) =>
         stores.view.setState({ timeline: true, timelineByKey: detail === 0 })
       }
     >
-      <ChartGantt size={16} aria-hidden />
+      <ChartGantt size={18} aria-hidden />
       <span>{t('timeline.tab')}</span>
     </button>
   );

@@ -5,8 +5,8 @@
 import { algorithmRegistry } from '../../algorithms/registry';
 import type { Session } from '../../session/types';
 import { pageStore } from '../state/stores/globalUiStore';
-import type { App, AppModeHandlers } from '../state/context/appContext';
-import { launchLatestOrFirstLesson } from '../features/lesson/lessonLauncher';
+import type { App } from '../state/context/appContext';
+import { launchLessonToContinue } from '../features/lesson/lessonLauncher';
 import { runLessonEditorAction } from '../features/lesson-editor/lazyLessonEditorLauncher';
 import {
   launchPresenterNotes,
@@ -33,20 +33,16 @@ import { createPlaybackDriver } from '../state/player/playbackDriver';
 import { createGestureState } from '../state/context/gestureState';
 import { takeUrlFragmentForReload } from '../lib/browserStorage';
 import { createRunStores } from '../state/stores/createRunStores';
-import { listenForNavigation, writePageUrl } from '../lib/pageUrl';
+import { listenForNavigation } from '../lib/pageUrl';
 import { createModeStore } from '../state/modes/modeStore';
 import { createRunAutosave } from '../state/persistence/runAutosave';
+import { keepSimulateRun } from './keepSimulateRun';
 import { namesNothing, openFromUrl } from './openFromUrl';
+import type { PageNavigation } from './pageNavigation';
+import { createPageNavigation } from './pageNavigation';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;
-
-const MODES: AppModeHandlers = {
-  resumeLesson: launchLatestOrFirstLesson,
-  openLessonEditor: runLessonEditorAction,
-  togglePresentation: loadAndTogglePresentationMode,
-  openSpeakerNotes: launchPresenterNotes,
-};
 
 /** Calls `callback` after `ms` of wall-clock time. Returns a function that cancels the call. */
 function schedule(ms: number, callback: () => void): () => void {
@@ -66,8 +62,6 @@ export function composeApp(session: Session): ComposedApp {
   const mode: App['mode'] = createModeStore(session, stores);
   /** False while the first URL has failed to open, because the default run behind it is not the user's. */
   let isOpen = false;
-  /** The URL of what is open, from when the user navigates away until the new URL has opened. */
-  let urlToRestore: string | null = null;
   const runAccess: RunOpenSaveApi = createRunOpenSaveApi({
     session,
     stores,
@@ -77,7 +71,7 @@ export function composeApp(session: Session): ComposedApp {
     compare: (runs, stays) => autosave.postponeUntil(launchComparison(app, runs, stays)),
     isOpen: () => isOpen,
     restoreAddress: () => {
-      if (urlToRestore !== null) writePageUrl('replace', urlToRestore);
+      navigation.restoreUrl();
       // The latest edit may not have been written to the URL yet.
       controls.changed('moved');
     },
@@ -127,32 +121,32 @@ export function composeApp(session: Session): ComposedApp {
     runAccess,
     algorithms: algorithmRegistry.map(({ id, name }) => ({ id, name })),
     mode,
-    modes: MODES,
+    modes: {
+      showPage: (page) => navigation.showPage(page),
+      followLink: (fragment) => navigation.followLink(fragment),
+      resumeLesson: launchLessonToContinue,
+      openLessonEditor: runLessonEditorAction,
+      togglePresentation: loadAndTogglePresentationMode,
+      openSpeakerNotes: launchPresenterNotes,
+    },
   };
+  const navigation: PageNavigation = createPageNavigation(app, autosave);
+  keepSimulateRun(app);
 
-  const navigate = (previousUrl: string): void => {
-    if (pageStore.getState().loadError === null) urlToRestore = previousUrl;
-    runAccess.cancelOpen();
-    void autosave.suspendDuring(async () => {
-      await openFromUrl(app);
-      if (pageStore.getState().loadError === null) urlToRestore = null;
-    });
-  };
   const start = async (): Promise<void> => {
     seekToEndOfFirstElection(session);
-    listenForNavigation(navigate);
+    listenForNavigation((previousUrl) => void navigation.handleNavigation(previousUrl));
     if (namesNothing(window.location)) {
       stores.player.setState({ playing: !prefersReducedMotion() });
       controls.changed('moved');
     } else {
       const savedFragment = takeUrlFragmentForReload(window.location.hash);
       await autosave.suspendDuring(() => openFromUrl(app, savedFragment));
+      if (pageStore.getState().index !== null) navigation.setPlaysOnReturn(!prefersReducedMotion());
     }
     isOpen = pageStore.getState().loadError === null;
     pageStore.subscribe(({ loadError }, before) => {
-      if (loadError !== null || before.loadError === null) return;
-      isOpen = true;
-      urlToRestore = null;
+      if (loadError === null && before.loadError !== null) isOpen = true;
     });
     window.addEventListener('pagehide', autosave.saveBeforeUnload);
   };

@@ -2,7 +2,6 @@
 import { pageActionTexts } from '../state/actions/pageActions';
 import { noticeTexts } from '../../i18n/en/notices';
 import { initialPageTexts } from '../../i18n/en/initialPage';
-import { iconLabelTexts } from '../../i18n/en/iconLabels';
 import { stageTexts } from '../../i18n/en/clusterView';
 import type { TranslationTable } from '../../i18n/initTranslations';
 import { initTranslations } from '../../i18n/initTranslations';
@@ -10,7 +9,6 @@ import { initTranslations } from '../../i18n/initTranslations';
 /** The texts needed before any panel or dialog is opened. */
 const initialTexts: TranslationTable = {
   ...initialPageTexts,
-  ...iconLabelTexts,
   ...stageTexts,
   ...pageActionTexts,
   ...noticeTexts,

@@ -2,8 +2,6 @@
  * Components that load on first use and are prefetched once the page is idle. A failed load is
  * retried on the next use and does not affect the run.
  */
-import type { BugDescription } from '../../engine/protocol';
-import { pageStore } from '../state/stores/globalUiStore';
 import type { App } from '../state/context/appContext';
 import { loadLinkCodec } from '../state/persistence/openAndSaveRuns';
 import { loadLessonEditor } from '../features/lesson-editor/lazyLessonEditorLauncher';
@@ -27,6 +25,8 @@ const loaders = {
   pageMenu: loadPageMenu,
   panels: () => import('../features/inspector/InspectorPanels'),
   timeline: () => import('../features/timeline/Timeline'),
+  learn: () => import('../features/learn/LearnPage'),
+  teach: () => import('../features/teach/TeachPage'),
   dialogs: () => import('./DialogHost'),
   time: loadPlaybackDialog,
   link: loadLinkCodec,
@@ -35,15 +35,8 @@ const loaders = {
   writing: loadLessonEditor,
   compare: loadComparisonPage,
   atRest: () => import('./printingAndOfflineSetup'),
-  exercise: () => import('../features/exercise/ExerciseDialog'),
-  export: () => import('../features/export/ExportDialog'),
-  solution: () => import('../features/export/SolutionDialog'),
-  exams: () => import('../features/worksheet/ExamDialogs'),
-  charts: () => import('../features/export/exportCharts'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
-  breakIt: () => import('../features/counterexample/BreakItDialog'),
   violation: () => import('../features/counterexample/ViolationPanel'),
-  answers: () => import('../features/grading/GradingDialog'),
 };
 
 /** The speaker notes window is a separate page. */
@@ -52,6 +45,8 @@ export const loadSpeakerNotesPage = () => import('../features/present/PresenterN
 export const LazyProgramEditor = createLazyComponent(
   async () => (await loadProgramEditor()).ProgramEditor,
 );
+export const LazyLearnPage = createLazyComponent(async () => (await loaders.learn()).LearnPage);
+export const LazyTeachPage = createLazyComponent(async () => (await loaders.teach()).TeachPage);
 export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
 export const LazyInspectorPanels = createLazyComponent(
   async () => (await loaders.panels()).InspectorPanels,
@@ -67,49 +62,19 @@ export const LazyLessonEditorDock = createLazyComponent(
 export const LazyComparisonPage = createLazyComponent(
   async () => (await loaders.compare()).ComparisonPage,
 );
-export const LazyGuaranteesDialog = createLazyComponent(
-  async () => (await loaders.compare()).GuaranteesDialog,
-);
 export const LazyBugBanner = createLazyComponent(
   async () => (await loaders.bugBanner()).BugBannerWithActions,
-);
-export const LazyBreakItDialog = createLazyComponent(
-  async () => (await loaders.breakIt()).BreakItDialog,
 );
 export const LazyViolationPanel = createLazyComponent(
   async () => (await loaders.violation()).ViolationPanel,
 );
-export const LazyGradingDialog = createLazyComponent(
-  async () => (await loaders.answers()).GradingDialog,
-);
-export const LazyExerciseDialog = createLazyComponent(
-  async () => (await loaders.exercise()).ExerciseDialog,
-);
-export const LazySolutionDialog = createLazyComponent(
-  async () => (await loaders.solution()).SolutionDialog,
-);
-export const LazyWorksheetDialog = createLazyComponent(
-  async () => (await loaders.exams()).WorksheetDialog,
-);
-export const LazyQuizExportDialog = createLazyComponent(
-  async () => (await loaders.exams()).QuizExportDialog,
-);
-export const LazyExportDialog = createLazyComponent(
-  async () => (await loaders.export()).ExportDialog,
-);
-
-/** If the search fails to load, its dialog still opens, and reports the failure. */
-export function loadAndSearchWithBug(app: App, bug: BugDescription): void {
-  loaders.breakIt().then(
-    ({ searchWithBug }) => searchWithBug(app, bug),
-    () => pageStore.setState({ dialog: 'breakIt' }),
-  );
-}
 
 /** Prefetches all lazy modules when the browser is idle. */
 export function prefetchLazyModulesWhenIdle(app: App): void {
   const fetchAll = async (): Promise<void> => {
     await prefetchChunks(Object.values(loaders));
+    const dialogs = await loaders.dialogs().catch(() => null);
+    await prefetchChunks(Object.values(dialogs?.dialogLoaders ?? {}));
     // If this fails, the next page load tries again.
     const idleSetup = await loaders.atRest().catch(() => null);
     await idleSetup?.setUpPrintingAndOffline(app);

@@ -29,6 +29,8 @@ import { scenarioLibraryTexts } from '../../i18n/en/scenarioLibrary';
 import { timelineTexts } from '../../i18n/en/timeline';
 import { legendTexts } from '../../i18n/en/legend';
 import { logGridTexts } from '../../i18n/en/logGrid';
+import { learnTexts } from '../../i18n/en/learn';
+import { teachTexts } from '../../i18n/en/teach';
 import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
 import { offlineTexts } from '../../i18n/en/offline';
@@ -43,7 +45,6 @@ import { printTexts } from '../../i18n/en/print';
 import { screenReaderTexts } from '../../i18n/en/screenReader';
 import { pendingEventTexts } from '../../i18n/en/pendingEvents';
 import { settingsTexts } from '../../i18n/en/settings';
-import { iconLabelTexts } from '../../i18n/en/iconLabels';
 import { stageTexts } from '../../i18n/en/clusterView';
 import { timeNavigationTexts } from '../../i18n/en/timeNavigation';
 import { loadErrorTexts } from '../../i18n/en/loadError';
@@ -56,7 +57,6 @@ import { programEditorTexts } from '../../i18n/en/programEditor';
 
 const catalog: { readonly [key: string]: string } = {
   ...initialPageTexts,
-  ...iconLabelTexts,
   ...stageTexts,
   ...pageActionTexts,
   ...detailsPanelTexts,
@@ -64,6 +64,8 @@ const catalog: { readonly [key: string]: string } = {
   ...topologyTexts,
   ...legendTexts,
   ...logGridTexts,
+  ...learnTexts,
+  ...teachTexts,
   ...menuTexts,
   ...noticeTexts,
   ...offlineTexts,

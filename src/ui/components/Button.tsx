@@ -20,8 +20,6 @@ export interface ButtonProps {
   readonly iconSize?: number;
   /** Shown next to the icon. Without children, the button is icon-only. */
   readonly children?: ReactNode;
-  /** A short label shown under the icon on phones, which have no hover tooltips. */
-  readonly iconLabel?: string;
   /** The keyboard shortcut for the same action. */
   readonly shortcut?: Shortcut;
   /** The tooltip text. Defaults to `label`. */
@@ -89,11 +87,6 @@ export function Button(props: ButtonProps | TextButtonProps): ReactNode {
     >
       {Icon !== undefined && <Icon size={props.iconSize ?? (icon ? 20 : 18)} aria-hidden />}
       {children}
-      {icon && props.iconLabel !== undefined && (
-        <span className="button__word" aria-hidden>
-          {props.iconLabel}
-        </span>
-      )}
     </button>
   );
 }

@@ -5,7 +5,7 @@
 import { Check, ChevronRight } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, FocusEvent, ReactNode, RefObject } from 'react';
-import { useLayoutEffect } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import {
   Header,
   Keyboard,
@@ -18,6 +18,8 @@ import {
   Text,
 } from 'react-aria-components';
 import { getZoomCorrectedBoundingRect } from '../lib/cssZoom';
+import type { ButtonProps } from './Button';
+import { Button } from './Button';
 import { BOTTOM_SHEET_BREAKPOINT_PX } from './usePopoverPlacement';
 import './menu.css';
 
@@ -196,5 +198,32 @@ export function MenuPopover(props: MenuPopoverProps): ReactNode {
         </Menu>
       </Popover>
     </MenuTrigger>
+  );
+}
+
+export interface DropdownButtonProps extends Omit<ButtonProps, 'onPress'> {
+  /** The menu's items. */
+  readonly items: ReactNode;
+}
+
+/** A button with a menu of its own. */
+export function DropdownButton({ items, ...button }: DropdownButtonProps): ReactNode {
+  const trigger = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button
+        {...button}
+        ref={trigger}
+        opensMenu
+        expanded={isOpen}
+        onPress={() => setOpen(!isOpen)}
+      />
+      {isOpen && (
+        <MenuPopover label={button.label} triggerRef={trigger} onClose={() => setOpen(false)}>
+          {items}
+        </MenuPopover>
+      )}
+    </>
   );
 }

@@ -15,6 +15,7 @@ export type StorageKey =
   | 'name'
   | 'programLanguage'
   | 'ownHomework'
+  | `completed.${string}`
   | `homework.${string}`
   | `lesson.${string}`
   | `passed.${string}`

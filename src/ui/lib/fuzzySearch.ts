@@ -6,8 +6,6 @@ export interface SearchDocument {
   readonly title: string;
   /** Additional keywords, which rank lower than the title. */
   readonly more?: string;
-  /** A value below 1 ranks the item after others that match equally well. */
-  readonly weight?: number;
 }
 
 /** Typo tolerance and stemming do not apply to words shorter than this. */
@@ -34,7 +32,6 @@ export function createFuzzySearch<T>(
       boost: { title: 4 },
       prefix: true,
       fuzzy: (word) => (word.length >= MIN_FUZZY_LENGTH ? 0.25 : false),
-      boostDocument: (id) => documents[Number(id)]?.weight ?? 1,
     },
   });
   const documents = items.map((item, id) => ({ ...toDocument(item), id }));

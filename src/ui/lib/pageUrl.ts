@@ -15,15 +15,39 @@ export function getUrlWithFragment(fragment: string): string {
 }
 
 /**
- * True if the URL names a lesson, a homework submission or a practice topic. If the URL also
- * contains a run, the run takes precedence.
+ * True if the URL names a lesson, a lecture, a homework submission or a practice topic. If the URL
+ * also contains a run, the run takes precedence.
  */
 export const isLessonUrl = ({ hash, search }: Pick<Location, 'hash' | 'search'>): boolean =>
-  /^#(l=|h=|practice)/.test(hash) || (hash.length <= 1 && /[?&]lesson=/.test(search));
+  /^#([lh]=|(learn|lecture|practice)=[^&])/.test(hash) ||
+  (hash.length <= 1 && /[?&]lesson=/.test(search));
+
+/** The views that list material and show no run. */
+export type IndexView = 'learn' | 'practice' | 'teach';
+
+export const findIndexView = ({ hash }: Pick<Location, 'hash'>): IndexView | null =>
+  (/^#(learn|practice|teach)=?(&|$)/.exec(hash)?.[1] as IndexView | undefined) ?? null;
+
+export const CODE_FRAGMENT = '#code';
+
+/** True if the URL names something that the link of a run could not bring back. */
+export const namesPageOrMaterial = (location: Pick<Location, 'hash' | 'search'>): boolean =>
+  isLessonUrl(location) ||
+  findIndexView(location) !== null ||
+  location.hash === CODE_FRAGMENT ||
+  findAssignmentId(location) !== null;
 
 /** Returns the ID in a link such as `#assignment=bully`, or null for any other link. */
 export const findAssignmentId = ({ hash }: Pick<Location, 'hash'>): string | null =>
   /^#assignment=([^&]*)/.exec(hash)?.[1] ?? null;
+
+/** A program's run has the same URL on Simulate and on Code, so its history entry says which it was. */
+export interface RunHistoryState {
+  readonly showsCode: boolean;
+}
+
+export const readRunHistoryState = (): Partial<RunHistoryState> =>
+  (window.history.state as RunHistoryState | null) ?? {};
 
 /** Changes the URL without opening anything. `push` adds a history entry. */
 export function writePageUrl(how: 'push' | 'replace', url: string, state: unknown = null): void {

@@ -69,6 +69,8 @@ const DISABLED_RUN_ACCESS: RunOpenSaveApi = {
 };
 
 const DISABLED_MODES: AppModeHandlers = {
+  showPage: throwUnsupported,
+  followLink: throwUnsupported,
   resumeLesson: throwUnsupported,
   openLessonEditor: throwUnsupported,
   togglePresentation: throwUnsupported,

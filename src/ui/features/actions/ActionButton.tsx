@@ -28,7 +28,7 @@ export function ActionButton({
   hideShortcut,
   ...overrides
 }: Props): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
   const app = useApp();
   useSessionTick();
   const { icon, blocked, go, keys } = getPageAction(id);
@@ -40,7 +40,6 @@ export function ActionButton({
       {...(showLabel === true && { children: label })}
       {...(hideShortcut !== true && keys.length > 0 && { shortcut: getActionShortcut(id) })}
       disabledReason={blockedReason === null ? null : t(blockedReason)}
-      {...(i18n.exists(`word.${id}`) && { iconLabel: t(`word.${id}`) })}
       onPress={() => go(app, '')}
       {...overrides}
       label={label}

@@ -1,5 +1,5 @@
-/** The one-click faults below the cluster view, and the buttons that repair them. */
-import { Power, PowerOff, Scissors, X } from 'lucide-react';
+/** The fault palette: the one-click faults, the buttons that repair them, the other faults, and undo. */
+import { Ellipsis, Power, PowerOff, Scissors, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -10,6 +10,8 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { showNotice } from '../../state/stores/noticeStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';
+import { MenuButton } from '../menus/MenuButton';
+import { ActionButton } from './ActionButton';
 import { chooseNodesToPartitionOff } from './chooseNodesToPartitionOff';
 
 /**
@@ -23,7 +25,14 @@ export function FaultButtons({ offersRestart }: { readonly offersRestart: boolea
   const { world } = session;
   const crash = getQuickAction('crash');
   const crashed = offersRestart ? world.ids.filter((id) => !world.node(id).up) : [];
-  const { icon: healIcon } = getPageAction('heal');
+  const isPartitioned = world.groups.length > 1;
+  const heal: FaultButtonProps = {
+    label: t('button.heal'),
+    tip: t('faults.healTip'),
+    icon: getPageAction('heal').icon!,
+    shortcut: getActionShortcut('heal'),
+    onPress: () => controls.act({ do: 'heal' }),
+  };
   return (
     <div className="faults" role="group" aria-label={t('faults.group')}>
       <FaultButton
@@ -33,15 +42,8 @@ export function FaultButtons({ offersRestart }: { readonly offersRestart: boolea
         reasonKey={crash.appliesTo(session, null) ? null : 'faults.noLeader'}
         onPress={() => controls.intervene(crash, null)}
       />
-      <PartitionButton />
-      <FaultButton
-        label={t('button.heal')}
-        tip={t('faults.healTip')}
-        {...(healIcon !== undefined && { icon: healIcon })}
-        shortcut={getActionShortcut('heal')}
-        reasonKey={hasCutLinksOrBlockedMessages(session) ? null : 'faults.connected'}
-        onPress={() => controls.act({ do: 'heal' })}
-      />
+      <PartitionButton heal={isPartitioned ? heal : null} />
+      {!isPartitioned && hasCutLinksOrBlockedMessages(session) && <FaultButton {...heal} />}
       {crashed.length > 0 && (
         <FaultButton
           label={t('faults.restart', { node: crashed[0], count: crashed.length })}
@@ -50,12 +52,31 @@ export function FaultButtons({ offersRestart }: { readonly offersRestart: boolea
           onPress={() => controls.act({ do: 'restart', node: crashed })}
         />
       )}
+      <MenuButton
+        menu="faults"
+        variant="outlined"
+        className="faults__more"
+        label={t('faults.more')}
+        tip={t('faults.moreTip')}
+        icon={Ellipsis}
+      >
+        <span>{t('faults.more')}</span>
+      </MenuButton>
+      <div className="faults__undo" data-empty={!controls.canUndo() && !controls.canRedo()}>
+        <ActionButton action="undo">
+          <span>{t('button.undo')}</span>
+        </ActionButton>
+        <ActionButton action="redo" iconSize={18} />
+      </div>
     </div>
   );
 }
 
-/** While the Partition tool is active, this button turns it off, because touch screens have no Esc key. */
-function PartitionButton(): ReactNode {
+/**
+ * Becomes the `heal` button while the network is partitioned. While the Partition tool is active, it
+ * turns the tool off, because touch screens have no Esc key.
+ */
+function PartitionButton({ heal }: { readonly heal: FaultButtonProps | null }): ReactNode {
   const { t } = useTranslation();
   const { session, controls, stores } = useApp();
   const isDrawing = useStore(stores.tool, ({ tool }) => tool === 'knife');
@@ -63,7 +84,7 @@ function PartitionButton(): ReactNode {
     const stopDrawing = (): void => selectPointerTool(stores.tool, 'hand');
     return <FaultButton label={t('faults.stopDrawing')} icon={X} onPress={stopDrawing} />;
   }
-  const { groups, ids } = session.world;
+  if (heal !== null) return <FaultButton {...heal} />;
   const partition = (): void => {
     const { world, algorithm } = session;
     const usesService = algorithm.presentation.kinds?.[algorithm.candidates]?.place === 'main';
@@ -77,9 +98,7 @@ function PartitionButton(): ReactNode {
       label={t('faults.partition')}
       tip={t('faults.partitionTip')}
       icon={Scissors}
-      reasonKey={
-        ids.length < 2 ? 'faults.oneNode' : groups.length > 1 ? 'faults.partitioned' : null
-      }
+      reasonKey={session.world.ids.length < 2 ? 'faults.oneNode' : null}
       onPress={partition}
     />
   );

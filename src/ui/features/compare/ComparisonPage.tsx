@@ -20,7 +20,7 @@ import { useCaption } from '../caption/useCaption';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { ToastNotices } from '../notices/ToastNotices';
 import { Button } from '../../components/Button';
-import { MoreButton } from '../menus/MoreButton';
+import { useDocumentTitle } from '../../lib/useDocumentTitle';
 import { NodeCountPicker, SeedField } from '../settings/RunSetupPickers';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import {
@@ -131,12 +131,10 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
   const isLesson = useStore(now.own.stores.lesson, ({ active }) => active !== null);
   const names = now.sides.map(({ short }) => short);
   const title = t('compare.names', { names });
-  useEffect(() => {
-    document.title = `${title} – ${t('app.name')}`;
-  }, [title, t]);
+  useDocumentTitle(title);
   return (
-    <header className="title-row compare__title">
-      <h1 className="title-row__name">{title}</h1>
+    <section className="title-row compare__title" aria-label={t('title.toolbar')}>
+      <h1>{title}</h1>
       <div className="title-row__wide">
         <NodeCountPicker />
         <SeedField />
@@ -152,7 +150,6 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
         <ActionButton action="share" showLabel className="button--told" />
         <ActionButton action="present" showLabel className="button--told" />
       </div>
-      <MoreButton />
       {/* A comparison opened by a lesson is closed by leaving the lesson. */}
       {!isLesson && (
         <Button variant="outlined" label={t('compare.leave')} icon={X} onPress={now.leave}>
@@ -160,7 +157,7 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
           <span className="visually-hidden"> {t('compare.leaveWhat')}</span>
         </Button>
       )}
-    </header>
+    </section>
   );
 }
 

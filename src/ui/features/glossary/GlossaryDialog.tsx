@@ -1,10 +1,11 @@
 /** The Glossary dialog: all entries in alphabetical order, with a search field. */
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { glossaryQueryStore } from './glossaryRequest';
 import './glossary.css';
 
 registerUiTranslations(glossaryTexts);
@@ -13,7 +14,8 @@ const IDS = Object.keys(glossaryPhrases);
 
 export function GlossaryDialog(): ReactNode {
   const { t, i18n } = useTranslation();
-  const [typed, setInput] = useState('');
+  const [typed, setInput] = useState(glossaryQueryStore.getState);
+  useEffect(() => glossaryQueryStore.setState(''), []);
   const query = typed.trim().toLowerCase();
   const entries = IDS.map((id) => ({
     id,

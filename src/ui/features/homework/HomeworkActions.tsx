@@ -13,7 +13,7 @@ import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLaunc
 
 registerUiTranslations(instructorTexts);
 
-async function openGrading(loaded: LoadedLesson, id: string): Promise<void> {
+export async function openGrading(loaded: LoadedLesson, id: string): Promise<void> {
   const { setLessonToGrade } = await import('../grading/gradingStore');
   setLessonToGrade({ id, title: loaded.lesson.title, load: async () => loaded }, true);
   pageStore.setState({ dialog: 'answers' });

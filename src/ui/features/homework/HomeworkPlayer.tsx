@@ -11,7 +11,8 @@ import { useApp } from '../../state/context/appContext';
 import { findSavedWork, homeworkStore, saveWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { AnswerField } from '../lesson/AnswerField';
-import { goToLessonScene, leaveLesson } from '../lesson/lessonController';
+import { goToLessonScene } from '../lesson/lessonController';
+import { exitLesson } from '../lesson/lessonMode';
 import { LessonHeader } from '../lesson/LessonHeader';
 import { ExploreButton } from '../lesson/LessonPlayerPanel';
 import { LessonText } from '../lesson/LessonText';
@@ -103,7 +104,7 @@ function StudentStatus({
     return (
       <p className="lesson__status">
         <span>{t('student.preview')}</span>
-        <Button className="lesson__see" onPress={() => leaveLesson(app)}>
+        <Button className="lesson__see" onPress={() => exitLesson(app)}>
           {t('student.endPreview')}
         </Button>
       </p>

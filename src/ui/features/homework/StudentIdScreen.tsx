@@ -14,7 +14,7 @@ import {
   loadStudentWork,
 } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { leaveLesson } from '../lesson/lessonController';
+import { exitLesson } from '../lesson/lessonMode';
 import { LessonText } from '../lesson/LessonText';
 import { openLessonInstance } from '../lesson/openLessonInstance';
 
@@ -111,7 +111,7 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
         <Button submits variant="primary">
           {startLabel}
         </Button>
-        <Button variant="outlined" onPress={() => (current === null ? leaveLesson(app) : onDone())}>
+        <Button variant="outlined" onPress={() => (current === null ? exitLesson(app) : onDone())}>
           {t('student.cancel')}
         </Button>
       </div>

@@ -9,6 +9,8 @@ import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { hasRounds } from '../../../narration/rounds';
 import { useApp } from '../../state/context/appContext';
+import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+import { CourseInvitation } from '../syllabus/CourseInvitation';
 import { OverviewAnswer } from './OverviewAnswerSection';
 import { OverviewElection } from './OverviewElectionSection';
 import { OverviewFormulas } from './OverviewFormulasSection';
@@ -35,6 +37,7 @@ export function OverviewPanel(): ReactNode {
           {!isExercise && <OverviewFormulas />}
         </OverviewLogs>
       </Fragment>
+      {session.scenario === DEFAULT_SCENARIO && <CourseInvitation />}
     </div>
   );
 }

@@ -38,7 +38,7 @@ import {
 import { formatPhrase } from '../../../narration/phraseFormat';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
-const COMPACT_BREAKPOINT_PX = 600;
+const COMPACT_BREAKPOINT_PX = 400;
 
 function useLeaderBarFormatters(): LeaderBarFormatters {
   const { t, i18n } = useTranslation();

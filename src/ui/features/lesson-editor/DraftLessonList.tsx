@@ -1,34 +1,17 @@
 /** Lists the draft lessons stored on this device, to open or delete them. */
-import { Plus, Trash2 } from 'lucide-react';
+import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useId, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/appContext';
-import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
-import { isEditingLesson } from '../../state/stores/lessonStore';
-import { draftStore, getLessonDisplayTitle, offerToRestoreDraft } from './draftStoreInstance';
-import { toggleLessonEditor } from './toggleLessonEditor';
-import { browserDraftStorage } from './browserDraftStorage';
-import { listStoredDrafts, loadDraft } from './draftStorage';
-
-/** Rereads the stored drafts whenever storage may have changed. */
-function useStoredDrafts(): ReturnType<typeof listStoredDrafts> {
-  const revision = useStore(draftStore.store, (state) => state.revision);
-  // oxlint-disable-next-line react-hooks/exhaustive-deps -- the storage changes with every revision
-  return useMemo(() => listStoredDrafts(browserDraftStorage), [revision]);
-}
+import { deleteStoredDraft, draftStore, getLessonDisplayTitle } from './draftStoreInstance';
+import { useStoredDrafts } from './useStoredDrafts';
+import '../../components/entry.css';
 
 export function DraftLessonList({ onOpened }: { readonly onOpened: () => void }): ReactNode {
   const { t } = useTranslation();
   const { covers, damaged } = useStoredDrafts();
   const open = useStore(draftStore.store, (state) => state.id);
-  const discard = (id: string): void => {
-    const draft = loadDraft(browserDraftStorage, id)?.draft;
-    draftStore.throwAway(id);
-    if (draft !== undefined) offerToRestoreDraft(draft);
-  };
   return (
     <>
       <ul className="writing__kept">
@@ -58,7 +41,7 @@ export function DraftLessonList({ onOpened }: { readonly onOpened: () => void })
                 label={t('writing.throwAway', { title })}
                 icon={Trash2}
                 iconSize={16}
-                onPress={() => discard(id)}
+                onPress={() => deleteStoredDraft(id)}
               />
             </li>
           );
@@ -66,32 +49,5 @@ export function DraftLessonList({ onOpened }: { readonly onOpened: () => void })
       </ul>
       {damaged.length > 0 && <p>{t('writing.damaged', { count: damaged.length })}</p>}
     </>
-  );
-}
-
-/** The draft list as shown in the library, with a button to start a new lesson. */
-export function DraftLessonsSection(): ReactNode {
-  const { t } = useTranslation();
-  const app = useApp();
-  const id = useId();
-  const open = (): void => {
-    closeDialogAndFocusCaption();
-    if (!isEditingLesson(app.stores.lesson.getState())) toggleLessonEditor(app);
-  };
-  return (
-    <section aria-labelledby={id}>
-      <h3 id={id}>{t('writing.others')}</h3>
-      <DraftLessonList onOpened={open} />
-      <Button
-        variant="outlined"
-        icon={Plus}
-        onPress={() => {
-          draftStore.begin();
-          open();
-        }}
-      >
-        {t('writing.new')}
-      </Button>
-    </section>
   );
 }

@@ -60,7 +60,7 @@ export function DraftSceneList(): ReactNode {
           <Button
             variant="outlined"
             icon={Search}
-            onPress={() => pageStore.setState({ dialog: 'lessons' })}
+            onPress={() => pageStore.setState({ dialog: 'scenarios' })}
           >
             {t('writing.findScenario')}
           </Button>

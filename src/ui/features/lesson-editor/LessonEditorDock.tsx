@@ -3,7 +3,7 @@
  */
 import { Pencil, Play, Plus, Redo2, Undo2, X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
-import { useEffect, useLayoutEffect, useState } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -25,14 +25,14 @@ import { LessonExportPanel } from './LessonExportPanel';
 import { DraftSceneList } from './DraftSceneList';
 import { playDraftLesson, useHideEditorWhilePresenting } from './playDraft';
 import { buildLessonDocument, getDefaultLessonTitle } from './buildLesson';
-import { closePicker, openPicker, pickerStore } from './pickerStore';
+import { closePicker, exportPanelStore, openPicker, pickerStore } from './pickerStore';
 import { QuestionPicker } from './QuestionPicker';
 import { openHomeworkEditor, toggleLessonEditor } from './toggleLessonEditor';
 import { useEditorTexts } from './useEditorTexts';
 import './lessonEditor.css';
 import './homeworkEditor.css';
 
-export { DraftLessonsSection } from './DraftLessonList';
+export * from './storedDraftActions';
 export { addLibraryScenarioToLesson, addSceneToLesson } from './addScenes';
 
 export const EDITOR_ACTIONS = {
@@ -46,7 +46,8 @@ registerUiTranslations(lessonEditorTexts);
 export function LessonEditorDock(): ReactNode {
   const { t } = useEditorTexts();
   useHideEditorWhilePresenting();
-  const [isExporting, setExporting] = useState(false);
+  const isExporting = useStore(exportPanelStore).isOpen;
+  const setExporting = (isOpen: boolean): void => exportPanelStore.setState({ isOpen });
   const id = useStore(draftStore.store, (state) => state.id);
   const draft = useStore(draftStore.store, (state) => state.draft);
   useEffect(() => {

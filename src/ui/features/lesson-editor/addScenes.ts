@@ -20,6 +20,7 @@ import { generateRandomId } from '../../lib/randomId';
 import { associateScenarioWithDraftScene } from './openSceneOnStage';
 import { draftStore, getLessonDisplayTitle } from './draftStoreInstance';
 import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './chooseSceneTimeRange';
+import { exportPanelStore } from './pickerStore';
 import { suggestSceneTitle } from './suggestSceneTitle';
 import { openLessonEditorPanel } from '../../state/actions/editorActions';
 
@@ -131,6 +132,7 @@ async function captureAndAppend(app: App): Promise<void> {
   associateScenarioWithDraftScene(scenario, scene.key);
   appendScene(scene);
   draftStore.openScene(scene.key);
+  exportPanelStore.setState({ isOpen: false });
   openLessonEditorPanel(app);
   // While a lesson is playing, the editor is hidden, so show a notification to confirm that the
   // scene was added.

@@ -6,11 +6,12 @@ import { createStore } from 'zustand/vanilla';
 import type { LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
 import { EMPTY_LESSON_DRAFT } from './lessonDraft';
-import type { DraftStorage, StoredDraft } from './draftStorage';
+import type { DraftStorage } from './draftSummaries';
+import { listStoredDrafts } from './draftSummaries';
+import type { StoredDraft } from './draftStorage';
 import {
   incrementVersionVector,
   compareWithStoredVersion,
-  listStoredDrafts,
   saveDraft,
   loadDraft,
   deleteDraft,
@@ -25,8 +26,6 @@ export interface DraftStoreState extends StoredDraft {
   readonly isSaved: boolean;
   /** A pending notice about another tab's changes to this draft, or null. */
   readonly told: 'takenOver' | 'apart' | null;
-  /** Incremented whenever the stored drafts may have changed. */
-  readonly revision: number;
 }
 
 const UNDO_MAX = 200;
@@ -62,7 +61,6 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle }: DraftSt
     future: [],
     isSaved: true,
     told: null,
-    revision: 0,
   }));
   const { getState: get, setState: set } = store;
   /** The last edited field and the time of that edit. */
@@ -73,7 +71,7 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle }: DraftSt
    * lesson.
    */
   const persist = (draft: LessonDraft, change: Partial<DraftStoreState>): void => {
-    const { id, seen, revision } = get();
+    const { id, seen } = get();
     const storedVersion = compareWithStoredVersion(storage, { id, seen });
     const hasConflict = storedVersion === 'newer' || storedVersion === 'apart';
     const local: StoredDraft = {
@@ -85,7 +83,7 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle }: DraftSt
     if (hasConflict) storage.discardUnsaved(id);
     const isSaved = saveDraft(storage, local, now());
     const told = hasConflict ? 'apart' : get().told;
-    set({ ...change, ...local, isSaved, told, revision: revision + 1 });
+    set({ ...change, ...local, isSaved, told });
   };
 
   /** Consecutive quick changes to the same `field` are undone together. */
@@ -108,8 +106,7 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle }: DraftSt
 
   /** Picks up changes from other tabs, and retries a failed save. */
   const syncWithStorage = (): void => {
-    const { id, seen, draft, past, revision, isSaved } = get();
-    set({ revision: revision + 1 });
+    const { id, seen, draft, past, isSaved } = get();
     const storedVersion = compareWithStoredVersion(storage, { id, seen });
     if (storedVersion === 'newer') {
       storage.discardUnsaved(id);
@@ -166,7 +163,6 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle }: DraftSt
       if (!get().isSaved) persist(get().draft, {});
       else if (compareWithStoredVersion(storage, get()) === 'same')
         saveDraft(storage, get(), now());
-      set({ revision: get().revision + 1 });
     },
     throwAway(id: string): void {
       deleteDraft(storage, id);

@@ -9,7 +9,8 @@ import { createDraftStore } from './createDraftStore';
 import type { DraftScene } from './lessonDraft';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import { browserDraftStorage as storage } from './browserDraftStorage';
-import { listStoredDrafts, loadDraft } from './draftStorage';
+import { loadDraft } from './draftStorage';
+import { listStoredDrafts } from './draftSummaries';
 
 const browser = installFakeBrowser();
 

@@ -8,6 +8,7 @@ import { sanitizeSingleLineText } from './lessonDraft';
 import { createDraftStore } from './createDraftStore';
 import { readSessionStorage, watchOtherTabs, writeSessionStorage } from '../../lib/browserStorage';
 import { browserDraftStorage, DRAFT_KEY_PREFIX } from './browserDraftStorage';
+import { loadDraft } from './draftStorage';
 import type { DraftScene, LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
 import type { DraftSceneChange } from './draftEdits';
@@ -29,8 +30,11 @@ export function getSceneDisplayTitle({ key, title }: DraftScene): string {
   return title.trim() || i18next.t('writing.sceneNumber', { number, context: mode ?? '' });
 }
 
-/** Shows a notification that a draft was deleted, with a button to restore it. */
-export function offerToRestoreDraft(draft: LessonDraft): void {
+/** Shows a notification with a button that restores the draft. */
+export function deleteStoredDraft(id: string): void {
+  const draft = loadDraft(browserDraftStorage, id)?.draft;
+  draftStore.throwAway(id);
+  if (draft === undefined) return;
   const way = { key: 'writing.bringBack', go: () => draftStore.begin(draft) };
   const values = { title: getLessonDisplayTitle(draft) };
   showNotice({ key: 'writing.thrownAway', values, tone: 'info', way });

@@ -8,6 +8,7 @@ import { isEditingLesson } from '../../state/stores/lessonStore';
 import { getDefaultLessonTitle } from './buildLesson';
 import { createHomeworkDraft, lessonToDraft } from './lessonDraft';
 import { draftStore, getDraftProgressId } from './draftStoreInstance';
+import { exportPanelStore } from './pickerStore';
 import { openLessonEditorPanel } from '../../state/actions/editorActions';
 
 /** Opens or closes the lesson editor. Also closes any lesson that is playing. */
@@ -21,6 +22,7 @@ export function toggleLessonEditor(app: App): void {
     offerCopy(active);
   }
   view.setState({ panel: null });
+  exportPanelStore.setState({ isOpen: false });
   if (isOpen) lesson.setState({ writing: false });
   else openLessonEditorPanel(app);
 }

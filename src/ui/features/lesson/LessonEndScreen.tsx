@@ -1,18 +1,17 @@
-/**
- * The screen after the last scene: a summary, the questions to review, and buttons for the next
- * lesson, the catalog or the user's own run.
- */
+/** The screen after the last scene: a summary, the questions to review, and what comes next. */
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { builtInLessons } from '../../state/catalog/lessons.precomputed';
+import { useCurrentPage } from '../../state/context/currentMode';
+import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { leaveLesson, restartLesson, goToLessonScene } from './lessonController';
+import { restartLesson, goToLessonScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
-import { openCatalogLesson } from './openCatalogOrFileLesson';
+import { exitLesson } from './lessonMode';
+import { NextActivities } from '../syllabus/NextActivities';
 
 export function LessonEndScreen({
   activeLesson,
@@ -22,32 +21,20 @@ export function LessonEndScreen({
   const app = useApp();
   const { t } = useTranslation();
   const { id, at } = activeLesson;
-  const position = builtInLessons.findIndex((one) => one.id === id);
-  const next = position < 0 ? undefined : builtInLessons[position + 1];
+  const page = useCurrentPage();
   return (
     <>
       <div className="lesson__body" data-scrolls>
         <Recap activeLesson={activeLesson} />
-        {next !== undefined && (
-          <>
-            <p>
-              {t('lesson.following')}: <strong>{next.title}</strong>
-            </p>
-            <Button variant="primary" onPress={() => void openCatalogLesson(app, next.id)}>
-              {t('lesson.following')}
-            </Button>
-          </>
+        {page === 'learn' ? (
+          <NextActivities after={{ kind: 'lesson', id }} isPrimary />
+        ) : (
+          <Button variant="primary" onPress={() => exitLesson(app)}>
+            {t(`lesson.backTo.${page}`)}
+          </Button>
         )}
-        <Button
-          variant={next === undefined ? 'primary' : 'outlined'}
-          onPress={() => leaveLesson(app)}
-        >
-          {t('lesson.home')}
-        </Button>
-        <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'lessons' })}>
-          {t('lesson.more')}
-        </Button>
         {activeLesson.instance === null &&
+          !isBuiltInLesson(id) &&
           activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
             <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'answers' })}>
               {t('key.answers')}
@@ -61,6 +48,11 @@ export function LessonEndScreen({
         <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
           {t('lesson.back')}
         </Button>
+        {page === 'learn' && (
+          <span className="lesson__on">
+            <Button onPress={() => exitLesson(app)}>{t('lesson.more')}</Button>
+          </span>
+        )}
       </footer>
     </>
   );

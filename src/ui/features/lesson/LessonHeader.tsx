@@ -1,12 +1,17 @@
 /** The top of the lesson player: the section, the scene's title, the progress and the close button. */
-import { X } from 'lucide-react';
+import { ChevronDown, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { LessonScene } from '../../../lessons';
+import { groupBy } from '../../../lib/groupBy';
 import { Button } from '../../components/Button';
+import { DropdownButton, MenuChoices } from '../../components/Menu';
+import { listStepStates, StepProgress } from '../../components/StepProgress';
 import { useApp } from '../../state/context/appContext';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { leaveLesson } from './lessonController';
-import { getLessonSections, getSectionTitleAt } from './lessonSections';
+import { goToLessonScene } from './lessonController';
+import { exitLesson } from './lessonMode';
+import { getSectionTitleAt } from './lessonSections';
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -30,21 +35,49 @@ export function LessonHeader({
       <p dir="auto" className="lesson__part">
         {part === '' ? title : part}
       </p>
-      {at < scenes.length && (
-        <p className="lesson__place">{t('lesson.place', { at: at + 1, of: scenes.length })}</p>
-      )}
+      {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
       {children}
-      <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => leaveLesson(app)} />
+      <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => exitLesson(app)} />
       <h2 dir="auto" className="lesson__title" id="lesson-title">
         {scenes[at]?.title ?? endTitle}
       </h2>
-      <div className="lesson__way" aria-hidden>
-        {getLessonSections(scenes, at).map((one, index) => (
-          <span key={index} style={{ flexGrow: one.scenes }}>
-            <span style={{ width: `${(100 * one.gone) / one.scenes}%` }} />
-          </span>
-        ))}
-      </div>
+      <StepProgress steps={listStepStates(at, scenes.length)} />
     </header>
+  );
+}
+
+interface SceneListProps {
+  readonly scenes: readonly LessonScene[];
+  readonly at: number;
+}
+
+/** The scene counter, which opens the list of scenes. */
+function SceneListButton({ scenes, at }: SceneListProps): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const place = t('lesson.place', { at: at + 1, of: scenes.length });
+  const sections = groupBy([...scenes.keys()], (index) => getSectionTitleAt(scenes, index));
+  const items = [...sections].map(([title, indexes]) => (
+    <MenuChoices
+      key={title}
+      label={title || t('lesson.scenes')}
+      choices={indexes.map((index) => ({
+        id: String(index),
+        label: `${index + 1}. ${scenes[index]!.title}`,
+      }))}
+      selected={String(at)}
+      onSelect={(id) => goToLessonScene(app, Number(id))}
+    />
+  ));
+  return (
+    <DropdownButton
+      className="lesson__place"
+      label={t('lesson.scenes')}
+      aria-label={t('lesson.sceneList', { place })}
+      items={items}
+    >
+      {place}
+      <ChevronDown size={16} aria-hidden />
+    </DropdownButton>
   );
 }

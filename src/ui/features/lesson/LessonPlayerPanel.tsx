@@ -31,16 +31,13 @@ import {
 } from './sceneDisplayRules';
 import { CheckAnswerButton, LessonSceneQuestion } from './SceneQuestion';
 import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
+import { NextActivities } from '../syllabus/NextActivities';
 import './lesson.css';
 import './focusedLayout.css';
 import './exerciseSheet.css';
 
 export { openLessonFromUrl, openReceipt } from './openLessonFromUrl';
-export {
-  resumeLatestLesson,
-  openCatalogLesson,
-  openLessonFromJsonText,
-} from './openCatalogOrFileLesson';
+export { openCatalogLesson, openLessonFromJsonText } from './openCatalogOrFileLesson';
 
 registerUiTranslations(lessonPlayerTexts);
 
@@ -60,6 +57,10 @@ export function LessonPlayerPanel(): ReactNode {
     <LessonView activeLesson={activeLesson} />
   );
 }
+
+/** Practice has no end screen, so its last answer offers what comes next. */
+const isPracticeAnswered = (active: ActiveLesson): boolean =>
+  isPractice(active) && active.at === active.loaded.scenes.length - 1 && active.response !== null;
 
 function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
   const app = useApp();
@@ -95,6 +96,9 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
         <>
           <div key={`${at} ${activeLesson.instance?.key}`} className="lesson__body" data-scrolls>
             <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
+            {isPracticeAnswered(activeLesson) && (
+              <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
+            )}
           </div>
           <LessonNavigation activeLesson={activeLesson} />
         </>

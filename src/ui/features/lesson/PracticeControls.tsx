@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { listPracticeResults, openAnotherInstance } from './openLessonInstance';
 
@@ -30,6 +29,7 @@ export function PracticeStatus({
   readonly activeLesson: ActiveLesson;
 }): ReactNode {
   const { t } = useTranslation();
+  const { modes } = useApp();
   const results = listPracticeResults(activeLesson);
   return (
     <p className="lesson__status">
@@ -38,7 +38,7 @@ export function PracticeStatus({
           ? t('lesson.practice')
           : t('lesson.tally', { right: results.filter(Boolean).length, all: results.length })}
       </span>
-      <Button className="lesson__see" onPress={() => pageStore.setState({ dialog: 'practice' })}>
+      <Button className="lesson__see" onPress={() => void modes.followLink('#practice')}>
         {t('lesson.topics')}
       </Button>
     </p>

@@ -16,7 +16,8 @@ import { findSavedWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { getLessonAsWritten, isAwaitingAnswer } from '../../state/stores/lessonStore';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
-import { saveLessonProgress } from '../../state/stores/lessonProgress';
+import { markCompleted } from '../../state/stores/completedActivities';
+import { isBuiltInLesson, saveLessonProgress } from '../../state/stores/lessonProgress';
 import {
   isHomework,
   isStudentHomework,
@@ -26,10 +27,7 @@ import {
 import { updateLessonProgress } from './sceneProgress';
 import { enterLessonMode } from './lessonMode';
 
-/**
- * Opens a lesson at scene `at`, and remembers the current run so that leaving the lesson restores
- * it.
- */
+/** Opens a lesson at scene `at`. */
 export function openLesson(
   shown: App,
   loaded: LoadedLesson,
@@ -95,8 +93,13 @@ interface OpenSceneOptions {
 type OpenedLesson = Pick<ActiveLesson, 'loaded' | 'instance' | 'id' | 'tried'>;
 
 function saveProgress({ loaded, instance, id, tried }: OpenedLesson, at: number): void {
+  if (instance?.purpose === 'practice') {
+    const isAnswered = loaded.lesson.scenes.every(({ ask }, index) => !ask || index in tried);
+    if (isAnswered) markCompleted({ kind: 'practice', id });
+  }
   if (instance?.purpose === 'practice' || instance?.key === null) return;
   const key = instance?.purpose === 'lesson' ? { key: instance.key } : {};
+  if (at >= loaded.scenes.length && isBuiltInLesson(id)) markCompleted({ kind: 'lesson', id });
   saveLessonProgress({ id, at, of: loaded.scenes.length, tried, ...key });
 }
 
@@ -257,5 +260,5 @@ export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
   if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
 }
 
-/** Closes the lesson, and restores the run that was open before it. */
+/** Closes the lesson, and shows the run of Simulate. */
 export const leaveLesson = ({ mode }: App): void => mode.send({ type: 'closeLesson' });

@@ -1,4 +1,5 @@
 /** Opens lessons. The lesson player loads on first use. */
+import { formatShortLink } from '../../../scenario/shortLinks';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
@@ -8,24 +9,20 @@ export const loadLessonPlayer = () => import('./LessonPlayerPanel');
 const notifyLoadFailed = (): void =>
   showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
 
-function trackOpening(app: App, pending: Promise<void>): void {
-  reservePanelWhileLoading(app.stores.lesson, pending).catch(notifyLoadFailed);
+/** Opens the lesson to continue with, or the syllabus once all lessons are complete. */
+export function launchLessonToContinue({ modes }: App): void {
+  import('../../state/catalog/syllabusProgress')
+    .then(({ findTopicToContinue }) => {
+      const id = findTopicToContinue()?.lesson.id;
+      return modes.followLink(id === undefined ? '#learn' : formatShortLink('lesson', id));
+    })
+    .catch(notifyLoadFailed);
 }
 
-/** Resumes the most recent lesson, or opens the first one. */
-export function launchLatestOrFirstLesson(app: App): void {
-  trackOpening(
-    app,
-    loadLessonPlayer().then(({ resumeLatestLesson }) => resumeLatestLesson(app)),
-  );
-}
-
-/** Opens a built-in lesson at scene `at`, or else at its saved position. */
-export function launchLesson(app: App, id: string, at?: number): void {
-  trackOpening(
-    app,
-    loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, id, at)),
-  );
+/** Opens a built-in lesson at scene `at`. */
+export function launchLessonScene(app: App, id: string, at: number): void {
+  const opened = loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, id, at));
+  reservePanelWhileLoading(app.stores.lesson, opened).catch(notifyLoadFailed);
 }
 
 export async function launchLessonFromUrl(app: App): Promise<void> {

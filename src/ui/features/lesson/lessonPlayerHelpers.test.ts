@@ -8,7 +8,7 @@ import { buildLessonSceneScenario } from './lessonController';
 import { getTaskEndMessageKey } from './sceneProgress';
 import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { getSectionTitleAt, getLessonSections } from './lessonSections';
+import { getSectionTitleAt } from './lessonSections';
 import {
   saveLessonProgress,
   lessonProgressStore,
@@ -37,12 +37,7 @@ describe('lesson text', () => {
 describe('lesson sections', () => {
   const scenes = [{}, { part: 'One' }, {}, { part: 'Two' }];
 
-  it('start at each scene that names one, and track progress', () => {
-    expect(getLessonSections(scenes, 2)).toEqual([
-      { title: '', scenes: 1, gone: 1 },
-      { title: 'One', scenes: 2, gone: 2 },
-      { title: 'Two', scenes: 1, gone: 0 },
-    ]);
+  it('start at each scene that names one', () => {
     expect([0, 1, 2, 3].map((at) => getSectionTitleAt(scenes, at))).toEqual([
       '',
       'One',

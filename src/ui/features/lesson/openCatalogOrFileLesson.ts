@@ -1,17 +1,18 @@
 /** Opens lessons from saved progress, the built-in catalog or a file. */
 import type { LoadedLesson } from '../../../lessons';
 import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../lessons';
+import type { Lecture } from '../../../lessons/syllabus';
+import { formatShortLink } from '../../../scenario/shortLinks';
 import type { Result } from '../../../scenario/types';
 import { getUrlWithFragment } from '../../lib/pageUrl';
-import { builtInLessons } from '../../state/catalog/lessons.precomputed';
-import { showNotice } from '../../state/stores/noticeStore';
+import { isCompleted, markCompleted } from '../../state/stores/completedActivities';
 import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
-import { setLessonUrl } from './lessonMode';
+import { setLessonLocation } from './lessonMode';
 import { startLesson } from './openLessonInstance';
-import { findLessonToContinue, lessonProgressStore } from '../../state/stores/lessonProgress';
+import { lessonProgressStore } from '../../state/stores/lessonProgress';
 
 /** Opens a lesson at its saved position, or at its start if it is finished or new. */
 function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void> {
@@ -23,26 +24,35 @@ function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void>
   return startLesson(app, loaded, progress, progress.key);
 }
 
-/** Opens a built-in lesson at scene `at`, or else at its saved position. */
+/** Opens a built-in lesson at scene `at`, or else at its saved position. Rejects if it fails to load. */
 export async function openCatalogLesson(app: App, id: string, at?: number): Promise<void> {
-  try {
-    const loaded = await loadBuiltInLesson(id);
-    if (at === undefined) await resumeLesson(app, loaded, id);
-    else await startLesson(app, loaded, { id, at });
-  } catch {
-    showNotice({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
-  }
+  const { href } = window.location;
+  const loaded = await loadBuiltInLesson(id);
+  if (at === undefined && href !== window.location.href) return;
+  // Starting a lesson again replaces its progress.
+  if (isCompleted({ kind: 'lesson', id })) markCompleted({ kind: 'lesson', id });
+  const url = at === undefined ? href : getUrlWithFragment(formatShortLink('lesson', id));
+  setLessonLocation(loaded, { url });
+  if (at === undefined) await resumeLesson(app, loaded, id);
+  else await startLesson(app, loaded, { id, at });
 }
 
-/** Resumes the most recent unfinished lesson, or opens the next lesson of the course. */
-export async function resumeLatestLesson(app: App): Promise<void> {
-  pageStore.setState({ dialog: null });
-  app.stores.view.setState({ panel: null });
-  if (app.stores.lesson.getState().active !== null) return;
-  const course = builtInLessons.filter(({ algorithm }) => algorithm === null).map(({ id }) => id);
-  const next = findLessonToContinue(lessonProgressStore.getState().places, course);
-  const lesson = builtInLessons.find(({ id }) => id === next) ?? builtInLessons[0]!;
-  await openCatalogLesson(app, lesson.id);
+/** Opens the scenes of a lecture's lessons as one lesson, with a section for each. */
+export async function openLecture(app: App, { id, title, lessons }: Lecture): Promise<void> {
+  const url = window.location.href;
+  const parts = await Promise.all(lessons.map(loadBuiltInLesson));
+  if (url !== window.location.href) return;
+  const scenes = parts.flatMap(({ lesson, scenes: own }) =>
+    own.map((one, at) =>
+      at > 0 || one.scene.part ? one : { ...one, scene: { part: lesson.title, ...one.scene } },
+    ),
+  );
+  const loaded: LoadedLesson = {
+    lesson: { v: 1, title, scenes: scenes.map(({ scene }) => scene) },
+    scenes,
+  };
+  setLessonLocation(loaded, { page: 'teach', url });
+  await resumeLesson(app, loaded, `file ${formatShortLink('lecture', id)}`);
 }
 
 /** Parses and opens the contents of a lesson file. */
@@ -58,7 +68,9 @@ export async function openLessonFromJsonText(app: App, text: string): Promise<vo
  */
 function keepLessonInUrl(loaded: LoadedLesson): void {
   const link = encodeLessonLink(loaded.lesson);
-  setLessonUrl(loaded, link.ok ? getUrlWithFragment(link.value) : window.location.href);
+  setLessonLocation(loaded, {
+    url: link.ok ? getUrlWithFragment(link.value) : window.location.href,
+  });
 }
 
 /** Opens a parsed lesson. If parsing failed, shows the error page and keeps the current run. */

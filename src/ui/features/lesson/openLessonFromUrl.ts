@@ -1,22 +1,25 @@
 /**
  * Opens the lesson named in the page URL: inline as `#l=...`, or as a hosted file with
- * `?lesson=folder/file.json`. Also opens practice (`#practice`) and homework submissions (`#h=...`).
+ * `?lesson=folder/file.json`. Also opens built-in material by its short link, and homework submissions (`#h=...`).
  */
 import type { LoadedLesson } from '../../../lessons';
 import { loadPracticeTemplate, readLessonLink, readLessonText } from '../../../lessons';
+import { LECTURES } from '../../../lessons/syllabus';
+import type { Material } from '../../../scenario/shortLinks';
+import { parseShortLink } from '../../../scenario/shortLinks';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import type { Result } from '../../../scenario/types';
-import { practiceTopics } from '../../state/catalog/lessons.precomputed';
+import { builtInLessons, practiceTopics } from '../../state/catalog/lessons.precomputed';
 import type { App } from '../../state/context/appContext';
 import { generateSeed } from '../../lib/randomSeed';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { receiptStore } from '../../state/stores/receiptStore';
 import { fetchHostedFile } from '../../lib/offline/fetchHostedFile';
 import { isNotFoundResponse } from '../../lib/offline/hostedFileCache';
-import { openParsedLesson } from './openCatalogOrFileLesson';
+import { openCatalogLesson, openLecture, openParsedLesson } from './openCatalogOrFileLesson';
 import { openLessonInstance } from './openLessonInstance';
-import { parsePracticeFragment, PRACTICE_PREFIX, readPracticeProgress } from './practiceUrl';
-import { setLessonUrl } from './lessonMode';
+import { readPracticeKey, readPracticeProgress } from './practiceUrl';
+import { setLessonLocation } from './lessonMode';
 
 const ERROR_PATH = 'address';
 
@@ -74,21 +77,41 @@ export function openReceipt({ stores }: App, text: string): void {
   pageStore.setState({ dialog: 'receipt', loadError: null });
 }
 
-async function openPractice(app: App, url: URL): Promise<void> {
-  const { topicId: id, key } = parsePracticeFragment(url.hash);
-  if (id === '') return pageStore.setState({ dialog: 'practice', loadError: null });
+/** Shows the error page, and returns false, unless `id` is one of `known`. */
+function checkId(
+  app: App,
+  what: string,
+  id: string,
+  known: readonly { readonly id: string }[],
+): boolean {
+  const ids = known.map((one) => one.id);
+  if (ids.includes(id)) return true;
+  const problem = `There is no ${what} named ${id.slice(0, 80)}.`;
+  const hint = `The ${what}s are ${ids.join(', ')}.`;
+  void openParsedLesson(app, failWithProblem(ERROR_PATH, problem, hint), 'link');
+  return false;
+}
+
+async function openPractice(app: App, url: URL, id: string): Promise<void> {
+  const key = readPracticeKey(url.hash);
   const { at, tried, ...answers } = readPracticeProgress();
-  const ids = practiceTopics.map((topic) => topic.id);
-  if (!ids.includes(id)) {
-    const hint = `The topics are ${ids.join(', ')}.`;
-    const problem = `There is no practice topic named ${id}.`;
-    return openParsedLesson(app, failWithProblem(ERROR_PATH, problem, hint), 'link');
-  }
   const template = await loadPracticeTemplate(id);
   if (hasNavigatedFrom(url)) return;
-  setLessonUrl(template, url.href);
+  setLessonLocation(template, { url: url.href });
   const instance = { template, key: key ?? generateSeed(), purpose: 'practice' } as const;
   await openLessonInstance(app, { ...instance, ...answers }, { id, at, tried });
+}
+
+async function openMaterial(app: App, url: URL, { kind, id }: Material): Promise<void> {
+  if (kind === 'lesson' && checkId(app, 'lesson', id, builtInLessons))
+    await openCatalogLesson(app, id);
+  else if (kind === 'practice' && checkId(app, 'practice topic', id, practiceTopics))
+    await openPractice(app, url, id);
+  else if (kind === 'lecture' && checkId(app, 'lecture', id, LECTURES))
+    await openLecture(
+      app,
+      LECTURES.find((one) => one.id === id)!,
+    );
 }
 
 /**
@@ -99,10 +122,11 @@ export async function openLessonFromUrl(app: App, url: URL): Promise<void> {
   const { hash, search } = url;
   if (hasNavigatedFrom(url)) return;
   if (hash.startsWith('#h=')) return openReceipt(app, hash);
-  if (hash.startsWith(PRACTICE_PREFIX)) return openPractice(app, url);
+  const material = parseShortLink(hash);
+  if (material !== null) return openMaterial(app, url, material);
   const path = new URLSearchParams(search).get('lesson') ?? '';
   const read = hash.length > 1 ? await readLessonLink(hash) : await fetchHostedLesson(path);
   if (hasNavigatedFrom(url)) return;
-  if (read.ok) setLessonUrl(read.value, url.href);
+  if (read.ok) setLessonLocation(read.value, { url: url.href });
   await openParsedLesson(app, read, 'link');
 }

@@ -8,6 +8,7 @@ import { startPreviewWork } from '../../state/stores/homeworkStore';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { leaveLesson, openLesson } from './lessonController';
+import { setLessonLocation } from './lessonMode';
 import { findSourceScene, isPractice } from './sceneDisplayRules';
 
 export interface LessonStart {
@@ -52,7 +53,9 @@ export function previewLesson(
   id: string,
   at: number,
   key: string,
+  page: 'simulate' | 'teach' = 'simulate',
 ): Promise<void> {
+  setLessonLocation(template, { page });
   startPreviewWork(key);
   const purpose = template.lesson.mode === 'homework' ? 'preview' : 'lesson';
   return openLessonInstance(app, { template, key, purpose }, { id, at });

@@ -1,21 +1,10 @@
-/** The URL of practice: `#practice` lists the topics, `#practice=ID` opens one, and `&instance=KEY` fixes the instance. */
+/** The URL of practice: `#practice=ID` opens a topic, and `&instance=KEY` fixes the instance. */
+import { formatShortLink } from '../../../scenario/shortLinks';
 import { getUrlWithFragment, writePageUrl } from '../../lib/pageUrl';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 
-export const PRACTICE_PREFIX = '#practice';
-
-export function formatPracticeFragment(topicId: string, key?: string): string {
-  const instance = key === undefined ? '' : `&instance=${encodeURIComponent(key)}`;
-  return `${PRACTICE_PREFIX}=${topicId}${instance}`;
-}
-
-export function parsePracticeFragment(fragment: string): {
-  readonly topicId: string;
-  readonly key: string | null;
-} {
-  const fields = new URLSearchParams(fragment.slice(1));
-  return { topicId: fields.get('practice') ?? '', key: fields.get('instance') || null };
-}
+export const readPracticeKey = (fragment: string): string | null =>
+  new URLSearchParams(fragment.slice(1)).get('instance') || null;
 
 type PracticeProgress = Pick<ActiveLesson, 'at' | 'tried'> &
   Pick<LessonInstance, 'earlierResults' | 'responses'>;
@@ -27,7 +16,8 @@ type PracticeProgress = Pick<ActiveLesson, 'at' | 'tried'> &
 export function savePracticeProgress({ id, instance, at, tried }: ActiveLesson): void {
   const { key, earlierResults = [], responses = {} } = instance ?? {};
   const practice: PracticeProgress = { at, tried, earlierResults, responses };
-  const url = getUrlWithFragment(formatPracticeFragment(id, key ?? undefined));
+  const suffix = typeof key === 'string' ? `&instance=${encodeURIComponent(key)}` : '';
+  const url = getUrlWithFragment(formatShortLink('practice', id) + suffix);
   writePageUrl('replace', url, { practice });
 }
 

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
+import './library.css';
 
 export function AboutScenarioDialog(): ReactNode {
   const { t } = useTranslation();

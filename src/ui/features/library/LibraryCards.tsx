@@ -1,20 +1,18 @@
-/** A list of library cards. A card opens its lesson or scenario, or defines its glossary term. */
+/** A list of cards. A card opens its scenario, or its lesson's scene. */
 import type { ReactNode } from 'react';
 import { memo } from 'react';
-import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
-import { lessonProgressStore } from '../../state/stores/lessonProgress';
-import { launchLesson } from '../lesson/lessonLauncher';
+import { launchLessonScene } from '../lesson/lessonLauncher';
 import { AddToLessonButton } from './AddToLessonButton';
-import type { LibraryLessonItem, LibraryItem, RunnableLibraryItem } from './libraryItems';
+import type { LibraryCardItem } from './libraryItems';
 import { Thumbnail } from './Thumbnail';
+import '../../components/entry.css';
 
 interface Props {
-  readonly items: readonly LibraryItem[];
+  readonly items: readonly LibraryCardItem[];
   /** `tiles` have the picture above the text, and `rows` have a smaller picture beside it. */
   readonly layout: 'tiles' | 'rows';
   /** Called after an item is added to the draft lesson. Null unless a lesson is being edited. */
@@ -31,58 +29,31 @@ export function LibraryCards({ items, layout, onAdded }: Props): ReactNode {
   );
 }
 
-function openItem(app: App, item: RunnableLibraryItem): void {
-  if (item.kind === 'scenario') return openExampleScenario(app, item.example);
+function openItem(app: App, item: LibraryCardItem): void {
+  if (item.kind === 'scenario') return void openExampleScenario(app, item.example);
   closeDialogAndFocusCaption();
-  launchLesson(app, item.lesson.id, item.kind === 'scene' ? item.at : undefined);
+  launchLessonScene(app, item.lesson.id, item.at);
 }
 
 const Card = memo(function Card({
   item,
   onAdded,
-}: Pick<Props, 'onAdded'> & { readonly item: LibraryItem }): ReactNode {
-  const { t } = useTranslation();
+}: Pick<Props, 'onAdded'> & { readonly item: LibraryCardItem }): ReactNode {
   const app = useApp();
-  if (item.kind === 'term') {
-    return (
-      <li className="library__term">
-        <p>
-          <dfn className="entry__title">{item.title}</dfn>{' '}
-          <span className="entry__of">{t('glossary.title')}</span>
-        </p>
-        <p>{item.subtitle}</p>
-      </li>
-    );
-  }
   return (
     <li>
       <button type="button" className="entry library__card" onClick={() => openItem(app, item)}>
-        <Thumbnail item={item} />
+        {item.kind === 'scenario' ? (
+          <Thumbnail kind="scenario" id={item.id} />
+        ) : (
+          <Thumbnail kind="lesson" id={item.lesson.id} at={item.at} />
+        )}
         <span className="library__text">
           <span className="entry__title">{item.title}</span>{' '}
-          <span className="entry__of">
-            {item.kind === 'lesson' ? <LessonProgress item={item} /> : item.subtitle}
-          </span>
+          <span className="entry__of">{item.subtitle}</span>
         </span>
       </button>
-      {onAdded !== null && item.kind !== 'lesson' && (
-        <AddToLessonButton item={item} onAdded={onAdded} />
-      )}
+      {onAdded !== null && <AddToLessonButton item={item} onAdded={onAdded} />}
     </li>
   );
 });
-
-/** Shows the learner's progress, or the lesson's length if it has not been started. */
-function LessonProgress({ item }: { readonly item: LibraryLessonItem }): ReactNode {
-  const { t } = useTranslation();
-  const progress = useStore(lessonProgressStore, ({ places }) =>
-    places.find(({ id }) => id === item.lesson.id),
-  );
-  if (progress === undefined) return item.subtitle;
-  const { at, of } = progress;
-  return (
-    <span className="library__progress">
-      {at >= of ? t('library.lessonCompleted') : t('library.lessonProgress', { at: at + 1, of })}
-    </span>
-  );
-}

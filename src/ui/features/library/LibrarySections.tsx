@@ -1,17 +1,10 @@
-/** The library without a search: lessons, essential scenarios, textbook exercises, and the other scenarios by algorithm. */
+/** The scenario list without a search: essential scenarios, textbook exercises, and the others by algorithm. */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent } from '../../components/createLazyComponent';
-import { LazyBoundary } from '../../components/LazyBoundary';
-import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import { LibraryCards } from './LibraryCards';
-import type { LibraryItem } from './libraryItems';
+import type { LibraryCardItem } from './libraryItems';
 import { ALGORITHM_AND_WORKLOAD_NAMES } from './libraryItems';
-import { NewExerciseOffer, PracticeOffer } from './NewExerciseOffer';
-
-const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).DraftLessonsSection);
 
 type CardsProps = Parameters<typeof LibraryCards>[0];
 
@@ -22,7 +15,7 @@ interface Props extends Omit<CardsProps, 'layout'> {
 
 export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode {
   const { t } = useTranslation();
-  const select = (kind: LibraryItem['kind']) => items.filter((item) => item.kind === kind);
+  const select = (kind: LibraryCardItem['kind']) => items.filter((item) => item.kind === kind);
   const essentials = items.filter((item) => item.kind === 'scenario' && item.isEssential);
   const textbook = items
     .filter((item) => item.kind === 'scenario' && item.example.citation !== undefined)
@@ -32,51 +25,28 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
   );
   return (
     <>
-      <div className="library__group" data-section="lessons" tabIndex={-1}>
-        {onAdded === null && <PracticeOffer />}
+      <Section
+        title={t('library.scenes')}
+        items={select('scene')}
+        layout="rows"
+        onAdded={onAdded}
+      />
+      <Section
+        title={t('library.essentials')}
+        items={essentials}
+        layout="tiles"
+        onAdded={onAdded}
+      />
+      <Section title={t('library.textbook')} items={textbook} layout="rows" onAdded={onAdded} />
+      {[...new Set([openOwner, ...ALGORITHM_AND_WORKLOAD_NAMES.keys()])].map((owner) => (
         <Section
-          title={t('library.lessons')}
-          items={select('lesson')}
-          layout="tiles"
-          onAdded={onAdded}
-        />
-        <Section
-          title={t('library.scenes')}
-          items={select('scene')}
+          key={owner}
+          title={t('library.ownerSection', { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owner) })}
+          items={others.filter(({ owners }) => owners.includes(owner))}
           layout="rows"
           onAdded={onAdded}
         />
-      </div>
-      <div className="library__group" data-section="scenarios" tabIndex={-1}>
-        {onAdded === null && <NewExerciseOffer />}
-        <Section
-          title={t('library.essentials')}
-          items={essentials}
-          layout="tiles"
-          onAdded={onAdded}
-        />
-        <div className="library__group" data-section="textbook" tabIndex={-1}>
-          <Section title={t('library.textbook')} items={textbook} layout="rows" onAdded={onAdded} />
-        </div>
-        {[...new Set([openOwner, ...ALGORITHM_AND_WORKLOAD_NAMES.keys()])].map((owner) => (
-          <Section
-            key={owner}
-            title={t('library.ownerSection', { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owner) })}
-            items={others.filter(({ owners }) => owners.includes(owner))}
-            layout="rows"
-            onAdded={onAdded}
-          />
-        ))}
-      </div>
-      {onAdded === null && (
-        <div className="library__group" data-section="drafts" tabIndex={-1}>
-          <ErrorBoundary fallback={() => <p role="alert">{t('notice.loadFailed')}</p>}>
-            <LazyBoundary>
-              <YourLessons />
-            </LazyBoundary>
-          </ErrorBoundary>
-        </div>
-      )}
+      ))}
     </>
   );
 }

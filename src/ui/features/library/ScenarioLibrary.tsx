@@ -1,38 +1,24 @@
-/** The library dialog: the built-in lessons and scenarios, with filters and a search that includes the glossary. */
+/** The list of built-in scenarios, with filters. */
 import type { ReactNode } from 'react';
-import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { glossaryTexts } from '../../../i18n/en/glossary';
-import {
-  exerciseSearchPhrases,
-  practiceSearchPhrases,
-  searchStopWords,
-  searchSynonyms,
-} from '../../../i18n/en/searchVocabulary';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
-import { Button } from '../../components/Button';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
 import { LibraryCards } from './LibraryCards';
-import type { LibraryItem } from './libraryItems';
+import type { LibraryCardItem } from './libraryItems';
 import {
   ALGORITHM_AND_WORKLOAD_NAMES,
-  buildLibraryItems,
   buildLibraryItemsForLessonScenes,
+  buildScenarioItems,
 } from './libraryItems';
 import { LibrarySections } from './LibrarySections';
-import { NewExerciseOffer, PracticeOffer } from './NewExerciseOffer';
-import { containsAnyPhrase, createLibrarySearch } from './search';
+import { createLibrarySearch } from './search';
 import './library.css';
 
-registerUiTranslations(glossaryTexts);
-
 const MAX_SEARCH_RESULTS = 30;
-const SECTIONS = ['lessons', 'scenarios', 'textbook', 'drafts'] as const;
-
-type LibrarySection = (typeof SECTIONS)[number];
 
 interface Filter {
   readonly query: string;
@@ -43,23 +29,17 @@ interface Filter {
 
 const NO_FILTER: Filter = { query: '', owner: '', level: '' };
 
-interface Props {
-  /** The library section to show when the dialog opens. */
-  readonly section: LibrarySection;
-}
-
-/** While a lesson is being edited, the library offers only what can be added to it: scenes and scenarios. */
-function useLibraryItems(isEditing: boolean) {
+/** While a lesson is being edited, the list also offers the scenes of the built-in lessons. */
+function useLibraryItems(isEditing: boolean): readonly LibraryCardItem[] {
   const { t } = useTranslation();
   return useMemo(() => {
-    const items = buildLibraryItems(t);
-    if (!isEditing) return items;
-    const scenes = builtInLessons.flatMap((lesson) => buildLibraryItemsForLessonScenes(lesson, t));
-    return [...scenes, ...items.filter(({ kind }) => kind === 'scenario')];
+    const lessons = isEditing ? builtInLessons : [];
+    const scenes = lessons.flatMap((lesson) => buildLibraryItemsForLessonScenes(lesson, t));
+    return [...scenes, ...buildScenarioItems(t)];
   }, [isEditing, t]);
 }
 
-function useFilteredItems(items: readonly LibraryItem[], filter: Filter, openOwner: string) {
+function useFilteredItems(items: readonly LibraryCardItem[], filter: Filter, openOwner: string) {
   const { query, owner, level } = filter;
   const isSearching = query.trim() !== '';
   // The index is built on the first keystroke, so that it does not delay opening the dialog.
@@ -70,28 +50,22 @@ function useFilteredItems(items: readonly LibraryItem[], filter: Filter, openOwn
         : null,
     [items, isSearching],
   );
-  const matches = (search?.(query, openOwner) ?? items.filter(({ kind }) => kind !== 'term'))
+  const matches = (search?.(query, openOwner) ?? items)
     .filter((item) => owner === '' || item.owners.includes(owner))
     .filter((item) => level === '' || (item.kind === 'scenario' && item.example.level === level));
   return { isSearching, shown: isSearching ? matches.slice(0, MAX_SEARCH_RESULTS) : matches };
 }
 
-export function ScenarioLibrary(props: Props): ReactNode {
+export function ScenarioLibrary(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const isEditing = useStore(stores.lesson, ({ writing }) => writing);
   const openOwner = session.scenario.workload?.kind ?? session.scenario.algorithm;
   const [filter, setFilter] = useState(NO_FILTER);
-  const [jump, setJump] = useState({ section: props.section, takesFocus: false });
   const items = useLibraryItems(isEditing);
   const { isSearching, shown } = useFilteredItems(items, filter, openOwner);
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const target = list.current?.querySelector<HTMLElement>(`[data-section="${jump.section}"]`);
-    target?.scrollIntoView({ block: 'start' });
-    if (jump.takesFocus) target?.focus({ preventScroll: true });
-  }, [jump]);
   const changeFilter = (change: Partial<Filter>): void => {
     setFilter({ ...filter, ...change });
     list.current?.scrollTo(0, 0);
@@ -104,8 +78,6 @@ export function ScenarioLibrary(props: Props): ReactNode {
     field.current.select();
   }, []);
   const onAdded = isEditing ? selectQuery : null;
-  const offersExercise = !isEditing && containsAnyPhrase(filter.query, exerciseSearchPhrases);
-  const offersPractice = !isEditing && containsAnyPhrase(filter.query, practiceSearchPhrases);
   return (
     <div className="library">
       {isEditing && <p className="dialog__intro">{t('library.addIntro')}</p>}
@@ -125,29 +97,12 @@ export function ScenarioLibrary(props: Props): ReactNode {
           onChange={(event) => changeFilter({ query: event.target.value })}
         />
         <FilterSelects filter={filter} onChange={changeFilter} />
-        <nav className="library__nav" aria-label={t('library.sections')}>
-          {SECTIONS.filter((section) => !isEditing || section !== 'drafts').map((section) => (
-            <Button
-              key={section}
-              onPress={() => {
-                setFilter(NO_FILTER);
-                setJump({ section, takesFocus: true });
-              }}
-            >
-              {t(`library.section.${section}`)}
-            </Button>
-          ))}
-        </nav>
       </div>
       <p className="visually-hidden" role="status">
         {t('library.count', { count: shown.length })}
       </p>
       <div ref={list} className="library__list" data-scrolls>
-        {offersPractice && <PracticeOffer />}
-        {offersExercise && <NewExerciseOffer />}
-        {shown.length === 0 && !offersExercise && !offersPractice && (
-          <p className="library__none">{t('library.none')}</p>
-        )}
+        {shown.length === 0 && <p className="library__none">{t('library.none')}</p>}
         {isSearching ? (
           shown.length > 0 && <LibraryCards items={shown} layout="rows" onAdded={onAdded} />
         ) : (

@@ -1,14 +1,22 @@
-/** A decorative picture of a library item. It is added to the page once it scrolls into view. */
+/** A decorative picture of a scenario or a lesson. It is added to the page once it scrolls into view. */
 import { ImageOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import type { SvgShape } from './drawThumbnail';
-import type { RunnableLibraryItem } from './libraryItems';
+import './thumbnail.css';
 
-async function loadThumbnail(item: RunnableLibraryItem): Promise<SvgShape> {
+interface ThumbnailProps {
+  readonly kind: 'scenario' | 'lesson';
+  readonly id: string;
+  /** The scene to show instead of the lesson's cover. */
+  readonly at?: number | undefined;
+}
+
+async function loadThumbnail({ kind, id, at }: ThumbnailProps): Promise<SvgShape> {
+  if (kind === 'lesson' && at === undefined)
+    return (await import('./covers.precomputed')).lessonCovers[id]!;
   const { scenarioThumbnails, sceneThumbnails } = await import('./thumbnails.precomputed');
-  if (item.kind === 'scenario') return scenarioThumbnails[item.example.id]!;
-  return sceneThumbnails[item.lesson.id]![item.at]!;
+  return at === undefined ? scenarioThumbnails[id]! : sceneThumbnails[id]![at]!;
 }
 
 function fillSvgElement(element: SVGElement, [, attributes, ...children]: SvgShape): SVGElement {
@@ -19,7 +27,7 @@ function fillSvgElement(element: SVGElement, [, attributes, ...children]: SvgSha
   return element;
 }
 
-export function Thumbnail({ item }: { readonly item: RunnableLibraryItem }): ReactNode {
+export function Thumbnail({ kind, id, at }: ThumbnailProps): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const [state, setState] = useState<'pending' | 'drawn' | 'failed'>('pending');
   useEffect(() => {
@@ -28,7 +36,7 @@ export function Thumbnail({ item }: { readonly item: RunnableLibraryItem }): Rea
     const observer = new IntersectionObserver((entries) => {
       if (entries.at(-1)?.isIntersecting !== true) return;
       observer.disconnect();
-      loadThumbnail(item).then(
+      loadThumbnail({ kind, id, at }).then(
         (shape) => {
           fillSvgElement(element, shape);
           setState('drawn');
@@ -39,7 +47,7 @@ export function Thumbnail({ item }: { readonly item: RunnableLibraryItem }): Rea
     });
     observer.observe(element);
     return () => observer.disconnect();
-  }, [item]);
+  }, [kind, id, at]);
   return (
     <span className="thumbnail" data-state={state} aria-hidden>
       {state === 'pending' && <span className="thumbnail__placeholder" />}

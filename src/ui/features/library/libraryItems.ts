@@ -1,13 +1,16 @@
-/** Builds the library's items with their searchable text: lessons, scenarios, glossary terms and lesson scenes. */
+/** Builds the items that Search and the scenario list show, with their searchable text. */
 import type { TFunction } from 'i18next';
 import { groupAlgorithms } from '../../../scenario/algorithmCatalog';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import type { Material } from '../../../scenario/shortLinks';
 import { workloadRegistry } from '../../../workloads/registry';
 import type { LessonSummary, SceneSummary } from '../../state/catalog/lessons.precomputed';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import type { ExampleScenario } from '../../state/catalog/scenarios.precomputed';
 import { exampleScenarios, libraryListings } from '../../state/catalog/scenarios.precomputed';
+import type { Activity } from '../../state/catalog/syllabus.precomputed';
+import { lectures, units } from '../../state/catalog/syllabus.precomputed';
 import type { SearchableItem } from './search';
 
 interface ItemBase extends SearchableItem {
@@ -20,8 +23,6 @@ interface ItemBase extends SearchableItem {
 export interface LibraryLessonItem extends ItemBase {
   readonly kind: 'lesson';
   readonly lesson: LessonSummary;
-  /** The index of the scene that the thumbnail shows. */
-  readonly at: number;
 }
 
 export interface LibraryScenarioItem extends ItemBase {
@@ -41,8 +42,18 @@ export interface LibraryGlossaryItem extends ItemBase {
   readonly kind: 'term';
 }
 
-export type RunnableLibraryItem = LibraryLessonItem | LibraryScenarioItem | LibraryLessonSceneItem;
-export type LibraryItem = RunnableLibraryItem | LibraryGlossaryItem;
+/** Practice, an assignment or a lecture. */
+export interface LibraryLinkItem extends ItemBase {
+  readonly kind: 'link';
+  readonly material: Material;
+}
+
+export type LibraryCardItem = LibraryScenarioItem | LibraryLessonSceneItem;
+export type LibraryItem =
+  | LibraryCardItem
+  | LibraryLessonItem
+  | LibraryGlossaryItem
+  | LibraryLinkItem;
 
 /** The display names of all algorithms and workloads by ID, in display order. */
 export const ALGORITHM_AND_WORKLOAD_NAMES: ReadonlyMap<string, string> = new Map([
@@ -51,20 +62,6 @@ export const ALGORITHM_AND_WORKLOAD_NAMES: ReadonlyMap<string, string> = new Map
   ),
   ...workloadRegistry.map(({ kind, name }) => [kind, name] as const),
 ]);
-
-/** The title of the scene that a lesson's thumbnail shows, if that is not its first scene. */
-export const COVER_SCENES: { readonly [lesson: string]: string } = {
-  'course/1-start-here': 'A partition: two against three',
-  'course/2-leases-and-clocks': 'A clock that runs at half speed',
-  'course/6-consensus-consistency-availability': 'A partition: choosing availability',
-  'course/7-why-every-rule-matters': 'Count each voter once',
-  raft: 'Split vote',
-  paxos: 'Dueling proposers',
-  chubby: 'A partitioned primary',
-  etcd: 'Stale leader after a pause',
-  kubernetes: 'Leader crash',
-  zookeeper: 'Partitioned leader',
-};
 
 const getSearchNames = (owner: string): readonly string[] => [
   owner,
@@ -127,7 +124,6 @@ const getSceneTexts = ({ say, question, task }: SceneSummary): readonly string[]
 
 function createLessonItem(lesson: LessonSummary, t: TFunction): LibraryLessonItem {
   const { id, algorithm, title, about, scenes } = lesson;
-  const cover = scenes.findIndex((scene) => scene.title === COVER_SCENES[id]);
   const owners = algorithm === null ? [] : [algorithm];
   return {
     kind: 'lesson',
@@ -135,7 +131,6 @@ function createLessonItem(lesson: LessonSummary, t: TFunction): LibraryLessonIte
     title,
     subtitle: t('library.lessonSubtitle', { count: scenes.length }),
     lesson,
-    at: Math.max(cover, 0),
     owners,
     fields: {
       names: [...owners.flatMap(getSearchNames), t('library.lesson')],
@@ -163,13 +158,54 @@ function createTermItem(id: string, t: TFunction): LibraryGlossaryItem {
   };
 }
 
-/** Returns the lessons, the essential scenarios, the other scenarios and the glossary terms, in that order. */
-export function buildLibraryItems(t: TFunction): readonly LibraryItem[] {
+function createLinkItem(
+  { kind, id, title, about }: Material & Pick<Activity, 'title' | 'about'>,
+  t: TFunction,
+): LibraryLinkItem {
+  const owners = [...ALGORITHM_AND_WORKLOAD_NAMES.keys()]
+    .filter((owner) => `${id}-`.startsWith(`${owner}-`))
+    .slice(-1);
+  const subtitle = t(`library.kind.${kind}`);
+  return {
+    kind: 'link',
+    id: `${kind}:${id}`,
+    title,
+    subtitle,
+    material: { kind, id },
+    owners,
+    fields: {
+      names: t(`library.names.${kind}`).split('|'),
+      qualifiers: owners.flatMap(getSearchNames),
+      title: [title],
+      topics: owners,
+      text: [about],
+    },
+  };
+}
+
+/** Returns the essential scenarios, and then the others. */
+export function buildScenarioItems(t: TFunction): readonly LibraryScenarioItem[] {
   const scenarios = exampleScenarios.map((example) => createScenarioItem(example, t));
+  return scenarios.sort((a, b) => Number(b.isEssential) - Number(a.isEssential));
+}
+
+/** Returns everything that Search finds, apart from commands. Among equal matches, this is their order. */
+export function buildLibraryItems(t: TFunction): readonly LibraryItem[] {
+  const linked = [
+    ...units
+      .flatMap(({ topics }) => topics.flatMap(({ activities }) => activities))
+      .filter(({ kind }) => kind === 'practice' || kind === 'assignment'),
+    ...lectures.map(({ id, title, lessons }) => ({
+      kind: 'lecture' as const,
+      id,
+      title,
+      about: lessons.map((one) => one.title).join(' '),
+    })),
+  ];
   return [
     ...builtInLessons.map((lesson) => createLessonItem(lesson, t)),
-    ...scenarios.filter(({ isEssential }) => isEssential),
-    ...scenarios.filter(({ isEssential }) => !isEssential),
+    ...linked.map((material) => createLinkItem(material, t)),
+    ...buildScenarioItems(t),
     ...Object.keys(glossaryPhrases).map((id) => createTermItem(id, t)),
   ];
 }

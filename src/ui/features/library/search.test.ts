@@ -3,19 +3,19 @@ import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { scenarioLibraryTexts } from '../../../i18n/en/scenarioLibrary';
-import {
-  exerciseSearchPhrases,
-  searchStopWords,
-  searchSynonyms,
-} from '../../../i18n/en/searchVocabulary';
+import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { buildLibraryItems } from './libraryItems';
-import { containsAnyPhrase, createLibrarySearch } from './search';
+import { createLibrarySearch } from './search';
 
 /**
  * Each case has a query, the results that must be in its top three, and an optional pattern that
  * the other top results must match.
  */
 const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
+  ['assignment', ['assignment:ring', 'assignment:bully', 'assignment:echo-election']],
+  ['raft lab', ['assignment:raft-election']],
+  ['practice bully', ['practice:bully']],
+  ['lecture on leases', ['lecture:4']],
   ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['bully', ['lesson:bully'], /^bully\//],
@@ -135,11 +135,4 @@ describe('library search', () => {
     expect(search('zzzzz')).toEqual([]);
     expect(search('(*')).toEqual([]);
   });
-});
-
-it('offers the New exercise form only for queries about exercises', () => {
-  const offers = (query: string): boolean => containsAnyPhrase(query, exerciseSearchPhrases);
-  const wanted = ['exercise', 'Exercises', 'own IDs', 'ring homework', 'homew'];
-  expect(wanted.filter(offers)).toEqual(wanted);
-  expect(['', 'e', 'leader down', 'example', 'customer', 'raft'].filter(offers)).toEqual([]);
 });

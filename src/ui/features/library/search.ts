@@ -51,7 +51,6 @@ const QUALITY = { synonym: 0.9, prefix: 0.7, related: 0.6 };
 /** Results below this fraction of the best score are left out. */
 const MIN_RELATIVE_SCORE = 0.15;
 const MIN_LENGTH_FOR_TYPOS = 4;
-const MIN_LENGTH_FOR_PHRASE_PREFIX = 3;
 
 /** Stemmed words with a space on each side, so that `includes` matches whole words. */
 type Phrase = string;
@@ -76,17 +75,6 @@ const splitPhrase = (phrase: Phrase): readonly string[] => phrase.trim().split('
 function splitWords(text: string): readonly string[] {
   const plain = text.normalize('NFD').replaceAll(/\p{M}/gu, '').toLowerCase();
   return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
-}
-
-/** True if the query contains one of the phrases, in any inflection, or is the start of one. */
-export function containsAnyPhrase(query: string, phrases: readonly string[]): boolean {
-  const words = splitWords(query);
-  const typed = words.join(' ');
-  return phrases.some(
-    (phrase) =>
-      toPhrase(words).includes(toPhrase(splitWords(phrase))) ||
-      (typed.length >= MIN_LENGTH_FOR_PHRASE_PREFIX && phrase.startsWith(typed)),
-  );
 }
 
 /**

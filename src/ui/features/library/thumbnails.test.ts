@@ -6,9 +6,10 @@ import { getLibraryListing } from '../../../scenario/loadLibraryListings';
 import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
 import { findHighlightEvent } from '../../../session/findHighlightEvent';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
+import { lessonCovers } from './covers.precomputed';
 import { exampleScenarios, libraryListings } from '../../state/catalog/scenarios.precomputed';
 import { drawThumbnail } from './drawThumbnail';
-import { ALGORITHM_AND_WORKLOAD_NAMES, buildLibraryItems, COVER_SCENES } from './libraryItems';
+import { ALGORITHM_AND_WORKLOAD_NAMES, buildLibraryItems } from './libraryItems';
 import { simulateScenario } from './simulateToThumbnailMoment';
 
 const library = await loadScenarioLibrary();
@@ -58,10 +59,7 @@ describe('thumbnails', () => {
     expect(json).not.toMatch(/"(text|tabindex|role|display)"/);
   });
 
-  it('use cover scenes that exist', () => {
-    for (const [id, title] of Object.entries(COVER_SCENES))
-      expect(
-        builtInLessons.find((lesson) => lesson.id === id)?.scenes.map((scene) => scene.title),
-      ).toContain(title);
+  it('exist for every lesson', () => {
+    expect(Object.keys(lessonCovers).sort()).toEqual(builtInLessons.map(({ id }) => id).sort());
   });
 });

@@ -1,126 +1,83 @@
-/** The items of the More menu. On narrow pages it also has the controls that the page hides. */
+/** The items of the top bar's menus: Help, the theme, and More options, which has what a narrow page hides. */
 import {
   BookA,
+  Bug,
   ChartGantt,
+  ChartScatter,
   CircleQuestionMark,
-  Eye,
-  FastForward,
   Gauge,
-  Hash,
   Info,
-  MousePointer2,
-  PencilLine,
-  RotateCcw,
-  Wrench,
-  ZoomIn,
+  Moon,
+  Zap,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MenuSection, Submenu } from '../../components/Menu';
-import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
+import { AnalyzeMenuItems, FaultMenuItems } from './RunMenuItems';
 import { SpeedMenuItems } from './SpeedMenuItems';
-import { ToolsMenuItems } from './ToolsMenuItems';
-import { hasRounds } from '../../../narration/rounds';
-
-/** Below this width the header hides most buttons. Must match the breakpoint in the stylesheets. */
-const COLLAPSED_HEADER_PX = 980;
 
 export function MoreMenuItems(): ReactNode {
   const { t } = useTranslation();
+  const showsRun = useStore(
+    pageStore,
+    ({ index, loadError }) => index === null && loadError === null,
+  );
+  return (
+    <>
+      {showsRun && <RunItems />}
+      <MenuSection label={t('menus.page')}>
+        <PageActionMenuItem action="palette" />
+        <Submenu label={t('title.view')} icon={Moon}>
+          <ViewMenuItems />
+        </Submenu>
+        <Submenu label={t('title.help')} icon={CircleQuestionMark}>
+          <HelpMenuItems />
+        </Submenu>
+      </MenuSection>
+    </>
+  );
+}
+
+function RunItems(): ReactNode {
+  const { t } = useTranslation();
   const { stores } = useApp();
   const isCompared = useComparison() !== null;
-  const isCollapsed = isCompared || getPageWidthAdjustedForTextSize() < COLLAPSED_HEADER_PX;
   return (
-    <>
-      {isCollapsed && (
-        <MenuSection label={t('menus.explore')}>
-          <PageActionMenuItem action="scenarios" />
-          <PageActionMenuItem action="exercise" icon={PencilLine} />
-          {!isCompared && (
-            <PageMenuItem
-              label={t('timeline.tab')}
-              icon={ChartGantt}
-              onAction={() => stores.view.setState({ timeline: true, timelineByKey: false })}
-            />
-          )}
-          <Submenu label={t('tools.group')} icon={Wrench}>
-            <ToolsMenuItems />
-          </Submenu>
-        </MenuSection>
-      )}
-      <MenuSection label={t('menus.run')}>
-        {isCollapsed && <PageActionMenuItem action="share" />}
-        <PageActionMenuItem action="undo" />
-        <PageActionMenuItem action="redo" />
-        {isCollapsed && <PageActionMenuItem action="setup" />}
+    <MenuSection label={t('menus.run')}>
+      <PageActionMenuItem action="share" />
+      <PageActionMenuItem action="undo" />
+      <PageActionMenuItem action="redo" />
+      <PageActionMenuItem action="scenarios" />
+      <PageActionMenuItem action="setup" />
+      <PageActionMenuItem action="whatIf" icon={Bug} />
+      <Submenu label={t('title.analyze')} icon={ChartScatter}>
+        <AnalyzeMenuItems />
+      </Submenu>
+      {isCompared ? (
+        <Submenu label={t('faults.more')} icon={Zap}>
+          <FaultMenuItems />
+        </Submenu>
+      ) : (
         <PageMenuItem
-          label={t('menus.cluster')}
-          icon={Hash}
-          onAction={() => pageStore.setState({ dialog: 'cluster' })}
+          label={t('timeline.tab')}
+          icon={ChartGantt}
+          onAction={() => stores.view.setState({ timeline: true, timelineByKey: false })}
         />
-        {!isCollapsed && <PageActionMenuItem action="newSeed" />}
-        <Submenu label={t('time.controls')} icon={FastForward}>
-          <PlaybackItems />
-        </Submenu>
-        {isCollapsed && (
-          <Submenu label={t('pace.group')} icon={Gauge}>
-            <SpeedMenuItems />
-          </Submenu>
-        )}
-      </MenuSection>
-      <MenuSection label={t('menus.page')}>
-        <Submenu label={t('menus.view')} icon={Eye}>
-          <ViewItems />
-        </Submenu>
-        <Submenu label={t('menus.selection')} icon={MousePointer2}>
-          <PageActionMenuItem action="zoom" icon={ZoomIn} />
-          <PageActionMenuItem action="move" />
-          <PageActionMenuItem action="message" />
-        </Submenu>
-        {isCollapsed && (
-          <Submenu label={t('menus.help')} icon={CircleQuestionMark}>
-            <HelpItems />
-          </Submenu>
-        )}
-      </MenuSection>
-      {!isCollapsed && (
-        <MenuSection label={t('menus.help')}>
-          <HelpItems />
-        </MenuSection>
       )}
-    </>
+      <Submenu label={t('pace.group')} icon={Gauge}>
+        <SpeedMenuItems />
+      </Submenu>
+      <PageActionMenuItem action="present" />
+    </MenuSection>
   );
 }
 
-function PlaybackItems(): ReactNode {
-  const { t } = useTranslation();
-  // The menu offers the kind of step that the playback bar does not.
-  const step = hasRounds(useApp().session) ? 'event' : 'story';
-  return (
-    <>
-      <MenuSection label={t('menus.goTo')}>
-        <PageActionMenuItem action="nextLeader" />
-        <PageActionMenuItem action="replay" icon={RotateCcw} />
-        <PageActionMenuItem action={`${step}Back`} />
-        <PageActionMenuItem action={`${step}Forward`} />
-        <PageActionMenuItem action="toStart" />
-        <PageActionMenuItem action="toEnd" />
-        <PageActionMenuItem action="goTo" />
-      </MenuSection>
-      <MenuSection label={t('menus.loop')}>
-        <PageActionMenuItem action="loopFrom" />
-        <PageActionMenuItem action="loopTo" />
-      </MenuSection>
-    </>
-  );
-}
-
-function ViewItems(): ReactNode {
+export function ViewMenuItems(): ReactNode {
   const { t } = useTranslation();
   const { session, frames, stores } = useApp();
   const theme = useStore(pageStore, (state) => state.theme);
@@ -164,7 +121,7 @@ function ViewItems(): ReactNode {
   );
 }
 
-function HelpItems(): ReactNode {
+export function HelpMenuItems(): ReactNode {
   const { t } = useTranslation();
   return (
     <>
@@ -176,7 +133,6 @@ function HelpItems(): ReactNode {
         onAction={() => pageStore.setState({ dialog: 'legend' })}
       />
       <PageActionMenuItem action="keys" />
-      <PageActionMenuItem action="palette" />
       <PageMenuItem
         label={t('menus.about')}
         icon={Info}

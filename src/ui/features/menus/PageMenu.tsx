@@ -1,21 +1,25 @@
-/** An open Algorithm, Tools, More or Speed menu. */
+/** An open menu of the top bar or of Simulate. */
 import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { menuTexts } from '../../../i18n/en/menus';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { MenuPopover } from '../../components/Menu';
 import { AlgorithmMenuItems } from './AlgorithmMenuItems';
-import { MoreMenuItems } from './MoreMenuItems';
+import { HelpMenuItems, MoreMenuItems, ViewMenuItems } from './MoreMenuItems';
+import { AnalyzeMenuItems, FaultMenuItems, NodeCountMenuItems } from './RunMenuItems';
 import type { CloseMenuAndRun } from './pageMenuItems';
 import { CloseMenuAndRunContext } from './pageMenuItems';
 import { SpeedMenuItems } from './SpeedMenuItems';
-import { ToolsMenuItems } from './ToolsMenuItems';
 
 registerUiTranslations(menuTexts);
 
 const MENUS = {
   algorithms: { labelKey: 'title.algorithm', Items: AlgorithmMenuItems },
-  tools: { labelKey: 'tools.group', Items: ToolsMenuItems },
+  nodes: { labelKey: 'title.nodes', Items: NodeCountMenuItems },
+  analyze: { labelKey: 'title.analyze', Items: AnalyzeMenuItems },
+  faults: { labelKey: 'faults.more', Items: FaultMenuItems },
+  help: { labelKey: 'title.help', Items: HelpMenuItems },
+  view: { labelKey: 'title.view', Items: ViewMenuItems },
   more: { labelKey: 'title.more', Items: MoreMenuItems },
   speed: { labelKey: 'pace.group', Items: SpeedMenuItems },
 };

@@ -1,8 +1,10 @@
 /** The items of the Speed menu. */
+import { FastForward, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
+import { MenuSection, Submenu } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
 import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
@@ -18,6 +20,9 @@ export function SpeedMenuItems(): ReactNode {
   }));
   return (
     <>
+      <Submenu label={t('time.controls')} icon={FastForward}>
+        <PlaybackItems />
+      </Submenu>
       <PageActionMenuItem action="slower" />
       <PageActionMenuItem action="faster" />
       <PageMenuChoices
@@ -26,6 +31,31 @@ export function SpeedMenuItems(): ReactNode {
         selected={String(speed)}
         onSelect={(id) => controls.setPace(id === 'auto' ? id : Number(id))}
       />
+    </>
+  );
+}
+
+function PlaybackItems(): ReactNode {
+  const { t } = useTranslation();
+  // The menu offers the kind of step that the playback bar does not.
+  const step = hasRounds(useApp().session) ? 'event' : 'story';
+  return (
+    <>
+      <MenuSection label={t('menus.goTo')}>
+        <PageActionMenuItem action="nextLeader" />
+        <PageActionMenuItem action="replay" icon={RotateCcw} />
+        {step === 'story' && <PageActionMenuItem action="keyEventBack" />}
+        {step === 'story' && <PageActionMenuItem action="keyEventForward" />}
+        <PageActionMenuItem action={`${step}Back`} />
+        <PageActionMenuItem action={`${step}Forward`} />
+        <PageActionMenuItem action="toStart" />
+        <PageActionMenuItem action="toEnd" />
+        <PageActionMenuItem action="goTo" />
+      </MenuSection>
+      <MenuSection label={t('menus.loop')}>
+        <PageActionMenuItem action="loopFrom" />
+        <PageActionMenuItem action="loopTo" />
+      </MenuSection>
     </>
   );
 }

@@ -19,7 +19,6 @@ import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
 import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
-import { launchLatestOrFirstLesson } from '../lesson/lessonLauncher';
 import { Button } from '../../components/Button';
 import { formatPhrase } from '../../../narration/phraseFormat';
 
@@ -121,7 +120,7 @@ function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
   switch (prompt.id) {
     case 'lesson':
       // Do not mark the prompt as done, because it should stay until the lesson is finished.
-      launchLatestOrFirstLesson(app);
+      app.modes.resumeLesson(app);
       return;
     case 'why': {
       markSuggestionDone('why');

@@ -1,17 +1,22 @@
-/**
- * The command palette: a search field over actions, lessons and library scenarios. Arrow keys move
- * the selection, and Enter or a click runs an item.
- */
+/** Search: one field over the commands, the built-in material and the glossary. Enter or a click runs an item. */
+import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
-import { builtInLessons } from '../../state/catalog/lessons.precomputed';
+import { glossaryTexts } from '../../../i18n/en/glossary';
+import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { formatShortLink } from '../../../scenario/shortLinks';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
-import { exampleScenarios } from '../../state/catalog/scenarios.precomputed';
-import { launchLesson } from '../lesson/lessonLauncher';
+import type { App } from '../../state/context/appContext';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { openGlossaryAt } from '../glossary/glossaryRequest';
+import type { LibraryItem } from '../library/libraryItems';
+import { buildLibraryItems } from '../library/libraryItems';
+import { createLibrarySearch } from '../library/search';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
 import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
@@ -20,12 +25,11 @@ import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/action
 import { useActionLabels } from '../actions/useActionLabels';
 import { Combobox } from '../../components/Combobox';
 
+registerUiTranslations(glossaryTexts);
+
 const MAX_RESULTS = 60;
-/**
- * The search weight of scenarios and lessons, which ranks them below actions that match equally
- * well.
- */
-const EXAMPLE_WEIGHT = 0.3;
+/** If material matches too, only this many commands come before it. */
+const MAX_LEADING_COMMANDS = 6;
 /** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
 const TRANSITIVE_ACTIONS = new Set([
   'crash',
@@ -43,46 +47,56 @@ interface PaletteItem {
   readonly choice: string;
   /** The keyboard shortcut, or empty if there is none. */
   readonly keys: string;
-  /** Additional searchable text. Only scenarios and lessons have it. */
-  readonly more?: string;
   /** Synonyms that find a command but are not shown. */
   readonly keywords?: string | undefined;
   readonly go: () => void;
 }
 
-/** Returns the lessons and the scenarios. */
-function useLibraryItems(): readonly PaletteItem[] {
-  const app = useApp();
-  const { t } = useTranslation();
-  return useMemo(
-    () => [
-      ...builtInLessons.map(({ id, title, about }) => ({
-        id: `lesson ${id}`,
-        title: t('palette.lesson', { title }),
-        choice: '',
-        keys: '',
-        more: about,
-        go: () => launchLesson(app, id),
-      })),
-      ...exampleScenarios.map((example) => ({
-        id: `example ${example.id}`,
-        title: t('library.line', { title: example.title }),
-        choice: example.owner.name,
-        keys: '',
-        more: example.watch,
-        go: () => openExampleScenario(app, example),
-      })),
-    ],
-    [app, t],
-  );
+function openMaterial(app: App, item: LibraryItem): void {
+  if (item.kind === 'term') openGlossaryAt(item.title);
+  else if (item.kind === 'scenario') void openExampleScenario(app, item.example);
+  else if (item.kind === 'link')
+    void app.modes.followLink(formatShortLink(item.material.kind, item.material.id));
+  else void app.modes.followLink(formatShortLink('lesson', item.lesson.id));
 }
 
-/** Returns the items that match the query, best first. */
-function useMatchingItems(query: string): readonly PaletteItem[] {
+function describeMaterial(item: LibraryItem, t: TFunction): string {
+  if (item.kind === 'term') return t('glossary.title');
+  if (item.kind !== 'scenario') return item.subtitle;
+  const kind = item.example.citation === undefined ? 'scenario' : 'exercise';
+  return t(`library.kind.${kind}`, { subtitle: item.subtitle });
+}
+
+/** Returns the lessons, scenarios, exercises, assignments and terms that match, best first. */
+function useMatchingMaterial(query: string): readonly PaletteItem[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  const isSearching = query.trim() !== '';
+  // The index is built on the first keystroke, so that it does not delay opening the dialog.
+  const search = useMemo(() => {
+    const vocabulary = { stopWords: searchStopWords, synonyms: searchSynonyms };
+    return isSearching ? createLibrarySearch(buildLibraryItems(t), vocabulary) : null;
+  }, [isSearching, t]);
+  const { workload, algorithm } = app.session.scenario;
+  return (search?.(query, workload?.kind ?? algorithm) ?? []).map((item) => ({
+    id: item.id,
+    title: item.title,
+    choice: describeMaterial(item, t),
+    keys: '',
+    go: () => openMaterial(app, item),
+  }));
+}
+
+/** The lists of Learn and Teach hide the run, so a command for the run shows it first. */
+function showRun({ modes }: App): void {
+  if (pageStore.getState().index !== null) modes.showPage('simulate');
+}
+
+/** Returns the commands that match, best first. */
+function useMatchingCommands(query: string): readonly PaletteItem[] {
   const app = useApp();
   const { t } = useTranslation();
   const words = useActionLabels();
-  const library = useLibraryItems();
   const { ids, events } = app.session.world;
   const meant = JSON.stringify(parsePaletteQuery(query, ids));
   const find = useMemo(() => {
@@ -94,7 +108,10 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
         choice: '',
         keys: formatShortcut(action).shown,
         keywords: PALETTE_SEARCH_KEYWORDS[action.id],
-        go: () => action.go(app, ''),
+        go: () => {
+          if (action.needsNoRun !== true) showRun(app);
+          action.go(app, '');
+        },
       }));
     const { positions } = app.stores.view.getState();
     const actions = buildPaletteActionEntries(app.session, positions, query).map(
@@ -110,21 +127,31 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
           choice: only,
           keys: formatShortcutSequence(action),
           keywords: PALETTE_SEARCH_KEYWORDS[action.id],
-          go: () => runMenuChoice(app, choice, true),
+          go: () => {
+            showRun(app);
+            runMenuChoice(app, choice, true);
+          },
         };
       },
     );
-    return createFuzzySearch(
-      [...actions, ...page, ...library],
-      ({ title, choice, more, keywords }) => ({
-        title: `${title} ${choice}`,
-        ...(keywords !== undefined && { more: keywords }),
-        ...(more !== undefined && { more, weight: EXAMPLE_WEIGHT }),
-      }),
-    );
+    return createFuzzySearch([...actions, ...page], ({ title, choice, keywords = '' }) => ({
+      title: `${title} ${choice}`,
+      more: keywords,
+    }));
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- building the index is slow, and most keystrokes do not change its entries
-  }, [app, t, meant, events, words, library]);
-  return useMemo(() => find(query).slice(0, MAX_RESULTS), [find, query]);
+  }, [app, t, meant, events, words]);
+  return find(query);
+}
+
+function useMatchingItems(query: string): readonly PaletteItem[] {
+  const [commands, material] = [useMatchingCommands(query), useMatchingMaterial(query)];
+  const showsRun = pageStore.getState().index === null;
+  // The commands for a hidden run come last.
+  const leading = commands
+    .filter(({ id }) => showsRun || id.startsWith('page '))
+    .slice(0, MAX_LEADING_COMMANDS);
+  const shownMaterial = material.slice(0, MAX_RESULTS / 2);
+  return [...new Set([...leading, ...shownMaterial, ...commands])].slice(0, MAX_RESULTS);
 }
 
 export function CommandPalette(): ReactNode {

@@ -29,7 +29,9 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   whatIf: 'mutant remove rule mistake',
   batch: 'runs parameter sweep percentiles statistics',
   setup: 'setup options configuration workload',
-  exercise: 'textbook homework exam question solve answer ring order logs zxid',
+  exercise: 'textbook homework exam question problem solve answer custom order logs zxid',
+  lessons: 'syllabus course units',
+  teach: 'lecturer material drafts',
   program: 'code editor program custom Python JavaScript TypeScript',
   scenarios: 'library examples',
 };

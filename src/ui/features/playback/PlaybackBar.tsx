@@ -1,5 +1,5 @@
 /**
- * The playback bar: time controls, the clock, speed and undo. The frame loop updates the
+ * The playback bar: time controls, the clock, the leader bar and speed. The frame loop updates the
  * clock, and React renders only the slow-changing state.
  */
 import { ChevronDown, Pause, Play } from 'lucide-react';
@@ -26,18 +26,23 @@ export const PlaybackDialog = createLazyComponent(
   async () => (await loadPlaybackDialog()).PlaybackDialog,
 );
 
-/** The children are placed at the end of the row. */
-export function PlaybackBar({ children }: { readonly children?: ReactNode }): ReactNode {
+interface PlaybackBarProps {
+  readonly leaderBar: ReactNode;
+  /** Placed at the end of the row. */
+  readonly children?: ReactNode;
+}
+
+export function PlaybackBar({ leaderBar, children }: PlaybackBarProps): ReactNode {
   return (
-    <div className="transport">
-      <PlaybackClock />
+    <div className="transport card">
       <PlaybackButtons />
+      <PlaybackClock />
+      <div className="transport__bar">{leaderBar}</div>
       <SpeedControl />
-      <div className="transport__group transport__tools">
+      <div className="edge-tabs">
         <BreakpointsButton />
-        <UndoButtons />
+        {children}
       </div>
-      {children}
       <PlaybackDialogHost />
     </div>
   );
@@ -97,36 +102,30 @@ export function PlaybackClock(): ReactNode {
     <div className="transport__clock" data-rounds={usesMessageDelays(language)}>
       <span>
         <span className="visually-hidden">{t('time.clock')}</span>
-        <span ref={time} className="mono" data-clock />
+        <span ref={time} data-clock />
       </span>
       <span ref={count} className="transport__event" />
     </div>
   );
 }
 
-/** Under textbook timing, rounds replace both single events and key events. */
 export function PlaybackButtons(): ReactNode {
-  const { stores, session } = useApp();
+  const { stores } = useApp();
   const { t } = useTranslation();
-  useStore(stores.player, (state) => state.opened);
-  const hasKeyEvents = !hasRounds(session);
   const playing = useStore(stores.player, (state) => state.playing);
   const loops = useStore(stores.time, ({ loop }) => loop.fromUs !== null && loop.toUs !== null);
   return (
     <div className="transport__group transport__time" role="group" aria-label={t('time.controls')}>
-      {hasKeyEvents && <ActionButton action="keyEventBack" />}
       <StepButton direction="Back" />
       <ActionButton
         action="toggle"
         variant="primary"
         className="button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
-        iconLabel={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
         {...((playing || loops) && { disabledReason: null })}
       />
       <StepButton direction="Forward" />
-      {hasKeyEvents && <ActionButton action="keyEventForward" />}
     </div>
   );
 }
@@ -144,7 +143,6 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
       action={`story${direction}`}
       icon={icon}
       label={t(`time.round${direction}`)}
-      iconLabel={t('time.roundBackShort')}
       {...(direction === 'Forward' && {
         showLabel: true,
         variant: 'outlined',
@@ -155,10 +153,7 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
   );
 }
 
-/**
- * The button that opens the Speed menu. In Auto mode, it is followed by the current speed and the
- * reason for that speed.
- */
+/** The button that opens the Speed menu, above the current speed. Its tooltip gives the reason for that speed. */
 export function SpeedControl(): ReactNode {
   const { stores } = useApp();
   const { t, i18n } = useTranslation();
@@ -170,39 +165,23 @@ export function SpeedControl(): ReactNode {
   const isAuto = pace === 'auto';
   const speed = formatSpeed(t, isAuto ? auto.msPerSecond : pace, i18n.language);
   const label = t('pace.button', { speed: isAuto ? t('button.autoPace') : speed });
-  const getStatusLines = (): readonly string[] => {
-    if (computing !== null) return [t('pace.computing', { percent: computing })];
-    if (!playing) return isAuto ? [speed] : [];
-    if (behind) return [t('pace.behind')];
-    if (!isAuto) return [];
+  const status = computing === null ? speed : t('pace.computing', { percent: computing });
+  const getReason = (): string => {
+    if (playing && behind) return t('pace.behind');
+    if (!isAuto) return label;
     // The default speed needs no explanation.
-    return auto.why === 'default' ? [speed] : [speed, t(auto.why, { ns: NARRATION_NAMESPACE })];
+    return playing && auto.why !== 'default'
+      ? t(auto.why, { ns: NARRATION_NAMESPACE })
+      : t('pace.autoTip');
   };
   return (
-    <div className="transport__group transport__pace" role="group" aria-label={t('pace.group')}>
-      <MenuButton menu="speed" label={label} tip={isAuto ? t('pace.autoTip') : label}>
-        {label}
+    <div className="transport__pace" role="group" aria-label={t('pace.group')}>
+      <MenuButton menu="speed" label={label} aria-label={label} tip={getReason()}>
+        {t('pace.group')}
         <ChevronDown size={16} aria-hidden />
       </MenuButton>
-      <span className="pace">
-        {getStatusLines().map((line) => (
-          <span key={line}>{line}</span>
-        ))}
-      </span>
+      <span className="pace">{playing && behind ? t('pace.atLimit') : status}</span>
     </div>
-  );
-}
-
-/** The Undo and Redo buttons, which appear once there is a change to undo. */
-function UndoButtons(): ReactNode {
-  const { controls } = useApp();
-  useSessionTick();
-  if (!controls.canUndo() && !controls.canRedo()) return null;
-  return (
-    <>
-      <ActionButton action="undo" />
-      <ActionButton action="redo" className="transport__redo" />
-    </>
   );
 }
 

@@ -12,8 +12,8 @@ import { savePresentationState, readPresentationState } from '../../lib/browserS
 import type { PresenterConnection } from './presenterWindowConnection';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
 import { enterFullscreenOnNextInput } from './fullscreen';
-import { isLessonUrl } from '../../lib/pageUrl';
-import { setLessonUrl } from '../lesson/lessonMode';
+import { isLessonMode } from '../../state/modes/modeTransitions';
+import { setLessonLocation } from '../lesson/lessonMode';
 
 interface SavedPresentation {
   readonly present: boolean;
@@ -93,7 +93,8 @@ export async function restorePresentation(app: App): Promise<void> {
   if (lesson !== null) {
     const read = await readLessonText(lesson.text);
     if (read.ok) {
-      if (isLessonUrl(window.location)) setLessonUrl(read.value, window.location.href);
+      const opened = app.mode.getState();
+      if (isLessonMode(opened)) setLessonLocation(read.value, opened);
       if (lesson.instance)
         await openLessonInstance(app, { ...lesson.instance, template: read.value }, lesson);
       else openLesson(app, read.value, lesson.id, lesson.at, lesson.tried);

@@ -1,5 +1,5 @@
 /** The examples that solve a built-in assignment. The page offers each one only after its tests have passed in this browser. */
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { isCompleted, markCompleted } from '../../state/stores/completedActivities';
 import { testRunStore } from './testRunStore';
 
 /** By the ID of the assignment. */
@@ -13,17 +13,13 @@ const SOLUTIONS = {
 
 export type SolutionId = (typeof SOLUTIONS)[keyof typeof SOLUTIONS][number];
 
-/** Storage may be full or blocked. */
-const passedInThisTab = new Set<string>();
-
 testRunStore.subscribe(({ run }) => {
   if (run === null || !Object.hasOwn(SOLUTIONS, run.choice.key)) return;
   if (!run.results.every((result) => typeof result !== 'string' && result.passed)) return;
-  passedInThisTab.add(run.choice.key);
-  writeLocalStorage(`passed.${run.choice.key}`, 'true');
+  markCompleted({ kind: 'assignment', id: run.choice.key });
 });
 
 export const listEarnedSolutions = (): readonly SolutionId[] =>
   Object.entries(SOLUTIONS).flatMap(([id, examples]): readonly SolutionId[] =>
-    passedInThisTab.has(id) || readLocalStorage(`passed.${id}`) !== null ? examples : [],
+    isCompleted({ kind: 'assignment', id }) ? examples : [],
   );

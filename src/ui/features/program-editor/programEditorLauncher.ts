@@ -1,7 +1,7 @@
 /** Entry points of the program editor, which loads on first use and is never prefetched. */
 import { pageStore } from '../../state/stores/globalUiStore';
 import { showNotice } from '../../state/stores/noticeStore';
-import { openProgramEditor } from '../../state/actions/editorActions';
+import { CODE_FRAGMENT } from '../../lib/pageUrl';
 import type { App } from '../../state/context/appContext';
 
 export const loadProgramEditor = () => import('./ProgramEditor');
@@ -9,10 +9,11 @@ export const loadProgramEditor = () => import('./ProgramEditor');
 /** Shows source text, a program file or an assignment file in the editor, without running it. */
 export function openInProgramEditor(app: App, program: File | string): void {
   loadProgramEditor()
-    .then(({ openInEditor }) => {
+    .then(async ({ openInEditor }) => {
       // The error page of a program that the user declined to run stays, and so does its link.
-      if (pageStore.getState().loadError === null) openProgramEditor(app);
-      else app.mode.send({ type: 'openEditor' });
+      if (pageStore.getState().loadError !== null) app.mode.send({ type: 'openEditor' });
+      else if (app.mode.getState().kind !== 'program') await app.modes.followLink(CODE_FRAGMENT);
+      else pageStore.setState({ dialog: null });
       return openInEditor(program);
     })
     .catch(() => showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));

@@ -4,23 +4,20 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { MAX_NODES } from '../../../scenario/limits';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { DialogId } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useApp } from '../../state/context/appContext';
+import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
 import { ActionButton } from '../actions/ActionButton';
 import { MenuButton } from '../menus/MenuButton';
 
-/** The largest cluster in the picker. Scenarios may have more nodes. */
-const MAX_PICKER_NODES = 25;
+const MAX_LARGE_NAME_LENGTH = 12;
 
 export function openDialog(dialog: DialogId | null): void {
   pageStore.setState({ dialog });
 }
-
-const NEW_EXERCISE = 'new-exercise';
 
 export function AlgorithmPicker(): ReactNode {
   const { t } = useTranslation();
@@ -37,48 +34,24 @@ export function AlgorithmPicker(): ReactNode {
   return (
     <MenuButton menu="algorithms" className="title-row__algorithm" label={t('title.algorithm')}>
       <span className="visually-hidden">{t('title.algorithm')}: </span>
-      <span data-algorithm={scenario.algorithm}>{name}</span>
+      <span data-algorithm={scenario.algorithm} data-long={name.length > MAX_LARGE_NAME_LENGTH}>
+        {name}
+      </span>
       <ChevronDown size={16} aria-hidden />
     </MenuButton>
   );
 }
 
-/**
- * Picks the number of electable nodes, from 1 to 25 or the scenario's own count. Service and
- * workload nodes also count toward the node limit.
- */
 export function NodeCountPicker(): ReactNode {
   const { t } = useTranslation();
-  const { session, controls, stores } = useApp();
+  const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
-  const { nodes } = session.scenario;
-  const count = typeof nodes === 'number' ? nodes : nodes.length;
-  const { world, algorithm } = session;
-  const maxNodes = Math.max(
-    Math.min(MAX_PICKER_NODES, MAX_NODES - world.ids.length + count),
-    count,
-  );
-  // With a coordination service, the node count refers to the service's clients, not its replicas.
-  const usesService = algorithm.presentation.kinds?.[algorithm.candidates]?.place === 'main';
-  const words = usesService ? 'title.candidates' : 'title.nodesCount';
   return (
-    <select
-      className="field"
-      aria-label={t('title.nodes')}
-      value={count}
-      onChange={({ target: { value } }) =>
-        value === NEW_EXERCISE ? openDialog('exercise') : controls.edit({ nodes: Number(value) })
-      }
-    >
-      <optgroup label={t('title.ownIds')}>
-        <option value={NEW_EXERCISE}>{t('title.newExercise')}</option>
-      </optgroup>
-      {Array.from({ length: maxNodes }, (_, index) => (
-        <option key={index + 1} value={index + 1}>
-          {t(words, { count: index + 1 })}
-        </option>
-      ))}
-    </select>
+    <MenuButton menu="nodes" label={t('title.nodes')}>
+      <span className="visually-hidden">{t('title.nodes')}: </span>
+      {describeNodeCount(t, session, getNodeCount(session))}
+      <ChevronDown size={16} aria-hidden />
+    </MenuButton>
   );
 }
 

@@ -5,6 +5,7 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
@@ -28,17 +29,30 @@ import {
 import type { RunSetupFormFields } from './runSetupFormFields';
 import type { SettingsFormModel, SettingsOptions } from './useSettingsForm';
 import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
+import { NodeCountPicker, SeedField } from './RunSetupPickers';
 import { TopologySection } from './TopologySection';
 import { WorkloadSection } from './WorkloadSection';
 
 export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
-  const { session } = useApp();
-  const { id } = session.algorithm;
+  const { session, stores } = useApp();
+  const opened = useStore(stores.player, (state) => state.opened);
   const offered = useSettingsOptions(session.scenario);
-  if (offered === null) return <p className="setup__intro">{t('setup.loading')}</p>;
-  if (offered === 'failed') return <p className="setup__problem">{t('setup.failed')}</p>;
-  return <SettingsForm key={id} offered={offered} />;
+  return (
+    <>
+      <section className="setup setup__part" aria-label={t('setup.cluster')}>
+        <h3>{t('setup.cluster')}</h3>
+        <div className="nodes-and-seed">
+          <NodeCountPicker />
+          <SeedField />
+        </div>
+        <p className="setup__intro">{t('cluster.help')}</p>
+      </section>
+      {offered === null && <p className="setup__intro">{t('setup.loading')}</p>}
+      {offered === 'failed' && <p className="setup__problem">{t('setup.failed')}</p>}
+      {offered !== null && offered !== 'failed' && <SettingsForm key={opened} offered={offered} />}
+    </>
+  );
 }
 
 function SettingsForm({ offered }: { readonly offered: SettingsOptions }): ReactNode {

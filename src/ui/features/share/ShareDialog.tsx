@@ -2,7 +2,7 @@
  * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
  * copying, the link is selected so that the user can copy it.
  */
-import { Check, Copy, Download } from 'lucide-react';
+import { BookPlus, Check, Copy, Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -93,6 +93,13 @@ export function ShareDialog(): ReactNode {
         <h3>{t('share.images')}</h3>
         <div className="share__buttons">
           <ActionButton action="export" showLabel variant="outlined" />
+          <ActionButton
+            action="addToLesson"
+            showLabel
+            hideShortcut
+            variant="outlined"
+            icon={BookPlus}
+          />
         </div>
       </section>
     </div>

@@ -34,6 +34,9 @@ export function bindShortcuts(app: App): () => void {
     // Ignore shortcuts once a dialog is requested, because the user may start typing before it has
     // loaded.
     if (pageStore.getState().dialog !== null) return true;
+    // Keys scroll a list, so only shortcuts with a letter apply there.
+    if (pageStore.getState().index !== null && /^( |Arrow|Page|Home|End)/.test(event.key))
+      return true;
     const { target } = event;
     return shouldIgnoreShortcut({
       key: event.key,
@@ -51,6 +54,7 @@ export function bindShortcuts(app: App): () => void {
         // The error page hides the run, and says that the run has not been changed.
         const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';
         if (actsOnRun && pageStore.getState().loadError !== null) return;
+        if (pageStore.getState().index !== null && action.needsNoRun !== true) return;
         action.go(getComparison(app)?.getShortcutTarget() ?? app, binding);
       },
       shouldIgnore,

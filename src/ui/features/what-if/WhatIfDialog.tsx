@@ -14,7 +14,7 @@ import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
-import { launchLesson } from '../lesson/lessonLauncher';
+import { formatShortLink } from '../../../scenario/shortLinks';
 import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
@@ -39,7 +39,9 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
         <p>{t('whatIf.lessonIntro')}</p>
         <Button
           variant="outlined"
-          onPress={() => launchLesson(app, 'course/7-why-every-rule-matters')}
+          onPress={() =>
+            void app.modes.followLink(formatShortLink('lesson', 'course/7-why-every-rule-matters'))
+          }
         >
           {t('whatIf.lesson')}
         </Button>

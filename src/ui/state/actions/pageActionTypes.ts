@@ -27,6 +27,8 @@ export interface PageAction extends KeyBindings {
    * already lists it for each node or link.
    */
   readonly unlisted?: true;
+  /** True if the action does not concern the open run, so that it also works on the lists of Learn and Teach. */
+  readonly needsNoRun?: true;
 }
 
 export type PageActionTable = { readonly [id: string]: PageAction };

@@ -2,7 +2,6 @@
 import {
   BookOpen,
   Columns2,
-  Command,
   ChartScatter,
   GraduationCap,
   History,
@@ -11,6 +10,7 @@ import {
   NotebookPen,
   Presentation,
   Redo2,
+  Search,
   Share2,
   SlidersHorizontal,
   Undo2,
@@ -51,10 +51,11 @@ export const TOOL_PAGE_ACTIONS = {
   },
   palette: {
     group: 'page',
-    words: 'Search commands',
+    words: 'Search',
     keys: ['$mod+k'],
-    icon: Command,
+    icon: Search,
     go: createDialogOpener('palette'),
+    needsNoRun: true,
     unlisted: true,
   },
   share: {
@@ -99,6 +100,7 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Glossary',
     keys: ['Shift+g'],
     go: createDialogOpener('glossary'),
+    needsNoRun: true,
   },
   keys: {
     group: 'page',
@@ -108,6 +110,7 @@ export const TOOL_PAGE_ACTIONS = {
     aliases: ['Shift+?'],
     icon: Keyboard,
     go: createDialogOpener('keys'),
+    needsNoRun: true,
   },
   escape: {
     group: 'page',
@@ -123,6 +126,7 @@ export const TOOL_PAGE_ACTIONS = {
     keys: [],
     icon: GraduationCap,
     go: (app) => app.modes.resumeLesson(app),
+    needsNoRun: true,
   },
   write: {
     group: 'page',
@@ -142,6 +146,7 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Grade submissions',
     keys: [],
     go: createDialogOpener('answers'),
+    needsNoRun: true,
   },
   export: {
     group: 'page',
@@ -163,12 +168,14 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Print worksheets',
     keys: [],
     go: createDialogOpener('worksheet'),
+    needsNoRun: true,
   },
   quiz: {
     group: 'page',
     words: 'Export a question bank',
     keys: [],
     go: createDialogOpener('quiz'),
+    needsNoRun: true,
   },
   plainLabels: {
     group: 'page',
@@ -213,12 +220,15 @@ export const TOOL_PAGE_ACTIONS = {
     button: 'New exercise',
     keys: [],
     go: createDialogOpener('exercise'),
+    needsNoRun: true,
   },
   program: {
     group: 'page',
     words: 'Write your own algorithm',
+    button: 'Code',
     keys: [],
     go: openProgramEditor,
+    needsNoRun: true,
   },
   lessons: {
     group: 'page',
@@ -226,13 +236,24 @@ export const TOOL_PAGE_ACTIONS = {
     button: 'Learn',
     keys: [],
     icon: GraduationCap,
-    go: createDialogOpener('lessons'),
+    go: ({ modes }) => void modes.followLink('#learn'),
+    needsNoRun: true,
+  },
+  teach: {
+    group: 'page',
+    words: 'Plan lectures, and see your lessons and homework',
+    button: 'Teach',
+    keys: [],
+    go: ({ modes }) => modes.showPage('teach'),
+    needsNoRun: true,
   },
   practice: {
     group: 'page',
     words: 'Practice exercises',
+    button: 'Practice',
     keys: [],
-    go: createDialogOpener('practice'),
+    go: ({ modes }) => void modes.followLink('#practice'),
+    needsNoRun: true,
   },
   scenarios: {
     group: 'page',
@@ -241,5 +262,6 @@ export const TOOL_PAGE_ACTIONS = {
     keys: [],
     icon: BookOpen,
     go: createDialogOpener('scenarios'),
+    needsNoRun: true,
   },
 } satisfies PageActionTable;

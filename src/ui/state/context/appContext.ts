@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
 import type { Playhead, Session } from '../../../session/types';
 import type { ModeStore } from '../modes/modeStore';
-import type { ClosableComparison } from '../modes/modeTransitions';
+import type { ClosableComparison, PageId } from '../modes/modeTransitions';
 import type { ComparedRun } from '../stores/comparedRunType';
 import type { RunControls } from '../player/runControls';
 import type { FrameLoop } from '../../lib/frameLoop';
@@ -20,6 +20,10 @@ import type { RunStores } from '../stores/createRunStores';
  * supplies them, so that the shared actions need not import the features that implement the modes.
  */
 export interface AppModeHandlers {
+  /** Goes to a page, and to what it last had open. If the page is already shown, goes to its list. */
+  readonly showPage: (page: PageId) => void;
+  /** Goes to a URL of this site, such as `#learn=bully`, with a new history entry. */
+  readonly followLink: (fragment: string) => Promise<void>;
   readonly resumeLesson: (app: App) => void;
   /**
    * Opens or closes the lesson editor (`turn`), or adds the current run to the draft lesson

@@ -1,8 +1,22 @@
 /** Reads the page's current mode. */
 import { useStore } from 'zustand';
-import { getModeComparison } from '../modes/modeTransitions';
+import type { IndexView } from '../../lib/pageUrl';
+import type { Mode, PageId } from '../modes/modeTransitions';
+import { getModeComparison, getModePage } from '../modes/modeTransitions';
+import { pageStore } from '../stores/globalUiStore';
 import type { ActiveComparison, App } from './appContext';
 import { useApp } from './appContext';
+
+const toPage = (index: IndexView | null, mode: Mode<unknown>): PageId =>
+  index === null ? getModePage(mode) : index === 'teach' ? 'teach' : 'learn';
+
+export const getCurrentPage = ({ mode }: App): PageId =>
+  toPage(pageStore.getState().index, mode.getState());
+
+export function useCurrentPage(): PageId {
+  const index = useStore(pageStore, (state) => state.index);
+  return useStore(useApp().mode, (mode) => toPage(index, mode));
+}
 
 /** Returns the comparison that is shown, on its own or as a lesson's scene. */
 export const getComparison = ({ mode }: App): ActiveComparison | null =>

@@ -23,7 +23,15 @@ export interface ModeStore<C = ClosableComparison> extends Omit<StoreApi<Mode<C>
    * ends the mode.
    */
   readonly onLeave: (dispose: (event: ModeEvent<C>) => void) => void;
+  readonly onTransition: (listener: TransitionListener<C>) => void;
 }
+
+/** Is called before a transition changes anything. The function that it returns is called once the mode has been left. */
+export type TransitionListener<C> = (
+  mode: Mode<C>,
+  next: Mode<C>,
+  event: ModeEvent<C>,
+) => (() => void) | null;
 
 export function createModeStore<C extends ClosableComparison>(
   session: Pick<Session, 'scenario'>,
@@ -31,6 +39,7 @@ export function createModeStore<C extends ClosableComparison>(
 ): ModeStore<C> {
   const { setState, ...store } = createStore<Mode<C>>(() => getScenarioMode(session.scenario));
   const disposers = new Set<(event: ModeEvent<C>) => void>();
+  const listeners: TransitionListener<C>[] = [];
 
   const leave = (mode: Mode<C>, next: Mode<C>, event: ModeEvent<C>): void => {
     // A revision has already shown notices about its own effects.
@@ -46,6 +55,7 @@ export function createModeStore<C extends ClosableComparison>(
   const send = (event: ModeEvent<C>): void => {
     const mode = store.getState();
     const { next, isLeaving } = getModeTransition(mode, event, session.scenario);
+    const finishers = listeners.map((listener) => listener(mode, next, event));
     const comparison = getModeComparison(mode);
     if (comparison !== getModeComparison(next)) comparison?.close();
     if (event.type === 'openRun') clearRunNotices();
@@ -53,6 +63,10 @@ export function createModeStore<C extends ClosableComparison>(
     const isSameView = event.type === 'compare' && event.cause !== 'open';
     if (event.type === 'openRun' || (isLeaving && !isSameView)) resetRunState(stores);
     if (isLeaving) leave(mode, next, event);
+    for (const finish of finishers) finish?.();
+    const isChosen = event.type === 'openRun' && event.cause === 'open';
+    if (isChosen || event.type === 'openLesson' || event.type === 'openEditor')
+      pageStore.setState({ index: null });
     // The program editor takes the lesson editor's column.
     if (next.kind === 'program') stores.lesson.setState({ writing: false });
     setState(next, true);
@@ -62,5 +76,10 @@ export function createModeStore<C extends ClosableComparison>(
     if (explained && 'property' in explained)
       stores.view.setState({ panel: 'violation', explained: explained.property });
   };
-  return { ...store, send, onLeave: (dispose) => void disposers.add(dispose) };
+  return {
+    ...store,
+    send,
+    onLeave: (dispose) => void disposers.add(dispose),
+    onTransition: (listener) => void listeners.push(listener),
+  };
 }

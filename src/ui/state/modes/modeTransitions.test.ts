@@ -10,7 +10,12 @@ const COUNTEREXAMPLE: Scenario = { ...RUN, view: { explain: 'G1' } };
 const PROGRAM: Scenario = { ...RUN, algorithm: 'custom', program: '' };
 
 const counterexample = { kind: 'counterexample', property: 'G1' } as const;
-const lesson = { url: null, comparison: null, previous: { kind: 'exercise' } } as const;
+const lesson = {
+  page: 'learn',
+  url: null,
+  comparison: null,
+  previous: { kind: 'exercise' },
+} as const;
 
 const MODES: readonly Mode<string>[] = [
   { kind: 'run' },
@@ -74,7 +79,7 @@ describe('from run, exercise, counterexample, program, comparison, lesson and ho
     ],
     [
       'opening homework',
-      { type: 'openLesson', kind: 'homework', url: '#l=1' },
+      { type: 'openLesson', kind: 'homework', page: 'learn', url: '#l=1' },
       Array(7).fill('homework').join(' '),
     ],
     [
@@ -99,7 +104,7 @@ describe('the mode to return to', () => {
 
   it('outlasts a second lesson', () => {
     const events = [
-      { type: 'openLesson', kind: 'lesson', url: null },
+      { type: 'openLesson', kind: 'lesson', page: 'learn', url: null },
       { type: 'closeLesson' },
     ] as const;
     expect(follow({ kind: 'lesson', ...lesson }, ...events)).toEqual({ kind: 'exercise' });

@@ -7,6 +7,8 @@ export interface ClosableComparison {
   readonly close: () => void;
 }
 
+export type PageId = 'simulate' | 'learn' | 'code' | 'teach';
+
 /** The modes that show one run, and that a comparison can return to. */
 export type SingleRunMode =
   | { readonly kind: 'run' | 'exercise' | 'program' }
@@ -15,6 +17,8 @@ export type SingleRunMode =
 export interface LessonMode<Comparison> {
   /** Practice, and an author's preview of homework, are lessons. */
   readonly kind: 'lesson' | 'homework';
+  /** The page that shows the lesson, and that the user returns to. A draft's preview stays on Simulate. */
+  readonly page: Exclude<PageId, 'code'>;
   /** The URL that names the lesson. Null if the page's URL holds the run of the current scene. */
   readonly url: string | null;
   /** The clusters that the current scene compares. */
@@ -43,13 +47,15 @@ export type ModeEvent<Comparison = ClosableComparison> =
       readonly type: 'openRun';
       readonly scenario: Scenario;
       readonly cause: OpenCause;
-      /** Opens the editor if the scenario has a program. */
+      /** Whether the editor shows the scenario's program. By default, an open editor stays open. */
       readonly showsCode?: boolean;
     }
   | { readonly type: 'explain'; readonly property: string }
   | { readonly type: 'compare'; readonly comparison: Comparison; readonly cause: OpenCause }
-  | { readonly type: 'closeComparison' | 'openEditor' | 'closeEditor' | 'closeLesson' }
-  | ({ readonly type: 'openLesson' } & Pick<LessonMode<Comparison>, 'kind' | 'url'>);
+  /** `closeEditor` takes the program's run to Simulate, and `leaveCode` returns to Simulate's own run. */
+  | { readonly type: 'openEditor' | 'closeEditor' | 'leaveCode' }
+  | { readonly type: 'closeComparison' | 'closeLesson' }
+  | ({ readonly type: 'openLesson' } & Pick<LessonMode<Comparison>, 'kind' | 'page' | 'url'>);
 
 export interface ModeTransition<Comparison> {
   readonly next: Mode<Comparison>;
@@ -63,6 +69,9 @@ export const isLessonMode = <C>(mode: Mode<C>): mode is LessonMode<C> =>
 /** True for the modes that add nothing to the page's usual layout. */
 export const isPlainMode = ({ kind }: Mode<unknown>): boolean =>
   kind === 'run' || kind === 'exercise';
+
+export const getModePage = (mode: Mode<unknown>): PageId =>
+  isLessonMode(mode) ? mode.page : mode.kind === 'program' ? 'code' : 'simulate';
 
 export const getModeComparison = <C>(mode: Mode<C>): C | null =>
   'comparison' in mode ? mode.comparison : null;
@@ -82,12 +91,13 @@ const leaveFor = <C>(next: Mode<C>): ModeTransition<C> => ({ next, isLeaving: tr
 
 function openRun<C>(
   mode: Mode<C>,
-  { scenario, cause, showsCode = false }: Extract<ModeEvent<C>, { type: 'openRun' }>,
+  { scenario, cause, showsCode }: Extract<ModeEvent<C>, { type: 'openRun' }>,
 ): ModeTransition<C> {
   if (cause === 'scene' && isLessonMode(mode)) return stayIn<C>({ ...mode, comparison: null });
   const hasProgram = scenario.program !== undefined;
-  if (mode.kind === 'program' && (hasProgram || cause === 'revise')) return stayIn(mode);
-  if (hasProgram && showsCode) return leaveFor({ kind: 'program' });
+  const keepsEditor = cause === 'revise' || (hasProgram && showsCode !== false);
+  if (mode.kind === 'program' && keepsEditor) return stayIn(mode);
+  if (hasProgram && showsCode === true) return leaveFor({ kind: 'program' });
   const next = getScenarioMode(scenario);
   return cause === 'revise' && isPlainMode(mode) ? stayIn(next) : leaveFor(next);
 }
@@ -118,10 +128,12 @@ export function getModeTransition<C>(
     case 'openEditor':
       return mode.kind === 'program' ? stayIn(mode) : leaveFor({ kind: 'program' });
     case 'closeEditor':
+    case 'leaveCode':
       return mode.kind === 'program' ? leaveFor(getPlainMode(scenario)) : stayIn(mode);
     case 'openLesson': {
       const previous = isLessonMode(mode) ? mode.previous : getPlainMode(scenario);
-      return leaveFor<C>({ kind: event.kind, url: event.url, comparison: null, previous });
+      const { kind, page, url } = event;
+      return leaveFor<C>({ kind, page, url, comparison: null, previous });
     }
     case 'closeLesson':
       return isLessonMode(mode) ? leaveFor(mode.previous) : stayIn(mode);

@@ -17,6 +17,7 @@ import type { ComparedRun } from '../stores/comparedRunType';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
+import { readRunHistoryState } from '../../lib/pageUrl';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
 import { seekToStart, skipStartupEvents } from '../player/seekToStart';
@@ -148,7 +149,11 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
   ): void => {
     const { scenario, algorithm, at, answer, beside } = loaded;
     pageStore.setState({ dialog: null });
-    const showsCode = beside === undefined && !isSmallPage() && !stores.lesson.getState().writing;
+    const isEditing = mode.getState().kind === 'program';
+    const {
+      showsCode = isEditing ||
+        (beside === undefined && !isSmallPage() && !stores.lesson.getState().writing),
+    } = historyMode === 'push' ? {} : readRunHistoryState();
     const position = at?.event ?? scenario.view?.at;
     showRun({ scenario, cause: 'open', showsCode }, algorithm, position);
     // A link to a specific event opens paused.

@@ -1,6 +1,7 @@
 /** Writes the open run to the URL and to storage, unless that would replace something else. */
 import { saveUrlFragmentForReload } from '../../lib/browserStorage';
-import { findAssignmentId, getUrlWithFragment, isLessonUrl, writePageUrl } from '../../lib/pageUrl';
+import type { RunHistoryState } from '../../lib/pageUrl';
+import { getUrlWithFragment, namesPageOrMaterial, writePageUrl } from '../../lib/pageUrl';
 import type { App } from '../context/appContext';
 import { isLessonMode } from '../modes/modeTransitions';
 import type { UrlSync, UrlSyncDependencies } from '../player/urlSync';
@@ -9,6 +10,10 @@ import { pageStore } from '../stores/globalUiStore';
 import { createWorkWriter } from './storedWork';
 
 export interface RunAutosave extends UrlSync {
+  /** Resolves once the URL is up to date, so that Back will lead to the run as it is now. */
+  flush(): Promise<void>;
+  /** Call when the user has come back to the run from another page. Adds a history entry. */
+  returned(): void;
   /** Puts the run into a URL that names nothing yet. */
   fillEmptyUrl(): void;
   /** Writes nothing while `open` loads what the URL names, because the open run is then another one. */
@@ -19,10 +24,6 @@ export interface RunAutosave extends UrlSync {
   saveBeforeUnload(): void;
 }
 
-/** True if the URL names a lesson or an assignment, which the open run could not bring back. */
-const namesMaterial = (location: Location): boolean =>
-  isLessonUrl(location) || findAssignmentId(location) !== null;
-
 export function createRunAutosave(
   { mode, stores, runAccess }: Pick<App, 'mode' | 'stores' | 'runAccess'>,
   clock: Pick<UrlSyncDependencies, 'now' | 'later'>,
@@ -30,6 +31,8 @@ export function createRunAutosave(
   const writeWork = createWorkWriter();
   /** True if the user has changed or replaced the run since the last write. */
   let isChanged = false;
+  let hasReturned = false;
+  let lastWrite = Promise.resolve();
   let pendingOpens = 0;
   let missingParts: Promise<void> | null = null;
 
@@ -46,25 +49,30 @@ export function createRunAutosave(
     const now = mode.getState();
     // The run of a homework scene holds the student's answer.
     if (isSuspended() || now.kind === 'homework') return false;
+    if (pageStore.getState().index !== null) return false;
     if (now.kind === 'lesson' && now.url !== null) return false;
-    return isChanged || !namesMaterial(window.location);
+    return isChanged || hasReturned || !namesPageOrMaterial(window.location);
   };
   const write = async (how: 'push' | 'replace', withPosition: boolean): Promise<void> => {
     // Without the codec there is no link to write. The next write tries to load it again.
     if (!(await runAccess.prepareLinks())) return;
     if (missingParts !== null) await missingParts;
     if (!mayWriteUrl()) return;
-    // The Back button must still lead to the lesson or the assignment.
-    const isNew = how === 'push' || namesMaterial(window.location);
+    // The Back button must still lead to the page, the lesson or the assignment.
+    const isNew = how === 'push' || namesPageOrMaterial(window.location);
     // While playback is paused, the URL has the position, so that Back restores it.
     const isPaused = !stores.player.getState().playing;
     const fragment = runAccess.getUrlFragmentSync(withPosition || isPaused, isNew);
     if (fragment === null) return;
-    writePageUrl(isNew ? 'push' : 'replace', getUrlWithFragment(fragment));
+    const state: RunHistoryState = { showsCode: mode.getState().kind === 'program' };
+    writePageUrl(isNew ? 'push' : 'replace', getUrlWithFragment(fragment), state);
     if (!isLessonMode(mode.getState())) storeWork(fragment);
-    isChanged = false;
+    isChanged = hasReturned = false;
   };
-  const sync = createUrlSync({ ...clock, write: (...request) => void write(...request) });
+  const sync = createUrlSync({
+    ...clock,
+    write: (...request) => void (lastWrite = write(...request)),
+  });
   mode.subscribe((now, before) => {
     if (isLessonMode(now) && !isLessonMode(before)) storePendingChange();
   });
@@ -79,13 +87,22 @@ export function createRunAutosave(
       isChanged = true;
       sync.opened();
     },
+    flush: () => {
+      sync.flush();
+      return lastWrite;
+    },
+    returned: () => {
+      hasReturned = true;
+      sync.opened();
+      sync.flush();
+    },
     fillEmptyUrl: () => {
       if (window.location.hash.length <= 1) sync.edited();
     },
     suspendDuring: async (open) => {
       if (!isLessonMode(mode.getState())) storePendingChange();
       sync.cancel();
-      isChanged = false;
+      isChanged = hasReturned = false;
       missingParts = null;
       pendingOpens += 1;
       try {

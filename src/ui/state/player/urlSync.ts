@@ -45,7 +45,8 @@ interface PendingWrite {
   readonly isRequired: boolean;
 }
 
-export function createUrlSync(port: UrlSyncDependencies): UrlSync {
+/** `flush` makes a pending write at once. */
+export function createUrlSync(port: UrlSyncDependencies): UrlSync & { flush(): void } {
   let lastMs = -Infinity;
   let pending: PendingWrite | null = null;
   let cancelTimer: (() => void) | null = null;
@@ -98,6 +99,10 @@ export function createUrlSync(port: UrlSyncDependencies): UrlSync {
     },
     opened() {
       schedule({ how: 'push', withPlace: false, atMs: getEarliestWriteMs(), isRequired: true });
+    },
+    flush() {
+      cancelTimer?.();
+      flush();
     },
     cancel() {
       schedule(null);

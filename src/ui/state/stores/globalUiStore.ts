@@ -3,12 +3,11 @@
  * presentation mode and load errors.
  */
 import { createStore } from 'zustand/vanilla';
+import type { IndexView } from '../../lib/pageUrl';
 
 export type Theme = 'paper' | 'night' | 'system';
 export type DialogId =
   | 'about'
-  | 'lessons'
-  | 'practice'
   | 'receipt'
   | 'scenarios'
   | 'exercise'
@@ -21,7 +20,6 @@ export type DialogId =
   | 'promises'
   | 'keys'
   | 'setup'
-  | 'cluster'
   | 'conclave'
   | 'palette'
   | 'rules'
@@ -48,6 +46,8 @@ export interface LoadError {
 
 export interface PageState {
   readonly theme: Theme;
+  /** The list that is shown instead of Simulate. The run of Simulate stays open behind it. */
+  readonly index: IndexView | null;
   readonly dialog: DialogId | null;
   /** Whether single-key shortcuts are enabled. Users must be able to disable them (WCAG 2.1.4). */
   readonly singleKeys: boolean;
@@ -62,6 +62,7 @@ export interface PageState {
 
 export const pageStore = createStore<PageState>(() => ({
   theme: 'system',
+  index: null,
   dialog: null,
   singleKeys: true,
   plainLabels: false,

@@ -3,7 +3,6 @@ import { afterAll, beforeEach, expect, it } from 'vitest';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import type { LessonProgress } from './lessonProgress';
 import {
-  findLessonToContinue,
   findUnfinishedLesson,
   lessonProgressStore,
   parseLessonProgress,
@@ -39,12 +38,11 @@ it('saves the progress that storage refused once there is space', () => {
   expect(readStored()).toMatchObject([{ id: 'c', at: 3 }, { id: 'd' }]);
 });
 
-it('offers no unopened lesson as unfinished, and continues the course with it', () => {
+it('offers no unopened lesson as unfinished', () => {
   const places = parseLessonProgress(
     '[{"id":"first","at":5,"of":5,"tried":{"0":true}},{"id":"second","at":0,"of":6}]',
   );
   expect(findUnfinishedLesson(places)).toBeNull();
-  expect(findLessonToContinue(places, ['first', 'second', 'third'])).toBe('second');
   const opened = parseLessonProgress('[{"id":"third","at":0,"of":6,"tried":{}}]');
-  expect(findLessonToContinue(opened, ['first', 'second', 'third'])).toBe('third');
+  expect(findUnfinishedLesson(opened)?.id).toBe('third');
 });

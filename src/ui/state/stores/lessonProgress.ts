@@ -139,16 +139,3 @@ export const isBuiltInLesson = (id: string): boolean => !id.startsWith('file ');
 export function findUnfinishedLesson(places: readonly LessonProgress[]): LessonProgress | null {
   return places.findLast(({ id, at, of }) => isBuiltInLesson(id) && at < of) ?? null;
 }
-
-/**
- * Returns the lesson to continue with: the latest unfinished one, or else the first lesson of the
- * course that is not complete.
- */
-export function findLessonToContinue(
-  places: readonly LessonProgress[],
-  course: readonly string[],
-): string | undefined {
-  return (
-    findUnfinishedLesson(places)?.id ?? course.find((id) => !places.some((one) => one.id === id))
-  );
-}

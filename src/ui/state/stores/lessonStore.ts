@@ -83,6 +83,8 @@ export interface LessonState {
   readonly active: ActiveLesson | null;
   /** True if the learner has switched from the simplified lesson layout to the full page. */
   readonly isExploring: boolean;
+  /** Reopens the lesson that the user left for another page. Null if Learn last showed a list. */
+  readonly resume: (() => void) | null;
   /** Whether the lesson editor is open. An active lesson is shown in front of the editor. */
   readonly writing: boolean;
 }
@@ -94,6 +96,7 @@ export function createLessonStore(): LessonStore {
     isLoading: false,
     active: null,
     isExploring: false,
+    resume: null,
     writing: false,
   }));
 }

@@ -1,0 +1,164 @@
+/** The order in which the built-in material is learned and taught. Titles come from the material itself. */
+
+export interface SyllabusTopic {
+  /** The ID of a built-in lesson. */
+  readonly lesson: string;
+  readonly summary: string;
+  /** The ID of the practice template and of the textbook exercise to start with. The algorithm's others follow. */
+  readonly practice?: string;
+  readonly textbook?: string;
+  readonly lab?: { readonly id: string; readonly minutes: number };
+  /** The title of the scene that the topic's picture shows, if that is not the first scene. */
+  readonly cover?: string;
+}
+
+export interface SyllabusUnit {
+  readonly title: string;
+  readonly summary: string;
+  readonly topics: readonly SyllabusTopic[];
+}
+
+export const SYLLABUS: readonly SyllabusUnit[] = [
+  {
+    title: 'Why elect a leader?',
+    summary: 'Terms, quorums, partitions and fencing',
+    topics: [
+      {
+        lesson: 'course/1-start-here',
+        summary: 'The ideas that every other unit builds on',
+        practice: 'raft-quorums',
+        cover: 'A partition: two against three',
+      },
+    ],
+  },
+  {
+    title: 'Rings',
+    summary: 'Counting messages and breaking symmetry',
+    topics: [
+      {
+        lesson: 'ring',
+        summary: 'Nodes know only their neighbor',
+        practice: 'ring-chang-roberts',
+        textbook: 'ring/coulouris',
+        lab: { id: 'ring', minutes: 45 },
+      },
+      { lesson: 'franklin', summary: 'O(n log n) messages on a two-way ring' },
+      {
+        lesson: 'ring-hirschberg-sinclair',
+        summary: 'Why n log n messages are needed',
+        practice: 'ring-hirschberg-sinclair',
+      },
+      { lesson: 'itai-rodeh', summary: 'What if the nodes have no IDs?' },
+    ],
+  },
+  {
+    title: 'Bully and failure detectors',
+    summary: 'Crashes, timeouts and Omega (Ω)',
+    topics: [
+      {
+        lesson: 'bully',
+        summary: 'The live node with the highest ID wins',
+        textbook: 'bully/tanenbaum',
+        lab: { id: 'bully', minutes: 90 },
+      },
+      { lesson: 'omega', summary: 'Eventual leaders, and the FLP result' },
+    ],
+  },
+  {
+    title: 'General networks',
+    summary: 'FloodMax, echo, trees and wireless',
+    topics: [
+      { lesson: 'floodmax', summary: 'Flood the highest ID, round by round' },
+      {
+        lesson: 'echo',
+        summary: 'Competing waves, of which one returns',
+        lab: { id: 'echo-election', minutes: 60 },
+      },
+      { lesson: 'tree', summary: 'From the leaves to the middle and back' },
+      { lesson: 'wireless', summary: 'Elect the node with the best resources' },
+    ],
+  },
+  {
+    title: 'Raft',
+    summary: 'Votes, logs, and why every rule matters',
+    topics: [
+      {
+        lesson: 'raft',
+        summary: 'Terms, votes and up-to-date logs',
+        textbook: 'raft/figure-7-a',
+        lab: { id: 'raft-election', minutes: 120 },
+        cover: 'Split vote',
+      },
+      {
+        lesson: 'course/7-why-every-rule-matters',
+        summary: 'Remove a rule and see what breaks',
+        cover: 'Count each voter once',
+      },
+    ],
+  },
+  {
+    title: 'Consensus and consistency',
+    summary: 'Paxos, ZooKeeper FLE, CAP, stale reads',
+    topics: [
+      {
+        lesson: 'paxos',
+        summary: 'Ballots, promises and dueling proposers',
+        cover: 'Dueling proposers',
+      },
+      {
+        lesson: 'zookeeper-fle',
+        summary: 'The server with the newest data wins',
+        textbook: 'zookeeper-fle/by-zxid',
+      },
+      {
+        lesson: 'course/6-consensus-consistency-availability',
+        summary: 'What users experience during a partition',
+        cover: 'A partition: choosing availability',
+      },
+      {
+        lesson: 'course/4-reads-from-an-old-leader',
+        summary: 'When a leader may answer on its own',
+      },
+      { lesson: 'course/5-what-a-leader-costs', summary: 'The drawbacks of a single leader' },
+    ],
+  },
+  {
+    title: 'Leases and coordination services',
+    summary: 'ZooKeeper, Chubby, etcd, Consul, Kubernetes',
+    topics: [
+      {
+        lesson: 'course/2-leases-and-clocks',
+        summary: 'Leadership for a limited time',
+        cover: 'A clock that runs at half speed',
+      },
+      {
+        lesson: 'zookeeper',
+        summary: 'The lowest sequence number leads',
+        cover: 'Partitioned leader',
+      },
+      { lesson: 'course/3-the-herd', summary: 'When every waiting client wakes up' },
+      { lesson: 'chubby', summary: 'Google’s lock service', cover: 'A partitioned primary' },
+      { lesson: 'etcd', summary: 'The oldest key leads', cover: 'Stale leader after a pause' },
+      { lesson: 'consul', summary: 'A lock that is tied to a session' },
+      { lesson: 'kubernetes', summary: 'One record, renewed by its holder', cover: 'Leader crash' },
+    ],
+  },
+];
+
+export interface Lecture {
+  readonly id: string;
+  readonly title: string;
+  /** The IDs of the lessons whose scenes are presented, in order. */
+  readonly lessons: readonly string[];
+}
+
+export const LECTURES: readonly Lecture[] = [
+  { id: '1', title: 'Why elect a leader?', lessons: ['course/1-start-here'] },
+  { id: '2', title: 'Rings and Bully', lessons: ['ring', 'franklin', 'bully'] },
+  { id: '3', title: 'Raft', lessons: ['raft', 'course/7-why-every-rule-matters'] },
+  {
+    id: '4',
+    title: 'Leases in practice',
+    lessons: ['course/2-leases-and-clocks', 'zookeeper', 'course/3-the-herd'],
+  },
+];

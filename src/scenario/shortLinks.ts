@@ -1,0 +1,28 @@
+/** Short links name built-in material by its ID, as in `#learn=bully`. */
+
+/** The key in the URL's fragment, for each kind of material. */
+const KEYS = {
+  lesson: 'learn',
+  practice: 'practice',
+  scenario: 'scenario',
+  assignment: 'assignment',
+  lecture: 'lecture',
+} as const;
+
+export type MaterialKind = keyof typeof KEYS;
+
+export interface Material {
+  readonly kind: MaterialKind;
+  readonly id: string;
+}
+
+export const MATERIAL_KINDS = Object.keys(KEYS) as readonly MaterialKind[];
+
+export const formatShortLink = (kind: MaterialKind, id: string): string => `#${KEYS[kind]}=${id}`;
+
+/** Returns null for any other fragment. Does not check that the material exists. */
+export function parseShortLink(fragment: string): Material | null {
+  const [[key, id] = ['', '']] = new URLSearchParams(fragment.slice(1));
+  const kind = MATERIAL_KINDS.find((one) => KEYS[one] === key);
+  return kind === undefined || id === '' ? null : { kind, id };
+}

@@ -1,0 +1,69 @@
+/** The bar above every page: the four pages, the open scenario's name, Search, Help and the theme. */
+import {
+  CircleQuestionMark,
+  CirclePlay,
+  Code,
+  Ellipsis,
+  GraduationCap,
+  Moon,
+  Presentation,
+} from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { CrownIcon } from '../components/CrownIcon';
+import { PageLink } from '../components/PageLink';
+import { ActionButton } from '../features/actions/ActionButton';
+import { MenuButton } from '../features/menus/MenuButton';
+import { getActionShortcut } from '../state/actions/pageActions';
+import { useApp } from '../state/context/appContext';
+import { useCurrentPage } from '../state/context/currentMode';
+import type { PageId } from '../state/modes/modeTransitions';
+import { ScenarioTitle } from './ScenarioTitle';
+
+const PAGES: readonly (readonly [PageId, LucideIcon])[] = [
+  ['simulate', CirclePlay],
+  ['learn', GraduationCap],
+  ['code', Code],
+  ['teach', Presentation],
+];
+
+export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactNode {
+  const { t } = useTranslation();
+  const { modes } = useApp();
+  const current = useCurrentPage();
+  return (
+    <header className="top-bar">
+      <p className="top-bar__brand">
+        <CrownIcon />
+        <span>{t('app.name')}</span>
+      </p>
+      <nav aria-label={t('app.pages')}>
+        {PAGES.map(([page, Icon]) => (
+          <PageLink
+            key={page}
+            fragment={page === 'simulate' ? '' : `#${page}`}
+            aria-current={page === current ? 'page' : undefined}
+            onFollow={() => modes.showPage(page)}
+          >
+            <Icon size={20} aria-hidden />
+            {t(`page.${page}`)}
+          </PageLink>
+        ))}
+      </nav>
+      <div className="top-bar__title">{showsTitle && <ScenarioTitle />}</div>
+      <ActionButton action="palette" className="top-bar__search" iconSize={18}>
+        <span>{t('button.palette')}</span>
+        <kbd aria-hidden>{getActionShortcut('palette').shown}</kbd>
+      </ActionButton>
+      <MenuButton
+        menu="help"
+        className="top-bar__wide"
+        label={t('title.help')}
+        icon={CircleQuestionMark}
+      />
+      <MenuButton menu="view" className="top-bar__wide" label={t('title.view')} icon={Moon} />
+      <MenuButton menu="more" className="top-bar__more" label={t('title.more')} icon={Ellipsis} />
+    </header>
+  );
+}

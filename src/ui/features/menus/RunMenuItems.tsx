@@ -1,0 +1,81 @@
+/** The items of the menus that act on the open run: Nodes, Analyze and More faults. */
+import { Hammer, ListOrdered, MousePointer2, Unplug, ZoomIn } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { MAX_NODES } from '../../../scenario/limits';
+import { MenuSection, Submenu } from '../../components/Menu';
+import { useApp } from '../../state/context/appContext';
+import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
+import { openActionMenu } from '../../state/stores/actionMenuStore';
+import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
+
+/** The largest cluster in the menu. Scenarios may have more nodes. */
+const MAX_MENU_NODES = 25;
+
+export function NodeCountMenuItems(): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls } = useApp();
+  const count = getNodeCount(session);
+  // Service and workload nodes also count toward the node limit.
+  const max = Math.max(
+    Math.min(MAX_MENU_NODES, MAX_NODES - session.world.ids.length + count),
+    count,
+  );
+  return (
+    <>
+      <PageMenuChoices
+        label={t('title.nodes')}
+        choices={Array.from({ length: max }, (_, at) => ({
+          id: String(at + 1),
+          label: describeNodeCount(t, session, at + 1),
+        }))}
+        selected={String(count)}
+        onSelect={(id) => Number(id) !== count && controls.edit({ nodes: Number(id) })}
+      />
+      <MenuSection label={t('menus.ownIds')}>
+        <PageActionMenuItem action="exercise" label={t('title.newExercise')} />
+      </MenuSection>
+    </>
+  );
+}
+
+export function AnalyzeMenuItems(): ReactNode {
+  return (
+    <>
+      <PageActionMenuItem action="compare" />
+      <PageActionMenuItem action="batch" />
+      <PageActionMenuItem action="breakIt" icon={Hammer} />
+      <PageActionMenuItem action="stops" />
+      <PageActionMenuItem action="solution" icon={ListOrdered} />
+    </>
+  );
+}
+
+export function FaultMenuItems(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const isChoosing = useStore(stores.view, ({ panel }) => panel === 'choosing');
+  const isHeld = session.world.holding.length > 0;
+  return (
+    <>
+      <PageActionMenuItem action="knife" />
+      <PageActionMenuItem action="network" />
+      <PageMenuItem
+        label={t('menus.allLinks')}
+        icon={Unplug}
+        onAction={() => openActionMenu(stores.acts, { of: 'network' }, true)}
+      />
+      <PageActionMenuItem
+        action="hold"
+        {...(isHeld && { label: t(isChoosing ? 'choosing.leave' : 'choosing.show') })}
+      />
+      <PageActionMenuItem action="done" />
+      <Submenu label={t('menus.selection')} icon={MousePointer2}>
+        <PageActionMenuItem action="zoom" icon={ZoomIn} />
+        <PageActionMenuItem action="move" />
+        <PageActionMenuItem action="message" />
+      </Submenu>
+    </>
+  );
+}

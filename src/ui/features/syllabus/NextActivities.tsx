@@ -1,0 +1,40 @@
+/** The links to what follows an activity in the syllabus. */
+import { ArrowRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Material } from '../../../scenario/shortLinks';
+import { PageLink } from '../../components/PageLink';
+import { listNextActivities } from '../../state/catalog/syllabusProgress';
+import { useApp } from '../../state/context/appContext';
+import { MaterialLink } from './MaterialLink';
+import './nextActivities.css';
+
+interface Props {
+  readonly after: Material;
+  /** True if the first link is the screen's main action. */
+  readonly isPrimary?: boolean;
+}
+
+export function NextActivities({ after, isPrimary = false }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { modes } = useApp();
+  const activities = listNextActivities(after);
+  const getClass = (at: number): string =>
+    `button button--${isPrimary && at === 0 ? 'primary' : 'outlined'}`;
+  return (
+    <nav className="next-activities" aria-label={t('next.title')}>
+      {activities.map((activity, at) => (
+        <MaterialLink key={activity.kind} to={activity} className={getClass(at)}>
+          {t(`next.${activity.kind}`, { title: activity.title })}
+          <ArrowRight size={18} aria-hidden />
+        </MaterialLink>
+      ))}
+      {activities.length === 0 && (
+        <PageLink fragment="#learn" className={getClass(0)} onFollow={modes.followLink}>
+          {t('next.syllabus')}
+          <ArrowRight size={18} aria-hidden />
+        </PageLink>
+      )}
+    </nav>
+  );
+}

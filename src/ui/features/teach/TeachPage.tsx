@@ -1,0 +1,161 @@
+/** The Teach page: a plan for two weeks, and the lecturer's own material. */
+import { Code, FilePenLine, Presentation } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { teachTexts } from '../../../i18n/en/teach';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { formatShortLink } from '../../../scenario/shortLinks';
+import { Button } from '../../components/Button';
+import { useDocumentTitle } from '../../lib/useDocumentTitle';
+import type { PlannedLecture } from '../../state/catalog/syllabus.precomputed';
+import { lectures } from '../../state/catalog/syllabus.precomputed';
+import { topics } from '../../state/catalog/syllabusProgress';
+import { useApp } from '../../state/context/appContext';
+import { CopyLinkButton } from '../learn/CopyLinkButton';
+import { IndexHeading } from '../learn/IndexHeading';
+import { MaterialLink } from '../syllabus/MaterialLink';
+import { Thumbnail } from '../library/Thumbnail';
+import { OwnMaterial } from './OwnMaterial';
+import { withLessonEditor } from './withLessonEditor';
+import './teach.css';
+
+registerUiTranslations(teachTexts);
+
+const HOMEWORK_TOPICS = ['ring-chang-roberts', 'bully'];
+const LAB = topics
+  .flatMap(({ activities }) => activities)
+  .find(({ kind, id }) => kind === 'assignment' && id === 'bully')!;
+
+export function TeachPage(): ReactNode {
+  const { t } = useTranslation();
+  useDocumentTitle(t('page.teach'));
+  return (
+    <div className="teach">
+      <IndexHeading title={t('teach.title')} intro={t('teach.intro')} />
+      {[HomeworkCard, LabCard].map((LastCard, week) => (
+        <section key={week} className="week">
+          <h2>
+            <span className="eyebrow">{t('teach.week')}</span> {week + 1}
+          </h2>
+          {lectures.slice(2 * week, 2 * week + 2).map((lecture) => (
+            <LectureCard key={lecture.id} lecture={lecture} />
+          ))}
+          <LastCard />
+        </section>
+      ))}
+      <OwnMaterial />
+    </div>
+  );
+}
+
+interface PlanCardProps {
+  /** The ID of the lesson whose picture the card shows. */
+  readonly cover: string;
+  readonly isLecture?: boolean;
+  readonly eyebrow: string;
+  readonly title: ReactNode;
+  readonly lines: readonly string[];
+  readonly children: ReactNode;
+}
+
+function PlanCard({ cover, isLecture, eyebrow, title, lines, children }: PlanCardProps): ReactNode {
+  return (
+    <article className="card plan-card" data-lecture={isLecture}>
+      <Thumbnail kind="lesson" id={cover} />
+      <div>
+        <p className="eyebrow">{eyebrow}</p>
+        <h3>{title}</h3>
+        <ul>
+          {lines.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+        <div className="plan-card__actions">{children}</div>
+      </div>
+    </article>
+  );
+}
+
+function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNode {
+  const { t } = useTranslation();
+  const { modes, stores } = useApp();
+  const { id, title, lessons, minutes } = lecture;
+  const material = { kind: 'lecture', id } as const;
+  const present = async (): Promise<void> => {
+    await modes.followLink(formatShortLink('lecture', id));
+    if (stores.lesson.getState().active !== null) modes.togglePresentation(stores);
+  };
+  const action = t('teach.do.present');
+  return (
+    <PlanCard
+      isLecture
+      cover={lessons[0]!.id}
+      eyebrow={t('teach.lecture', { id, minutes })}
+      title={
+        <MaterialLink to={material} data-tip={t('teach.preview')}>
+          {title}
+        </MaterialLink>
+      }
+      lines={lessons.map((lesson) => lesson.title)}
+    >
+      <Button
+        variant="outlined"
+        icon={Presentation}
+        aria-label={t('teach.of', { action, title })}
+        onPress={() => void present()}
+      >
+        {action}
+      </Button>
+      <CopyLinkButton {...material} title={title} />
+    </PlanCard>
+  );
+}
+
+function HomeworkCard(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const [title, action] = [t('teach.homeworkTitle'), t('teach.setUp')];
+  return (
+    <PlanCard
+      cover="franklin"
+      eyebrow={t('teach.homework')}
+      title={title}
+      lines={[t('teach.homeworkAbout')]}
+    >
+      <Button
+        variant="outlined"
+        icon={FilePenLine}
+        aria-label={t('teach.of', { action, title })}
+        onPress={() =>
+          withLessonEditor((editor) => editor.createReadyMadeHomework(app, title, HOMEWORK_TOPICS))
+        }
+      >
+        {action}
+      </Button>
+    </PlanCard>
+  );
+}
+
+function LabCard(): ReactNode {
+  const { t } = useTranslation();
+  const { title, minutes, steps } = LAB;
+  const action = t('teach.open');
+  return (
+    <PlanCard
+      cover="bully"
+      eyebrow={t('teach.lab', { minutes })}
+      title={title}
+      lines={[t('teach.labAbout', { count: steps })]}
+    >
+      <MaterialLink
+        to={LAB}
+        className="button button--outlined"
+        aria-label={t('teach.of', { action, title })}
+      >
+        <Code size={18} aria-hidden />
+        {action}
+      </MaterialLink>
+      <CopyLinkButton {...LAB} />
+    </PlanCard>
+  );
+}

@@ -1,0 +1,113 @@
+/** The syllabus and the lectures, with the titles and lengths of their material. */
+import { findAssignment } from '../../../assignments/assignmentCatalog';
+import type { LessonCatalogEntry } from '../../../lessons/lessonCatalog';
+import { loadLessonCatalog, loadPracticeCatalog } from '../../../lessons/lessonCatalog';
+import type { Lecture, SyllabusTopic } from '../../../lessons/syllabus';
+import { LECTURES, SYLLABUS } from '../../../lessons/syllabus';
+import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
+import type { Material } from '../../../scenario/shortLinks';
+
+export interface Activity extends Material {
+  readonly title: string;
+  readonly about: string;
+  /** An estimate. */
+  readonly minutes: number;
+  /** The number of scenes, questions or tests. */
+  readonly steps: number;
+}
+
+export interface Topic {
+  readonly summary: string;
+  readonly lesson: Activity;
+  /** The lesson, then the practice, the textbook exercises and the lab. */
+  readonly activities: readonly Activity[];
+}
+
+export interface Unit {
+  readonly title: string;
+  readonly summary: string;
+  readonly topics: readonly Topic[];
+}
+
+export interface PlannedLecture extends Omit<Lecture, 'lessons'> {
+  readonly lessons: readonly Activity[];
+  readonly minutes: number;
+}
+
+const WORDS_PER_MINUTE = 100;
+const MINUTES = { scene: 0.5, question: 2, exercise: 5, presentedScene: 2.5 };
+
+const lessons = await loadLessonCatalog();
+const templates = await loadPracticeCatalog();
+const exercises = (await loadScenarioLibrary()).filter(({ citation }) => citation !== undefined);
+const planned = SYLLABUS.flatMap(({ topics }) => topics);
+
+const roundUp = (minutes: number): number => Math.ceil(minutes / 5) * 5;
+
+function toLessonActivity({ id, title, about, scenes }: LessonCatalogEntry): Activity {
+  const texts = scenes.flatMap(({ say, ask, task }) => [say, ask?.text, task?.text]);
+  const words = texts.join(' ').split(/\s+/).length;
+  const minutes = roundUp(words / WORDS_PER_MINUTE + scenes.length * MINUTES.scene);
+  return { kind: 'lesson', id, title, about, minutes, steps: scenes.length };
+}
+
+/** Returns the item that the topic names. An algorithm's lesson also gets its items that no topic names. */
+function selectItems<T extends { readonly id: string; readonly algorithm: string | null }>(
+  items: readonly T[],
+  topic: SyllabusTopic,
+  key: 'practice' | 'textbook',
+): readonly T[] {
+  const isUnnamed = ({ id }: T): boolean => planned.every((one) => one[key] !== id);
+  return [
+    ...items.filter(({ id }) => id === topic[key]),
+    ...items.filter((item) => item.algorithm === topic.lesson && isUnnamed(item)),
+  ];
+}
+
+function listLabs({ lab }: SyllabusTopic): readonly Activity[] {
+  if (lab === undefined) return [];
+  const { title, tests } = findAssignment(lab.id)!;
+  return [{ kind: 'assignment', ...lab, title, about: '', steps: tests.length }];
+}
+
+function toTopic(topic: SyllabusTopic): Topic {
+  const lesson = toLessonActivity(lessons.find(({ id }) => id === topic.lesson)!);
+  const practice = selectItems(templates, topic, 'practice').map(
+    ({ id, title, about, scenes: { length: steps } }): Activity => ({
+      kind: 'practice',
+      id,
+      title,
+      about,
+      minutes: roundUp(steps * MINUTES.question),
+      steps,
+    }),
+  );
+  const textbook = selectItems(exercises, topic, 'textbook').map(
+    ({ id, title, citation }): Activity => ({
+      kind: 'scenario',
+      id,
+      title,
+      about: `${citation!.author}, ${citation!.section}`,
+      minutes: MINUTES.exercise,
+      steps: 1,
+    }),
+  );
+  return {
+    summary: topic.summary,
+    lesson,
+    activities: [lesson, ...practice, ...textbook, ...listLabs(topic)],
+  };
+}
+
+export const units: readonly Unit[] = SYLLABUS.map((unit) => ({
+  ...unit,
+  topics: unit.topics.map(toTopic),
+}));
+
+export const lectures: readonly PlannedLecture[] = LECTURES.map((lecture) => {
+  const parts = lecture.lessons.map((id) =>
+    toLessonActivity(lessons.find((one) => one.id === id)!),
+  );
+  const scenes = parts.reduce((sum, { steps }) => sum + steps, 0);
+  return { ...lecture, lessons: parts, minutes: roundUp(scenes * MINUTES.presentedScene) };
+});

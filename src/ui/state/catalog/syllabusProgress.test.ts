@@ -1,0 +1,54 @@
+/** Tests that the syllabus has all built-in material, and what it offers next. */
+import { afterAll, expect, it } from 'vitest';
+import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
+import { formatShortLink, parseShortLink } from '../../../scenario/shortLinks';
+import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
+import { lessonProgressStore } from '../stores/lessonProgress';
+import { builtInLessons, practiceTopics } from './lessons.precomputed';
+import { exampleScenarios } from './scenarios.precomputed';
+import { findTopicToContinue, listNextActivities, topics } from './syllabusProgress';
+
+installFakeBrowser();
+const before = lessonProgressStore.getState();
+afterAll(() => lessonProgressStore.setState(before));
+
+const activities = topics.flatMap((topic) => topic.activities);
+const finish = (id: string) => ({ id, at: 4, of: 4 });
+
+it('lists every lesson, practice topic, textbook exercise and assignment once', () => {
+  const expected = [
+    ...builtInLessons.map(({ id }) => `lesson ${id}`),
+    ...practiceTopics.map(({ id }) => `practice ${id}`),
+    ...exampleScenarios.filter(({ citation }) => citation).map(({ id }) => `scenario ${id}`),
+    ...ASSIGNMENT_IDS.map((id) => `assignment ${id}`),
+  ];
+  expect(activities.map(({ kind, id }) => `${kind} ${id}`).sort()).toEqual(expected.sort());
+});
+
+it('gives each activity a short link that leads back to it', () => {
+  for (const { kind, id } of activities)
+    expect(parseShortLink(formatShortLink(kind, id))).toEqual({ kind, id });
+});
+
+it('continues with the lesson that was left unfinished, or else the first incomplete one', () => {
+  const continueWith = (places: typeof before.places) => {
+    lessonProgressStore.setState({ places });
+    return findTopicToContinue()?.lesson.id;
+  };
+  expect(continueWith([])).toBe('course/1-start-here');
+  expect(continueWith([finish('course/1-start-here'), finish('franklin')])).toBe('ring');
+  expect(continueWith([{ id: 'paxos', at: 1, of: 5 }, finish('ring')])).toBe('paxos');
+  expect(continueWith(topics.map(({ lesson }) => finish(lesson.id)))).toBeUndefined();
+});
+
+it('offers the rest of the topic and the next incomplete lesson, also after the last lesson', () => {
+  lessonProgressStore.setState({ places: [finish('course/1-start-here'), finish('franklin')] });
+  const listNext = (material: Parameters<typeof listNextActivities>[0]) =>
+    listNextActivities(material).map(({ kind, id }) => `${kind} ${id}`);
+  expect(listNext({ kind: 'lesson', id: 'ring' })).toEqual([
+    'practice ring-chang-roberts',
+    'lesson ring-hirschberg-sinclair',
+  ]);
+  expect(listNext({ kind: 'practice', id: 'ring-list' })[0]).toBe('scenario ring/coulouris');
+  expect(listNext({ kind: 'lesson', id: 'kubernetes' })).toEqual(['lesson ring']);
+});
