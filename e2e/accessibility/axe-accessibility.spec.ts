@@ -20,6 +20,7 @@ import { expectDialogLoaded, FirstScreen, PANEL_NAMES } from '../support/firstSc
 import { Glossary } from '../support/glossaryPageObject';
 import { GradingPage } from '../support/gradingPageObject';
 import { GuaranteesDialog } from '../support/guaranteesPageObject';
+import { LearnPage, TeachPage } from '../support/learnPageObject';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { LessonPage } from '../support/lessonPageObject';
 import { Library } from '../support/libraryPageObject';
@@ -35,7 +36,14 @@ import {
   injectRenderErrorOnLoad,
   installErrorInjection,
 } from '../support/renderErrorInjection';
-import { formatScreen, LANDSCAPE_PHONE, PHONE, resize, SMALL_PHONE } from '../support/screens';
+import {
+  formatScreen,
+  LANDSCAPE_PHONE,
+  LAPTOP,
+  PHONE,
+  resize,
+  SMALL_PHONE,
+} from '../support/screens';
 import {
   COORDINATION_SERVICE_ALGORITHMS,
   WORKLOAD_ALGORITHM_PAIRS,
@@ -123,7 +131,6 @@ test('the dialogs and the embedded view have no violations', FULL, async ({ page
     library: () => new Library(conclave).open(),
     share: () => share.open(),
     shortcuts: () => new ShortcutsDialog(conclave).open(),
-    seed: async () => expect(await conclave.openSeedField()).toBeVisible(),
     about: () => conclave.chooseFromMenu('About Conclave'),
     palette: () => new CommandPalettePage(conclave).open(),
     settings: () => new SettingsDialog(conclave).open(),
@@ -155,7 +162,9 @@ test('the dialogs and the embedded view have no violations', FULL, async ({ page
 test('the exercise form, grading and a comparison have no violations', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   const [form, grading] = [new ExerciseForm(conclave), new GradingPage(conclave)];
-  await new RunSetup(conclave).nodeCount.selectOption('New exercise…');
+  await new RunSetup(conclave).nodeCount.click();
+  await expectNoAxeViolations(page, 'the node counts');
+  await conclave.menuItem('New exercise…').click();
   await form.logCell('S1', 1).fill('1 2 3 4 5 6 1');
   await form.showAnswer.click();
   await expect(conclave.alerts).toContainText('cannot decrease');
@@ -270,6 +279,27 @@ test('a presented lesson and its speaker notes have no violations', FULL, async 
     )
     .toBe(1);
   await expectNoAxeViolations(page, 'its answer');
+});
+
+test('Learn and Teach have no violations', FULL, async ({ page }) => {
+  const conclave = await openRun(page);
+  const [learn, teach] = [new LearnPage(conclave), new TeachPage(conclave)];
+  await teach.open();
+  await teach.press('Set up', 'Counting messages');
+  await conclave.expectPage('Simulate');
+  for (const screen of [LAPTOP, PHONE]) {
+    await resize(page, screen);
+    await learn.open();
+    await conclave
+      .button('All 2 activities of Start here: one leader, and what can go wrong')
+      .click();
+    await expectNoAxeViolations(page, `Learn, ${formatScreen(screen)}`);
+    await learn.main.getByRole('link', { name: 'Practice', exact: true }).click();
+    await expect(conclave.title).toHaveText('Practice');
+    await expectNoAxeViolations(page, `Practice, ${formatScreen(screen)}`);
+    await teach.open();
+    await expectNoAxeViolations(page, `Teach, ${formatScreen(screen)}`);
+  }
 });
 
 test('the phone layouts have no violations', FULL, async ({ page }) => {

@@ -48,14 +48,13 @@ test('nodes, menus, dialogs and panels work with Tab, arrows and Enter', async (
     await page.keyboard.press('Enter');
     await conclave.expectCrashed(old);
     await expect(conclave.node(old), 'the focus returns to the node').toBeFocused();
-    await tabTo(conclave.moreOptions);
+    await tabTo(conclave.speed);
     await page.keyboard.press('Enter');
-    await expect(conclave.menuItem('Undo')).toBeFocused();
-    await page.keyboard.type('play');
+    await expect(conclave.menuItem('Playback')).toBeFocused();
     await page.keyboard.press('ArrowRight');
     await expect(conclave.menuItem('Skip to the next leader')).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(conclave.moreOptions).toBeFocused();
+    await expect(conclave.speed).toBeFocused();
     expect(await conclave.leader()).not.toBe(old);
   });
 });

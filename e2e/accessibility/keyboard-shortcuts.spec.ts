@@ -244,7 +244,7 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
   },
   heal: async (conclave, page) => {
     await press(page, 'h');
-    await expect(new PartitionTool(conclave).heal).toBeDisabled();
+    await expect(new PartitionTool(conclave).heal).toBeHidden();
   },
 };
 
@@ -274,7 +274,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'd');
     await expect(title).toHaveCount(0);
   },
-  palette: checkOpensDialog('Control+k', 'Search commands'),
+  palette: checkOpensDialog('Control+k', 'Search'),
   share: checkOpensDialog('s', 'Share this run'),
   compare: checkOpensDialog('v', 'Compare'),
   present: async (_conclave, page) => {

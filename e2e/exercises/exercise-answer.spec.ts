@@ -2,7 +2,7 @@
 import { ConclavePage } from '../support/conclavePageObject';
 import { ExerciseAnswer, ExerciseForm, WorkedSolutionDialog } from '../support/exercisePageObjects';
 import { downloadFile } from '../support/fileTransfer';
-import { Library } from '../support/libraryPageObject';
+import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
@@ -96,15 +96,15 @@ test('the library and a run without a worked solution offer the form', FULL, asy
   const conclave = new ConclavePage(page);
   const form = new ExerciseForm(conclave);
   await conclave.open();
-  await conclave.chooseFromMenu('Export');
+  await conclave.chooseFromMenu('Share');
+  await conclave.button('Export').click();
   await new WorkedSolutionDialog(conclave).opener.click();
   await expect(conclave.dialog).toContainText('needs textbook timing');
   await expect(conclave.dialog).toBeFocused();
   await form.openFromOffer();
   await expect(form.dialog).toBeVisible();
   await page.keyboard.press('Escape');
-  await (await new Library(conclave).open()).search.fill('homework');
-  await form.openFromOffer();
+  await new CommandPalettePage(conclave).run('homework', /^New exercise/);
   await expect(form.dialog).toBeVisible();
 });
 

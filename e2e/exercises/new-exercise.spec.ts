@@ -38,7 +38,7 @@ for (const { name, isPhone, options, algorithm, ids, starter, winner, counts } o
       const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
       const getActionCount = await countUserActions(page);
       await conclave.open();
-      await form.openFromMenu(isPhone);
+      await form.openFromLearn();
       await form.choose(algorithm);
       await form.type(form.ids, ids);
       await form.tapStarter(starter);

@@ -18,7 +18,7 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
     await page.mouse.up();
     await expect(tool.partition).toBeVisible();
     await conclave.expectLeader(LEADER);
-    await expect(tool.heal).toBeDisabled();
+    await expect(tool.heal).toBeHidden();
   });
 
   await test.step('cut', async () => {
@@ -37,7 +37,7 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
 
   await test.step('after healing, the stale leader steps down', async () => {
     await tool.heal.click();
-    await expect(tool.heal).toBeDisabled();
+    await expect(tool.heal).toBeHidden();
     await new PlaybackControls(conclave).chooseSpeed('Real time');
     await conclave.play();
     await expect(conclave.node(LEADER)).toHaveAccessibleName(/follower.*follows n\d/);
@@ -54,7 +54,7 @@ test('Shift+digits select a group, K and Enter partition it, and H heals', async
   await page.keyboard.press('n');
   expect(['n3', 'n1']).not.toContain(await conclave.leader());
   await page.keyboard.press('h');
-  await expect(tool.heal).toBeDisabled();
+  await expect(tool.heal).toBeHidden();
   await expect
     .poll(() => conclave.getCommands())
     .toMatchObject([{ do: 'partition', groups: [['n3', 'n1'], ['rest']] }, { do: 'heal' }]);

@@ -137,7 +137,9 @@ test.describe('on a phone', () => {
         expect(await getHeight(conclave.leaderBar)).toBe(48);
         const playback = await getBox(screen.playbackRow);
         expect(playback.height).toBeGreaterThanOrEqual(48);
-        expect(getBottom(playback), 'at the bottom').toBeGreaterThan(840);
+        const tab = await getBox(conclave.pageLink('Learn'));
+        expect(tab.y - getBottom(playback), 'just above the tab bar').toBe(8);
+        expect(getBottom(tab), 'at the bottom').toBe(PHONE.height);
       });
 
       await test.step('the legend is not clipped, and a tap opens the full legend', async () => {
@@ -189,8 +191,8 @@ test.describe('on a phone', () => {
 
       await test.step('the More button gives access to settings and scenarios', async () => {
         await conclave.moreOptions.tap();
-        await conclave.menuItem('Nodes and seed').tap();
-        await expect(new RunSetup(conclave).nodeCount).toBeVisible();
+        await conclave.menuItem('Settings').tap();
+        await expect(new RunSetup(conclave).newSeed).toBeVisible();
         await conclave.closeDialog();
         await conclave.moreOptions.tap();
         await conclave.menuItem('Scenarios').tap();
@@ -203,12 +205,12 @@ test.describe('on a phone', () => {
 
   for (const screen of [PHONE, SMALL_PHONE]) {
     test(
-      `icons have labels, touch targets are large enough, and notifications cover nothing at ${formatScreen(screen)}`,
+      `node actions have labels, touch targets are large enough, and notifications cover nothing at ${formatScreen(screen)}`,
       tagFullUnless(screen === SMALL_PHONE),
       async ({ page }) => {
         await page.setViewportSize(screen);
         const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
-        const [playback, menus] = [new PlaybackControls(conclave), new NodeMenus(conclave)];
+        const menus = new NodeMenus(conclave);
         const expectLabel = (control: Locator, label: string): Promise<void> =>
           expect(control.getByText(label, { exact: true })).toBeVisible();
         await conclave.pause();
@@ -217,8 +219,6 @@ test.describe('on a phone', () => {
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
         await getNoticeButton(conclave, 'Close').tap();
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-        await expectLabel(playback.nextKeyEvent, 'Key event');
-        await expectLabel(playback.nextEvent, 'One event');
 
         // A tap just outside a node's circle must select the node, even though messages pass there.
         const { x, y } = await conclave.getNodeCenter('n1');

@@ -9,7 +9,7 @@ import { ErrorPage } from '../support/errorPageObject';
 import { FirstScreen, getNoticeButton } from '../support/firstScreenPageObject';
 import { getBottom, getBox } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
-import { Library } from '../support/libraryPageObject';
+import { LearnPage } from '../support/learnPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PHONE, SMALL_PHONE, TOUCH_PHONE } from '../support/screens';
@@ -140,8 +140,10 @@ test(
     await expect(panel).toContainText('Votes decide.');
     await expect(panel).toContainText('Correct on the first try: 0 of 1.');
     await expect(lesson.option('Cut three from two')).toBeVisible();
-    await expect(lesson.backToMyRun).toBeFocused();
+    await expect(lesson.nextActivities).toBeFocused();
     await page.keyboard.press('Enter');
+    await expect(conclave.title).toBeFocused();
+    await conclave.pageLink('Simulate').press('Enter');
     await conclave.expectCrashed(crashed);
     await page.keyboard.press('u');
     await conclave.expectLeader(crashed);
@@ -199,17 +201,16 @@ test('offers to continue an unfinished built-in lesson', FULL, async ({ page }) 
   // Opening another run closes the lesson but keeps its progress.
   await page.keyboard.press('Shift+R');
   await expect(lesson.panel).toHaveCount(0);
+  await expect(page).toHaveURL(/#s=/);
   await page.reload();
   const { continueLesson } = new SuggestionsPage(conclave);
   await expect(continueLesson).toHaveText(/2 of \d/);
   await continueLesson.click();
   await expect(lesson.panel).toContainText(/2 of \d/);
   await lesson.exit.click();
+  await expect(new LearnPage(conclave).nextCard).toContainText(/scene 2 of \d/);
   await lesson.openBySearch('start here');
   await expect(lesson.panel).toContainText(/2 of \d/);
-  await lesson.explore.click();
-  await new Library(conclave).open();
-  await expect(lesson.librarySection).toContainText(/2 of \d/);
 });
 
 test(
@@ -222,7 +223,9 @@ test(
     });
     const conclave = await openRun(page);
     const lesson = new LessonPage(conclave);
-    await lesson.openFromList(/^Start here.*scene 5 of/);
+    const learn = await new LearnPage(conclave).open();
+    await expect(learn.nextCard).toContainText('scene 5 of 21');
+    await learn.next.click();
     await expect(lesson.panel).toContainText('Select n2 and choose Crash.');
     await new FirstScreen(conclave).crashLeader.click();
     await expect(lesson.panel).toContainText('Done.', PLAYBACK);
@@ -245,8 +248,7 @@ test(
   FULL,
   async ({ page }) => {
     await page.setViewportSize(PHONE);
-    const lesson = new LessonPage(await openRun(page));
-    await lesson.openFromList(/^The Bully algorithm/);
+    const lesson = new LessonPage(await openRun(page, '#learn=bully'));
     const option = lesson.option(/^n4, because/);
     await expect(option).toBeVisible();
     await expect(lesson.retry).toHaveCount(0);
@@ -283,6 +285,7 @@ test.describe('on a small phone', () => {
       await expect(lesson.panel).toContainText('Correct.', PLAYBACK);
       await lesson.exit.tap();
       await expect(lesson.panel).toHaveCount(0);
+      await conclave.goToPage('Simulate');
       await conclave.expectLeader('n5');
       await page.reload();
       await expect(conclave.nodes, 'the saved progress can be read').toHaveCount(5);

@@ -29,10 +29,18 @@ const PARTS: { readonly [mode in ModeName]: readonly ModePart[] } = {
   lesson: ['lesson'],
   practice: ['lesson'],
   homework: ['lesson'],
+  list: ['list'],
 };
 
 /** The steps that a walk takes more often than the others. */
-const FREQUENT_STEPS = ['go back', 'go back', 'close', 'close', 'compare', 'run the program'];
+const FREQUENT_STEPS = [
+  'go back',
+  'go back',
+  'close',
+  'go to Simulate',
+  'compare',
+  'run the program',
+];
 const SECOND_TAB_SHARE = 0.1;
 const STEPS_IN_SECOND_TAB = 2;
 
@@ -42,11 +50,14 @@ async function expectMode(tab: Tab): Promise<void> {
   const parts = isComparedScene ? ['comparison', 'lesson'] : PARTS[mode];
   await expect.poll(() => modes.listParts(), `the parts of a ${mode}`).toEqual(parts);
   // An empty panel holds a lesson's place while it loads.
-  await expect(tab.isInLesson ? modes.exitLesson : conclave.nodes.first()).toBeVisible();
+  const content = tab.isOnSimulate ? conclave.nodes.first() : conclave.title;
+  await expect(tab.isInLesson ? modes.exitLesson : content).toBeVisible();
   expect(await modes.listFailures()).toEqual([]);
   await expect(conclave.dialog).toHaveCount(0);
   if (mode === 'lesson' && tab.isLessonFromFile) {
-    await expect(page, 'the URL of the previous lesson').not.toHaveURL(/#(l=|practice)/);
+    await expect(page, 'the URL of the previous lesson').not.toHaveURL(
+      /#(l=|practice|learn|teach|code)/,
+    );
     return;
   }
   // A URL holds the program, but not whether the editor is open.
@@ -59,7 +70,7 @@ async function expectMode(tab: Tab): Promise<void> {
 /** The time unit, the banner, the time axis and the URL must all be those of the open run. */
 async function expectOnlyOpenRun(tab: Tab): Promise<void> {
   const { modes, conclave, page } = tab;
-  if (tab.isInLesson || tab.mode === 'comparison') return;
+  if (tab.mode !== 'run' && tab.mode !== 'counterexample') return;
   await expect(async () => {
     const run = tab.linkedRun;
     expect((await conclave.clock.innerText()).includes('delay')).toBe(run?.timing === 'textbook');
@@ -131,7 +142,7 @@ class Walk {
   async takeStep(tab: Tab): Promise<void> {
     const [name, step] = await this.chooseStep(tab);
     const from = tab.mode;
-    const hasLeftovers = ['run', 'counterexample', 'program'].includes(from);
+    const hasLeftovers = from === 'run' || from === 'counterexample';
     this.log.push(`${from}: ${name}`);
     if (hasLeftovers) await tab.modes.addLeftovers();
     // The open run may still be waiting to be stored.
@@ -141,7 +152,7 @@ class Walk {
     ];
 
     const to = await step.run(tab, this.log.length);
-    if (!tab.isInLesson) tab.beforeLesson = tab.mode === 'comparison' ? 'comparison' : 'run';
+    if (tab.isOnSimulate) tab.onSimulate = tab.mode;
     tab.mode = to;
     await expectMode(tab);
     if (hasLeftovers && (to !== from || name.startsWith('open')))

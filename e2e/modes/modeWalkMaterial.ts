@@ -11,7 +11,8 @@ export type ModeName =
   | 'program'
   | 'lesson'
   | 'practice'
-  | 'homework';
+  | 'homework'
+  | 'list';
 
 export const RUN: Scenario = { v: 2, algorithm: 'bully', nodes: 4 };
 
@@ -77,14 +78,15 @@ export function readLinkedRun(fragment: string): (Scenario & { isCompared: boole
 }
 
 /** Returns the mode in which the URL must open. */
-export function getUrlMode(url: string): ModeName {
+export function getUrlMode(url: string, showsCode = true): ModeName {
   const { hash, search } = new URL(url);
   if (hash.startsWith('#practice=')) return 'practice';
-  if (hash.startsWith('#assignment=')) return 'program';
+  if (hash === '#learn' || hash === '#teach') return 'list';
+  if (hash.startsWith('#assignment=') || hash === '#code') return 'program';
   if (hash === createLessonLink(LESSON) || (hash === '' && search !== '')) return 'lesson';
   if (hash.startsWith('#l=')) return 'homework';
   const run = readLinkedRun(hash);
   if (run?.isCompared) return 'comparison';
-  if (run?.program !== undefined) return 'program';
+  if (run?.program !== undefined && showsCode) return 'program';
   return run?.view?.explain === undefined ? 'run' : 'counterexample';
 }

@@ -39,7 +39,8 @@ export class Tab {
   readonly modes: ModesPage;
   mode: ModeName = 'run';
   beforeComparison: ModeName = 'run';
-  beforeLesson: ModeName = 'run';
+  /** The mode that Simulate has kept while another page is shown. */
+  onSimulate: ModeName = 'run';
   /** The scene on screen. Another tab may have got further. */
   scene = 0;
   /** A lesson from a file has no URL, so the URL holds the run of its scene. */
@@ -55,6 +56,10 @@ export class Tab {
 
   get isInLesson(): boolean {
     return ['lesson', 'practice', 'homework'].includes(this.mode);
+  }
+
+  get isOnSimulate(): boolean {
+    return ['run', 'counterexample', 'comparison'].includes(this.mode);
   }
 
   get linkedRun(): ReturnType<typeof readLinkedRun> {
@@ -77,7 +82,7 @@ export interface Step {
   readonly restoresView?: true;
 }
 
-const showsOneRun = (tab: Tab): boolean => !tab.isInLesson && tab.mode !== 'comparison';
+const showsOneRun = (tab: Tab): boolean => tab.mode === 'run' || tab.mode === 'counterexample';
 
 const openScenario = (scenario: Scenario, from: 'link' | 'file'): Step => ({
   changesRun: true,
@@ -130,11 +135,11 @@ async function addNoteToProgram({ page, work }: Tab, id: number): Promise<void> 
 }
 
 /** Returns the mode that the URL must open, after the browser has gone there. */
-function followUrl(tab: Tab): ModeName {
+async function followUrl(tab: Tab): Promise<ModeName> {
   tab.beforeComparison = 'run';
   tab.scene = tab.work.lessonScene;
   tab.isLessonFromFile = false;
-  return getUrlMode(tab.page.url());
+  return getUrlMode(tab.page.url(), await tab.page.evaluate('history.state?.showsCode'));
 }
 
 export const STEPS: { readonly [name: string]: Step } = {
@@ -235,16 +240,28 @@ export const STEPS: { readonly [name: string]: Step } = {
     },
   },
   close: {
-    isPossible: (tab) => tab.mode !== 'run' && tab.mode !== 'counterexample',
+    isPossible: (tab) => tab.isInLesson || tab.mode === 'comparison',
     changesRun: true,
     run: async (tab) => {
-      const { mode, modes } = tab;
-      if (mode === 'comparison') await modes.exitComparison.click();
-      else if (mode === 'program') await modes.closeEditor.click();
-      else await modes.exitLesson.click();
-      if (mode === 'comparison') return tab.beforeComparison;
-      tab.beforeComparison = 'run';
-      return mode === 'program' ? 'run' : tab.beforeLesson;
+      await (tab.isInLesson ? tab.modes.exitLesson : tab.modes.exitComparison).click();
+      return tab.isInLesson ? 'list' : tab.beforeComparison;
+    },
+  },
+  'go to Teach': {
+    isPossible: (tab) => tab.mode !== 'list',
+    changesRun: true,
+    run: async (tab) => {
+      await tab.conclave.goToPage('Teach');
+      return 'list';
+    },
+  },
+  'go to Simulate': {
+    isPossible: (tab) => !tab.isOnSimulate,
+    changesRun: true,
+    restoresView: true,
+    run: async (tab) => {
+      await tab.conclave.goToPage('Simulate');
+      return tab.onSimulate;
     },
   },
   'follow a broken link': {

@@ -103,7 +103,7 @@ test('commands run by mouse and by keyboard are replayed from the URL', FULL, as
   await runByMouse('n1 n4 cut', /^Link n1 – n4: Cut: both directions/);
   await expect(heal).toBeEnabled();
   await runByMouse('heal', /^All links: Heal/);
-  await expect(heal).toBeDisabled();
+  await expect(heal).toBeHidden();
 
   const runByKeyboard = async (text: string, first: RegExp): Promise<void> => {
     await palette.open();

@@ -1,7 +1,8 @@
 /** Tests the controls of the first screen: how many there are, the fault buttons and the menus. */
 import { pageActionList, pageActionTexts } from '../../src/ui/state/actions/pageActions';
 import { dropFile } from '../support/dropFile';
-import { FirstScreen } from '../support/firstScreenPageObject';
+import { expectDialogLoaded, FirstScreen } from '../support/firstScreenPageObject';
+import { LearnPage, TeachPage } from '../support/learnPageObject';
 import { getOverflow } from '../support/geometry';
 import { openRaftRun, openRun } from '../support/openRun';
 import { BreakpointsDialog } from '../support/playbackPageObject';
@@ -10,8 +11,8 @@ import { LAPTOP, PHONE } from '../support/screens';
 import { TextAlternativePage } from '../support/textAlternativePageObject';
 
 for (const { device, viewport, limit } of [
-  { device: 'laptop', viewport: LAPTOP, limit: 22 },
-  { device: 'phone', viewport: PHONE, limit: 14 },
+  { device: 'laptop', viewport: LAPTOP, limit: 28 },
+  { device: 'phone', viewport: PHONE, limit: 18 },
 ]) {
   test(`at most ${limit} controls and their menus offer every action on a ${device}`, async ({
     page,
@@ -23,23 +24,44 @@ for (const { device, viewport, limit } of [
     // Count the controls of lazy components too.
     await page.waitForLoadState('networkidle');
     const controls = await screen.listControls();
-    expect(controls).toEqual(
-      expect.arrayContaining(['Crash leader', 'Partition', 'Heal', 'Learn']),
-    );
+    expect(controls).toEqual(expect.arrayContaining(['Crash leader', 'Partition', 'Learn']));
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(limit);
 
     await conclave.pause();
     const labels = [...(await screen.listControls()), ...(await screen.listMenuItems())];
-    if (device === 'phone') {
-      await expect(await conclave.openSeedField()).toBeVisible();
+    await screen.partition.click();
+    await expect(screen.heal).toBeVisible();
+    labels.push(...(await screen.listControls()));
+    for (const dialog of ['Settings', 'Share']) {
+      await conclave.chooseFromMenu(dialog);
+      await expectDialogLoaded(conclave);
       labels.push(...(await screen.listControls()));
-      await page.keyboard.press('Escape');
+      await conclave.closeDialog();
     }
+    await new LearnPage(conclave).open();
+    labels.push(
+      ...(await conclave.page.locator('.learn__tools a').allInnerTexts()).map(
+        (text) => text.split('\n')[0]!,
+      ),
+    );
+    await new TeachPage(conclave).open();
+    labels.push(...(await screen.listControls()), ...(await screen.listMenuItems()));
+    await conclave.goToPage('Simulate');
+    await conclave.chooseFromMenu('Present');
+    await expect(conclave.button('Exit presentation mode')).toBeAttached();
+    labels.push(
+      ...(await page
+        .locator('.present-bar button')
+        .evaluateAll((all) => all.map((one) => one.ariaLabel ?? ''))),
+    );
+    await page.keyboard.press('f');
     const expected = pageActionList
       .filter(({ unlisted }) => unlisted !== true)
       .map(({ id }) => (id === 'toggle' ? 'Play' : (pageActionTexts[`button.${id}`] ?? id)));
     expect(expected.length).toBeGreaterThan(30);
-    expect(expected.filter((label) => !labels.includes(label))).toEqual([]);
+    expect(
+      expected.filter((label) => !labels.includes(label) && !labels.includes(`${label}…`)),
+    ).toEqual([]);
 
     // The command palette's remaining entries come from the node, link and message menus, and from
     // this menu.
@@ -53,20 +75,20 @@ test('the fault buttons crash, restart, partition and heal, and say why they are
   const conclave = await openRaftRun(page, 'rest');
   const screen = new FirstScreen(conclave);
   const first = await conclave.leader();
-  await expect(screen.heal).toBeDisabled();
-  await screen.heal.click({ force: true });
-  await expect(conclave.notices).toContainText('There is no partition to heal.');
+  await expect(screen.heal).toBeHidden();
 
   await screen.crashLeader.click();
   await conclave.expectCrashed(first);
   await expect(screen.crashLeader).toHaveAccessibleDescription(/no leader/);
+  await screen.crashLeader.click({ force: true });
+  await expect(conclave.notices).toContainText('There is no leader to crash');
   await page.keyboard.press('n');
   const second = await conclave.leader();
   await screen.restart(first).click();
   await expect(conclave.node(first)).toHaveAccessibleName(/follower/);
 
   await screen.partition.click();
-  await expect(screen.partition).toHaveAccessibleDescription(/already partitioned/);
+  await expect(screen.heal, 'Partition becomes Heal').toBeFocused();
   await conclave.expectNoLeader();
   await page.keyboard.press('n');
   expect(await conclave.leader(), 'the majority elects another leader').not.toBe(second);

@@ -27,7 +27,7 @@ test('the first frame shows a playing cluster, which replaces a crashed leader',
   await expect(conclave.title).toBeVisible();
   await expect(conclave.title).toHaveText('Conclave: leader election');
   await expect(getAlgorithmPicker(page)).toContainText('Raft');
-  await expect(new LessonPage(conclave).learn).toBeVisible();
+  await expect(conclave.pageLink('Learn')).toBeVisible();
   await expect(conclave.leaderBar).toBeVisible();
   await screen.expectTab('Overview');
 

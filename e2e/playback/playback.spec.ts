@@ -71,7 +71,7 @@ test('steps through events, and jumps to a typed event or time', async ({ page }
     await page.keyboard.press('Enter');
     await expect(goTo.dialog).toHaveCount(0);
     await expect(conclave.events).toHaveText('event 100');
-    await expect(conclave.moreOptions).toBeFocused();
+    await expect(conclave.speed).toBeFocused();
     await conclave.expectEventInUrl(100);
   });
 
@@ -96,14 +96,14 @@ test('moves through a failover by key events and on the leader bar', async ({ pa
 
   await test.step('key events', async () => {
     const crashMs = await conclave.ms();
-    await controls.nextKeyEvent.click();
+    await conclave.chooseFromMenu('Next key event');
     await expect.poll(() => conclave.ms()).toBeGreaterThan(crashMs);
     const keyEventMs = await conclave.ms();
     await page.keyboard.press('Shift+ArrowRight');
     await expect.poll(() => conclave.ms()).toBeGreaterThan(keyEventMs);
     await page.keyboard.press('Shift+ArrowLeft');
     await expect.poll(() => conclave.ms()).toBe(keyEventMs);
-    await controls.previousKeyEvent.click();
+    await conclave.chooseFromMenu('Previous key event');
     await expect.poll(() => conclave.ms()).toBeLessThan(keyEventMs);
   });
 

@@ -181,7 +181,7 @@ test(
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('Enter');
     await expect(timeline.selectionNote).toBeVisible();
-    await new PlaybackControls(conclave).previousKeyEvent.click();
+    await conclave.chooseFromMenu('Previous key event');
     await expect.poll(() => conclave.ms()).toBeLessThan(1200);
     await new ClusterView(conclave).act('n1', 'Crash');
     await expect(timeline.selectionNote).toHaveCount(0);

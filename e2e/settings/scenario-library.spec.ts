@@ -26,13 +26,9 @@ test('finds a scenario, and shows its name in the header and the tab', FULL, asy
     await expect(library.thumbnailNodes(library.essentialCards.first())).toHaveCount(5);
     await library.expectLastThumbnailNotDrawn();
     await expect(library.thumbnailTextsAndTabStops).toHaveCount(0);
-    await library.goToLessons.click();
-    await expect(library.card('The Bully algorithm')).toBeInViewport();
   });
 
   await test.step('search', async () => {
-    await library.search.fill('liveness');
-    await expect(library.cards.first()).toContainText('something good eventually happens');
     await library.search.fill('split vote');
     await expect(library.cards.first()).toContainText('Split vote');
     await library.choose(library.cards.first());
@@ -42,7 +38,7 @@ test('finds a scenario, and shows its name in the header and the tab', FULL, asy
   });
 
   await test.step('the command palette', async () => {
-    await new CommandPalettePage(conclave).run('fencing', /^Scenario: Fencing at the bank/);
+    await new CommandPalettePage(conclave).run('fencing', /^Fencing at the bank/);
     await expect(conclave.title).toHaveText('Fencing at the bank');
   });
 
@@ -57,7 +53,7 @@ test('library scenarios open, run and show their description', FULL, async ({ pa
   const conclave = await openRun(page);
   await conclave.pause();
   const library = await new Library(conclave).open();
-  const cards = (await library.scenarioCards.allInnerTexts()).map((text, index) => ({
+  const cards = (await library.cards.allInnerTexts()).map((text, index) => ({
     index,
     lines: text.split('\n').filter(Boolean),
   }));
@@ -74,7 +70,7 @@ test('library scenarios open, run and show their description', FULL, async ({ pa
       await closeNotices(conclave);
       await library.open();
       // The open algorithm's section comes first, so the order changes each time.
-      const card = library.scenarioCards.nth(pickBySeed(cards, seed).index);
+      const card = library.cards.nth(pickBySeed(cards, seed).index);
       const [title = ''] = (await card.innerText()).split('\n').filter(Boolean);
       await library.choose(card);
       await expect(conclave.title).toContainText(title);

@@ -12,10 +12,10 @@ export class CommandPalettePage {
 
   constructor(readonly conclave: ConclavePage) {
     const { dialog } = conclave;
-    this.field = dialog.getByRole('combobox', { name: 'Command' });
+    this.field = dialog.getByRole('combobox', { name: 'Search' });
     this.options = dialog.getByRole('option');
     this.highlighted = dialog.getByRole('option', { selected: true });
-    this.noMatches = dialog.getByText(/^No matching commands/);
+    this.noMatches = dialog.getByText(/^No results/);
   }
 
   async open(): Promise<void> {
@@ -24,7 +24,7 @@ export class CommandPalettePage {
   }
 
   async openFromMenu(): Promise<void> {
-    await this.conclave.chooseFromMenu('Search commands');
+    await this.conclave.chooseFromMenu('Search');
   }
 
   option(name: string | RegExp): Locator {

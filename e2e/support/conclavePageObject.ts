@@ -12,32 +12,23 @@ import { expect } from './playwrightFixtures';
 
 const LEADER_LABEL = /is the leader/;
 
-/** The items of the Tools menu. On narrow screens, Tools is a submenu of the More menu. */
-const TOOLS_ITEMS = [
-  'Compare',
-  'Run many times',
-  'Try to break it',
-  'What if?',
-  'Breakpoints and loop',
-  'Export',
-  'Draw a partition',
-  'Actions for all links',
-  'Choose what happens next',
-  'Worked solution',
-  'Print worksheets',
-  'Export a question bank',
-  'Present',
-  'Create a lesson',
-  'Create homework or exam',
-];
-
-/**
- * The items that tests use in each submenu of the More menu. On wide screens, the Help items are
- * not in a submenu.
- */
-const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
-  Tools: TOOLS_ITEMS,
-  Playback: ['Skip to the next leader', 'Go to an event or time'],
+/** The menus, each with the items that tests use. On narrow screens, More options has most of them as submenus. */
+const MENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
+  Analyze: [
+    'Compare',
+    'Run many times',
+    'Try to break it',
+    'Breakpoints and loop',
+    'Worked solution',
+  ],
+  'More faults': ['Draw a partition', 'Actions for all links', 'Choose what happens next'],
+  Speed: ['Playback'],
+  Playback: [
+    'Skip to the next leader',
+    'Go to an event or time',
+    'Previous key event',
+    'Next key event',
+  ],
   'Theme and messages': [
     'Light mode',
     'Dark mode',
@@ -45,8 +36,10 @@ const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
     'De-emphasize heartbeats',
     'Label every message',
   ],
-  Help: ['Start or continue the course', 'Glossary', 'Legend', 'Shortcuts', 'Search commands'],
+  Help: ['Start or continue the course', 'Glossary', 'Legend', 'Shortcuts', 'About Conclave'],
 };
+
+export type PageName = 'Simulate' | 'Learn' | 'Code' | 'Teach';
 
 export class ConclavePage {
   /** The cluster view, which contains one button per node. */
@@ -149,37 +142,43 @@ export class ConclavePage {
       .or(this.page.getByRole('menuitemradio', options));
   }
 
-  /**
-   * Opens the menu that contains the named item, and returns the item. The menu depends on the
-   * window size.
-   */
+  /** Returns the button with this name, or else opens the menus that lead to the item and returns that. */
   async revealMenuItem(name: string): Promise<Locator> {
-    const [tools, more] = [this.button('Tools'), this.moreOptions];
-    await expect(more).toBeVisible();
-    await (TOOLS_ITEMS.includes(name) && (await tools.isVisible()) ? tools : more).click();
-    await expect(this.page.getByRole('menuitem').first()).toBeVisible();
-    const item = this.menuItem(name);
-    const submenu = Object.keys(SUBMENU_ITEMS).find((one) => SUBMENU_ITEMS[one]?.includes(name));
-    if (submenu !== undefined && (await item.count()) === 0) await this.menuItem(submenu).click();
-    return item;
+    await expect(this.moreOptions.or(this.button('Help')).first()).toBeVisible();
+    const parent = Object.keys(MENU_ITEMS).find((one) => MENU_ITEMS[one]?.includes(name));
+    const button = name === 'Speed' ? this.speed : this.button(name).first();
+    if (parent === undefined && (await button.isVisible())) return button;
+    await (parent === undefined ? this.moreOptions.click() : this.chooseFromMenu(parent));
+    return this.menuItem(name);
   }
 
-  /** Opens the Tools or More menu and clicks an item. */
+  /** Presses a button of the page, or the menu item that replaces it. */
   async chooseFromMenu(name: string): Promise<void> {
     await (await this.revealMenuItem(name)).click();
   }
 
-  /** Opens the timeline with its button, or from the More menu on a phone. */
-  async openTimeline(): Promise<void> {
-    const button = this.button('Timeline');
-    await expect(this.leaderBar).toBeVisible();
-    if (await button.isVisible()) await button.click();
-    else await this.chooseFromMenu('Timeline');
+  pageLink(name: PageName): Locator {
+    return this.page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name });
   }
 
-  /** Opens the "Nodes and seed" dialog and returns its Seed field. */
+  async goToPage(name: PageName): Promise<void> {
+    await this.pageLink(name).click();
+    await this.expectPage(name);
+  }
+
+  async expectPage(name: PageName): Promise<void> {
+    await expect(this.pageLink(name)).toHaveAttribute('aria-current', 'page');
+  }
+
+  /** Opens the timeline with its button, or from More options on a phone. */
+  async openTimeline(): Promise<void> {
+    await expect(this.leaderBar).toBeVisible();
+    await this.chooseFromMenu('Timeline');
+  }
+
+  /** Opens the settings and returns the Seed field. */
   async openSeedField(): Promise<Locator> {
-    await this.chooseFromMenu('Nodes and seed');
+    await this.chooseFromMenu('Settings');
     return this.dialog.getByRole('textbox', { name: 'Seed' });
   }
 

@@ -27,13 +27,12 @@ export class ExerciseForm {
     await expect(this.ids).toBeVisible();
   }
 
-  /** Opens the form from Tools, or from the More menu on a phone. */
-  async openFromMenu(isPhone: boolean): Promise<void> {
-    await this.conclave.button(isPhone ? 'More options' : 'Tools').click();
-    await this.conclave.menuItem('New exercise').click();
+  async openFromLearn(): Promise<void> {
+    await this.conclave.goToPage('Learn');
+    await this.conclave.button('Solve an exercise').click();
   }
 
-  /** Follows the offer to enter an exercise, in the open library or Worked solution dialog. */
+  /** Follows the offer to enter an exercise, in the Worked solution dialog. */
   async openFromOffer(): Promise<void> {
     await this.conclave.dialog.getByRole('button', { name: /New exercise/ }).click();
   }

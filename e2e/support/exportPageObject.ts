@@ -55,7 +55,8 @@ export class ExportPage {
   }
 
   async openFromMenu(): Promise<void> {
-    await this.conclave.chooseFromMenu('Export');
+    await this.conclave.chooseFromMenu('Share');
+    await this.conclave.button('Export').click();
   }
 
   /** Right-clicks the background of the cluster view. */

@@ -47,10 +47,10 @@ const createDialogCase = (name: string, fault: InjectedRenderError, key: string)
 
 export const SECTIONS: readonly SectionCase[] = [
   {
-    name: 'the header',
-    fault: failOnClass('title-row__name'),
+    name: 'the top bar',
+    fault: failOnClass('top-bar__brand'),
     content: ({ page }) => page.getByRole('heading', { level: 1 }),
-    message: /^The header stopped working/,
+    message: /^The top bar stopped working/,
   },
   {
     name: 'the cluster view',
@@ -114,7 +114,7 @@ export const SECTIONS: readonly SectionCase[] = [
     message: /^The timeline stopped working/,
   },
   createDialogCase('Shortcuts', failOnClass('keys'), '?'),
-  createDialogCase('Search commands', failOnClass('palette'), 'Control+k'),
+  createDialogCase('Search', failOnClass('palette'), 'Control+k'),
   createDialogCase('Share this run', { name: 'class', value: /^share/ }, 's'),
   {
     name: 'the toolbar of a node',

@@ -112,7 +112,10 @@ export class FirstScreen {
       .evaluateAll((all) =>
         all
           .filter((one) => !one.matches('[role=tab], [data-node], .term'))
-          .map((one) => one.getAttribute('aria-label') ?? one.textContent),
+          .map(
+            (one) =>
+              one.getAttribute('aria-label') ?? (one.querySelector('span') ?? one).textContent,
+          ),
       );
   }
 
@@ -125,17 +128,20 @@ export class FirstScreen {
       await expect(menus.last().locator('[slot=label]').first()).toBeInViewport({ ratio: 1 });
       labels.push(...(await menus.last().locator('[slot=label]').allTextContents()));
     };
-    for (const button of [conclave.button('Tools'), conclave.moreOptions, conclave.speed]) {
-      if (!(await button.isVisible())) continue;
-      await button.click();
+    const readWithSubmenus = async (): Promise<void> => {
       await readLastMenu();
-      for (const name of await menus.locator('[aria-haspopup]').allTextContents()) {
+      const depth = await menus.count();
+      for (const name of await menus.last().locator('[aria-haspopup]').allTextContents()) {
         await conclave.menuItem(name).press('ArrowRight');
         await expect(page.getByRole('menu', { name })).toBeVisible();
-        await readLastMenu();
+        await readWithSubmenus();
         await page.keyboard.press('ArrowLeft');
-        await expect(menus).toHaveCount(1);
+        await expect(menus).toHaveCount(depth);
       }
+    };
+    for (const button of await page.locator('button[aria-haspopup=menu]:visible').all()) {
+      await button.click();
+      await readWithSubmenus();
       await page.keyboard.press('Escape');
       await expect(button).toBeFocused();
     }

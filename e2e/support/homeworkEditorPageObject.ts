@@ -1,5 +1,6 @@
 /** The page object for the lesson editor while it edits homework. */
 import type { Locator } from 'playwright/test';
+import { CommandPalettePage } from './commandPalettePageObject';
 import type { ConclavePage } from './conclavePageObject';
 import type { DownloadedFile } from './fileTransfer';
 import { downloadFile } from './fileTransfer';
@@ -63,7 +64,7 @@ export class HomeworkEditorPage {
   }
 
   async open(): Promise<void> {
-    await this.conclave.chooseFromMenu('Create homework or exam');
+    await new CommandPalettePage(this.conclave).run('Create homework or exam');
   }
 
   /** Finds a homework in the list of this browser's drafts. */

@@ -66,14 +66,13 @@ export class ExercisePage {
   }
 
   async openPracticeTopics(): Promise<void> {
-    await this.conclave.button('Learn').click();
-    await this.conclave.dialog.getByRole('searchbox').fill('practice');
-    await this.conclave.button('Practice exercises').click();
-    await expect(this.practiceTopic(/^Bully/)).toBeVisible();
+    await this.conclave.goToPage('Learn');
+    await this.conclave.page.getByRole('link', { name: 'Practice', exact: true }).click();
+    await expect(this.practiceTopic(/Bully/)).toBeVisible();
   }
 
   practiceTopic(name: RegExp): Locator {
-    return this.conclave.dialog.getByRole('button', { name }).first();
+    return this.conclave.page.getByRole('main').getByRole('link', { name }).first();
   }
 
   async openWorkedSolution(): Promise<void> {

@@ -1,5 +1,6 @@
 /** The page object for the lesson editor. */
 import type { Locator } from 'playwright/test';
+import { CommandPalettePage } from './commandPalettePageObject';
 import type { ConclavePage } from './conclavePageObject';
 import type { DownloadedFile } from './fileTransfer';
 import { downloadFile } from './fileTransfer';
@@ -49,7 +50,7 @@ export class LessonEditorPage {
   }
 
   async open(): Promise<void> {
-    await this.conclave.chooseFromMenu('Create a lesson');
+    await new CommandPalettePage(this.conclave).run('Create a lesson');
   }
 
   /** Opens the form of the scene with this number, counted from 1. */

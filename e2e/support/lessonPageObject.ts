@@ -25,10 +25,9 @@ export class LessonPage {
   /** The banner above a scene that runs with a What if? switch. */
   readonly bugBanner: Locator;
   readonly nameField: Locator;
-  /** The button that opens the list of lessons. */
-  readonly learn: Locator;
-  /** The Lessons section of the scenario library. */
-  readonly librarySection: Locator;
+  /** The links to the next activities, on the last screen. */
+  readonly nextActivities: Locator;
+  readonly sceneList: Locator;
   readonly next: Locator;
   readonly skip: Locator;
   readonly retry: Locator;
@@ -38,7 +37,6 @@ export class LessonPage {
   readonly submit: Locator;
   readonly explore: Locator;
   readonly backToLesson: Locator;
-  readonly backToMyRun: Locator;
   readonly exit: Locator;
 
   constructor(readonly conclave: ConclavePage) {
@@ -53,8 +51,10 @@ export class LessonPage {
     this.revealedAnswer = this.panel.getByRole('listitem').filter({ hasText: 'Correct.' });
     this.bugBanner = page.getByRole('note');
     this.nameField = this.panel.getByRole('textbox', { name: 'Your name (optional)' });
-    this.learn = conclave.button('Learn');
-    this.librarySection = conclave.dialog.getByRole('region', { name: 'Lessons', exact: true });
+    this.nextActivities = page
+      .getByRole('navigation', { name: 'What comes next' })
+      .getByRole('link');
+    this.sceneList = this.panel.getByRole('button', { name: /list all scenes$/ });
     this.next = conclave.button('Next');
     this.skip = this.panel.getByRole('button', { name: 'Skip' });
     this.retry = conclave.button('Retry');
@@ -64,7 +64,6 @@ export class LessonPage {
     this.submit = conclave.button('Submit my answer');
     this.explore = conclave.button('Explore this run');
     this.backToLesson = conclave.button('Back to the lesson');
-    this.backToMyRun = conclave.button('Back to my run');
     this.exit = this.panel.getByRole('button', { name: /^Exit the lesson/ });
   }
 
@@ -82,14 +81,9 @@ export class LessonPage {
     await this.conclave.chooseFromMenu('Start or continue the course');
   }
 
-  async openFromList(name: RegExp): Promise<void> {
-    await this.learn.click();
-    await this.conclave.dialog.getByRole('button', { name }).first().click();
-  }
-
   /** Opens a built-in lesson by searching the command palette for words from its title. */
   async openBySearch(words: string): Promise<void> {
-    await new CommandPalettePage(this.conclave).run(`lesson ${words}`, /^Lesson: /);
+    await new CommandPalettePage(this.conclave).run(`lesson ${words}`, /Lesson, \d+ scenes/);
     await expect(this.panel).toBeVisible();
   }
 

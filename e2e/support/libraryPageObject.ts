@@ -1,4 +1,4 @@
-/** The page object for the library of scenarios and lessons, and for a scenario's description. */
+/** The page object for the list of scenarios, and for a scenario's description. */
 import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
@@ -6,31 +6,23 @@ import { expect } from './playwrightFixtures';
 export class Library {
   readonly search: Locator;
   readonly cards: Locator;
-  /** The cards outside the Lessons section. */
-  readonly scenarioCards: Locator;
   readonly essentialsHeading: Locator;
   readonly essentialCards: Locator;
-  readonly goToLessons: Locator;
   /** The texts and tab stops inside thumbnails. */
   readonly thumbnailTextsAndTabStops: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
-    const { dialog, page } = conclave;
+    const { dialog } = conclave;
     const essentials = dialog.getByRole('region', { name: 'Essential scenarios' });
-    this.search = dialog.getByRole('searchbox', { name: 'Search the library' });
+    this.search = dialog.getByRole('searchbox', { name: 'Filter the scenarios' });
     this.cards = dialog.getByRole('listitem');
-    this.scenarioCards = dialog
-      .getByRole('region')
-      .filter({ hasNot: page.getByRole('heading', { name: 'Lessons' }) })
-      .getByRole('listitem');
     this.essentialsHeading = essentials.getByRole('heading');
     this.essentialCards = essentials.getByRole('listitem');
-    this.goToLessons = dialog.getByRole('button', { name: 'Lessons', exact: true });
     this.thumbnailTextsAndTabStops = dialog.locator('.thumbnail').locator('text, [tabindex]');
   }
 
   async open(): Promise<this> {
-    await this.conclave.button('Scenarios').click();
+    await this.conclave.chooseFromMenu('Scenarios');
     await expect(this.cards.first()).toBeVisible();
     return this;
   }

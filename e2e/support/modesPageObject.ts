@@ -11,7 +11,7 @@ import { ProgramEditorPage } from './programEditorPageObject';
 import { TimelinePage } from './timelinePageObject';
 
 /** The parts of the page that belong to one mode each. */
-export type ModePart = 'comparison' | 'explanation' | 'editor' | 'lesson' | 'error';
+export type ModePart = 'comparison' | 'explanation' | 'editor' | 'lesson' | 'list' | 'error';
 
 /** The notification that `addLeftovers` causes. */
 export const LEFTOVER_NOTICE = 'All network links are already up.';
@@ -54,6 +54,7 @@ export class ModesPage {
       explanation: new ExplanationPanel(conclave).steps,
       editor,
       lesson: lesson.panel,
+      list: page.locator('.index-page'),
       error: page.getByRole('heading', { name: /^This (link|file) cannot be opened$/ }),
     };
   }

@@ -6,8 +6,6 @@ import { expect } from './playwrightFixtures';
 export class PlaybackControls {
   readonly previousEvent: Locator;
   readonly nextEvent: Locator;
-  readonly previousKeyEvent: Locator;
-  readonly nextKeyEvent: Locator;
   /** The current speed and, during playback, the reason for it. */
   readonly pace: Locator;
   /** Shown while a seek is simulating ahead. */
@@ -16,8 +14,6 @@ export class PlaybackControls {
   constructor(private readonly conclave: ConclavePage) {
     this.previousEvent = conclave.button('Previous event');
     this.nextEvent = conclave.button('Next event');
-    this.previousKeyEvent = conclave.button('Previous key event');
-    this.nextKeyEvent = conclave.button('Next key event');
     this.pace = conclave.page.getByRole('group', { name: 'Speed' });
     this.progress = conclave.page.getByText(/^Simulating: \d+%$/);
   }

@@ -112,20 +112,23 @@ export class SettingsDialog {
 export class RunSetup {
   readonly nodeCount: Locator;
   readonly nodeCountOptions: Locator;
-  /** The button in the "Nodes and seed" dialog. */
+  /** The button in the settings. */
   readonly newSeed: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
-    this.nodeCount = conclave.page.getByRole('combobox', { name: 'Nodes' });
-    this.nodeCountOptions = this.nodeCount.getByRole('option', { name: /^\d/ });
+    this.nodeCount = conclave.page.getByRole('button', { name: /^Nodes ?:/ });
+    this.nodeCountOptions = conclave.page.getByRole('menuitemradio', { name: /^\d/ });
     this.newSeed = conclave.button('New seed');
   }
 
   async chooseNodeCount(count: number): Promise<void> {
-    await this.nodeCount.selectOption(String(count));
+    await this.nodeCount.click();
+    await this.nodeCountOptions.nth(count - 1).click();
   }
 
   async restartWithNewSeed(): Promise<void> {
-    await this.conclave.chooseFromMenu('New seed');
+    await this.conclave.openSeedField();
+    await this.newSeed.click();
+    await this.conclave.closeDialog();
   }
 }

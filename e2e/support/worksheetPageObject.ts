@@ -23,7 +23,9 @@ export class WorksheetPage {
   }
 
   async openFromMenu(): Promise<void> {
-    await this.conclave.chooseFromMenu('Print worksheets');
+    await this.conclave.goToPage('Teach');
+    await this.conclave.button('Create').click();
+    await this.conclave.menuItem('Print worksheets').click();
   }
 
   async openFromPalette(): Promise<void> {

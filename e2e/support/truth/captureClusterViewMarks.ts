@@ -140,8 +140,8 @@ export function captureStageMarks(): StageMarksSnapshot {
       words: text(entry),
     })),
     linksInWords: all('ul[aria-label="Network links"] > li').map((item) => text(item)),
-    title: all('.title-row :is([data-algorithm], select)').map(
-      (one) => one.getAttribute('data-algorithm') ?? field(one),
+    title: all('.title-row :is([data-algorithm], .title-row__setup [aria-haspopup])').map(
+      (one) => one.getAttribute('data-algorithm') ?? text(one).replaceAll(/\D/g, ''),
     ),
     why: text(document.querySelector('.why__said')),
   };

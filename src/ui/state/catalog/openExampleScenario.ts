@@ -5,7 +5,7 @@ import { isAnswerReached } from '../../../session/exerciseAnswer';
 import { closeDialogAndFocusCaption } from '../actions/closeDialog';
 import type { App } from '../context/appContext';
 import type { BrowserHistoryMode } from '../context/runOpenSaveApiTypes';
-import { markCompleted } from '../stores/completedActivities';
+import { answeredExerciseStore, markCompleted } from '../stores/completedActivities';
 import { pageStore } from '../stores/globalUiStore';
 import type { ExampleScenario } from './scenarios.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
@@ -20,8 +20,10 @@ function watchForAnswer({ session, stores }: App, id: string): void {
   const stop = stores.player.subscribe(() => {
     const isOpen = session.scenario === scenario;
     if (isOpen && !isAnswerReached(session)) return;
-    if (isOpen) markCompleted({ kind: 'scenario', id });
     stop();
+    if (!isOpen) return;
+    markCompleted({ kind: 'scenario', id });
+    answeredExerciseStore.setState({ id, scenario }, true);
   });
 }
 

@@ -1,0 +1,166 @@
+/** Tests moving between the four pages, the syllabus, short links, the teaching plan and Search. */
+import { CommandPalettePage } from '../support/commandPalettePageObject';
+import { ConclavePage } from '../support/conclavePageObject';
+import { ErrorPage } from '../support/errorPageObject';
+import { FirstScreen } from '../support/firstScreenPageObject';
+import { LearnPage, TeachPage } from '../support/learnPageObject';
+import { LessonPage } from '../support/lessonPageObject';
+import { openRun } from '../support/openRun';
+import { setUrlFragment } from '../support/openRunInPlace';
+import { OverviewPanel } from '../support/panelPageObjects';
+import { expect, FULL, test } from '../support/playwrightFixtures';
+
+test('each page has its URL and title, and keeps what it had open', async ({ page }) => {
+  const conclave = await openRun(page);
+  const [learn, lesson] = [new LearnPage(conclave), new LessonPage(conclave)];
+  const leader = await conclave.leader();
+  await new FirstScreen(conclave).crashLeader.click();
+  await learn.open();
+  await expect(page).toHaveURL(/#learn$/);
+  await expect(page).toHaveTitle('Learn – Conclave');
+  await learn.openActivity('Bully', 'Lesson: The Bully algorithm');
+  await lesson.skip.click();
+  await expect(page).toHaveURL(/#learn=bully$/);
+  await new TeachPage(conclave).open();
+  await expect(page).toHaveTitle('Teach – Conclave');
+
+  await conclave.goToPage('Simulate');
+  await conclave.expectCrashed(leader);
+  await conclave.goToPage('Learn');
+  await expect(lesson.sceneList).toHaveText('2 of 4');
+  await conclave.goToPage('Code');
+  await expect(page).toHaveURL(/#code$/);
+  await expect(page).toHaveTitle('Code – Conclave');
+  await conclave.goToPage('Simulate');
+  await conclave.undo.click();
+  await conclave.expectCrashed(leader, false);
+
+  for (const name of ['Code', 'Learn', 'Simulate', 'Teach', 'Learn'] as const) {
+    await page.goBack();
+    await conclave.expectPage(name);
+  }
+  await page.reload();
+  await expect(lesson.sceneList).toHaveText('2 of 4');
+  await page.goBack();
+  await expect(learn.nextCard).toContainText('Unit 3, scene 2 of 4');
+  await page.goBack();
+  await conclave.expectCrashed(leader);
+});
+
+test(
+  'the syllabus shows progress, and every ending offers the next step',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const [learn, lesson] = [new LearnPage(conclave), new LessonPage(conclave)];
+    await conclave.open('#learn=bully');
+    await lesson.sceneList.click();
+    await page.getByRole('menuitemradio', { name: /^4\./ }).click();
+    await expect(lesson.sceneList).toHaveText('4 of 4');
+    await lesson.leaveScene();
+    await expect(lesson.nextActivities).toHaveText(['Practice: Bully', /^Next lesson: Omega/]);
+    await lesson.nextActivities.first().click();
+    await expect(page).toHaveURL(/#practice=bully&instance=/);
+    await lesson.exit.click();
+
+    await expect(learn.unit('Bully')).toContainText('1 of 6 done');
+    await learn.openActivity('Bully', /^Textbook: Bully/);
+    await new OverviewPanel(conclave).showAnswer.click();
+    await expect(lesson.nextActivities.first()).toHaveText('Lab: Bully election');
+    await page.goBack();
+    await expect(learn.activity(/^Textbook: Bully.*, done$/)).toBeVisible();
+
+    await learn.activity('Lesson: The Bully algorithm, done').click();
+    await expect(lesson.sceneList).toHaveText('1 of 4');
+    await lesson.exit.click();
+    await expect(learn.unit('Bully'), 'a second reading keeps it done').toContainText(
+      '2 of 6 done',
+    );
+  },
+);
+
+test('a short link with an unknown ID says so', FULL, async ({ page }) => {
+  const conclave = await openRun(page);
+  const errors = new ErrorPage(conclave);
+  for (const fragment of ['#learn=none', '#scenario=raft/none', '#lecture=none']) {
+    await setUrlFragment(page, fragment);
+    await expect(errors.alert).toContainText(/There is no \w+ named (raft\/)?none/);
+    await errors.keepMyWork.click();
+    await expect(conclave.nodes).toHaveCount(5);
+  }
+});
+
+test(
+  'Teach presents a lecture as one sequence, and lists homework with its actions',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const [teach, lesson] = [await new TeachPage(conclave).open(), new LessonPage(conclave)];
+    await teach.press('Present', 'Rings and Bully');
+    await expect(conclave.button('Exit presentation mode')).toBeAttached();
+    await expect(page).toHaveURL(/#lecture=2$/);
+    await page.keyboard.press('f');
+    await lesson.sceneList.click();
+    await expect(page.getByRole('menu').getByRole('group')).toHaveCount(3);
+    await page.getByRole('menuitemradio', { name: '9. Electing a coordinator' }).click();
+    await expect(lesson.title).toHaveText('Electing a coordinator');
+    await lesson.exit.click();
+
+    const title = 'Counting messages';
+    await teach.press('Set up', title);
+    await conclave.expectPage('Simulate');
+    await teach.open();
+    await expect(teach.drafts).toHaveText([
+      /Counting messages.*Homework, 6 questions.*Edited today/,
+    ]);
+    for (const [action, heading] of [
+      ['Grade', 'Grade submissions'],
+      ['Print', 'Print worksheets'],
+      ['Export', 'Export a question bank'],
+    ] as const) {
+      await teach.press(action, title);
+      await expect(conclave.dialog.getByRole('heading').first()).toHaveText(heading);
+      await expect(conclave.dialog).toContainText(title);
+      await conclave.closeDialog();
+    }
+    await teach.press('More actions', title);
+    await conclave.menuItem('Delete').click();
+    await expect(teach.drafts).toHaveText([/will be listed here/]);
+    await conclave.notices.getByRole('button').first().click();
+    await teach.press('Share', title);
+    await expect(page.getByRole('button', { name: /student link/i })).toBeEnabled();
+  },
+);
+
+test(
+  'Search finds assignments, practice, exercises, terms and commands',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const search = new CommandPalettePage(conclave);
+    const leader = await conclave.leader();
+    await search.open();
+    for (const [query, found] of [
+      ['assignment', /^Raft leader election Lab/],
+      ['practice bully', /^Bully Practice/],
+      ['tanenbaum bully', /Textbook exercise/],
+    ] as const) {
+      await search.field.fill(query);
+      await expect(search.option(found).first()).toBeInViewport();
+    }
+    await search.field.fill('liveness');
+    await search.option(/^Liveness.*Glossary/i).click();
+    await expect(conclave.dialog.getByRole('definition').first()).toContainText(
+      'something good eventually happens',
+    );
+    await conclave.closeDialog();
+
+    await new LearnPage(conclave).open();
+    await page.keyboard.press('c');
+    await conclave.goToPage('Simulate');
+    await conclave.expectLeader(leader);
+    await new LearnPage(conclave).open();
+    await search.run('crash leader', /^Crash the leader/);
+    await conclave.expectCrashed(leader);
+  },
+);
