@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright/test';
 import { preview } from 'vite';
 import { ConclavePage } from '../support/conclavePageObject';
+import { LearnPage, TeachPage } from '../support/learnPageObject';
 import { Library } from '../support/libraryPageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
@@ -118,8 +119,16 @@ test('time to interactive stays within budget relative to a minimal React page',
   }
 });
 
-/** Opens the scenario list in an uncached page that prefetches nothing. */
-async function measureScenarioList(browser: Browser, url: string) {
+type OpenList = (conclave: ConclavePage) => Promise<unknown>;
+
+const LISTS: Readonly<Record<string, OpenList>> = {
+  'scenario list': (conclave) => new Library(conclave).open(),
+  Learn: (conclave) => new LearnPage(conclave).open(),
+  Teach: (conclave) => new TeachPage(conclave).open(),
+};
+
+/** Opens a list in an uncached page that prefetches nothing. */
+async function measureList(browser: Browser, url: string, open: OpenList) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   try {
     const page = await context.newPage();
@@ -130,7 +139,7 @@ async function measureScenarioList(browser: Browser, url: string) {
     let scripts = 0;
     page.on('request', (request) => (scripts += Number(request.url().endsWith('.js'))));
     const fromMs = performance.now();
-    await new Library(new ConclavePage(page)).open();
+    await open(new ConclavePage(page));
     const ratio = (performance.now() - fromMs) / firstMs;
     await page.locator('.thumbnail[data-state="drawn"]').first().waitFor();
     return { ratio, scripts };
@@ -139,16 +148,18 @@ async function measureScenarioList(browser: Browser, url: string) {
   }
 }
 
-test('the scenario list is compared with the first screen', async ({ browser, baseURL }) => {
-  const loads = [];
-  for (let load = 0; load < 5; load += 1) loads.push(await measureScenarioList(browser, baseURL!));
-  const ratio = median(loads.map((load) => load.ratio));
-  const scripts = median(loads.map((load) => load.scripts));
-  reportBenchmarkResult('scenario list/ratio to first screen', ratio, '', '<= 1', ratio <= 1);
-  const isFew = scripts <= MAX_LIST_SCRIPTS;
-  reportBenchmarkResult('scenario list/scripts', scripts, '', `<= ${MAX_LIST_SCRIPTS}`, isFew);
-  expect([ratio <= 1, isFew]).toEqual([true, true]);
-});
+for (const [name, open] of Object.entries(LISTS)) {
+  test(`${name} is compared with the first screen`, async ({ browser, baseURL }) => {
+    const loads = [];
+    for (let load = 0; load < 5; load += 1) loads.push(await measureList(browser, baseURL!, open));
+    const ratio = median(loads.map((load) => load.ratio));
+    const scripts = median(loads.map((load) => load.scripts));
+    reportBenchmarkResult(`${name}/ratio to first screen`, ratio, '', '<= 1', ratio <= 1);
+    const isFew = scripts <= MAX_LIST_SCRIPTS;
+    reportBenchmarkResult(`${name}/scripts`, scripts, '', `<= ${MAX_LIST_SCRIPTS}`, isFew);
+    expect([ratio <= 1, isFew]).toEqual([true, true]);
+  });
+}
 
 test('the initial download stays within the size budget', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [

@@ -193,7 +193,7 @@ test.describe('on a phone', () => {
       await conclave.open();
       await practice.openPracticeTopics();
       expect(await findAxeViolations(page)).toEqual([]);
-      await practice.practiceTopic(/^Bully/).click();
+      await practice.practiceTopic(/Bully/).click();
       await expect(practice.figure).toBeVisible();
       expect(await findAxeViolations(page)).toEqual([]);
       const first = await givens.innerText();
@@ -227,7 +227,7 @@ test.describe('on a phone', () => {
       await expect(panel).toContainText('1 of 2 correct');
       await expect(page).not.toHaveURL(url);
       await page.goto('#practice');
-      await expect(practice.practiceTopic(/^Bully/)).toBeVisible();
+      await expect(practice.practiceTopic(/Bully/)).toBeVisible();
       await page.goto('#practice=bully');
       await expect(page).toHaveURL(/#practice=bully&instance=/);
       await expect(practice.choice('None')).toBeVisible();

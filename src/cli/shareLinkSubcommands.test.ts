@@ -39,3 +39,19 @@ it.each(['raft', 'bully', 'ring'])(
     expect(await run('run', 'a.json')).toMatchObject(end);
   },
 );
+
+it('prints the short link of built-in material, and refuses an unknown ID', async () => {
+  const link = (source: string) =>
+    runCli(['link', source, '--base', 'https://example.org/c/', '--format', 'text']);
+  for (const [source, fragment] of [
+    ['lesson:course/1-start-here', '#learn=course/1-start-here'],
+    ['practice:bully', '#practice=bully'],
+    ['scenario:bully/tanenbaum', '#scenario=bully/tanenbaum'],
+    ['assignment:ring', '#assignment=ring'],
+    ['lecture:2', '#lecture=2'],
+  ] as const)
+    expect((await link(source)).stdout.trim()).toBe(`https://example.org/c/${fragment}`);
+  expect((await link('lesson:buly')).stderr).toContain(
+    "No built-in lesson is named 'buly'. Did you mean 'bully'?",
+  );
+});

@@ -1,6 +1,7 @@
 /** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
 import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions, addVersionsToScenario } from '../scenario/simulatorVersions';
+import { createShortLink } from './createShortLink';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
@@ -26,6 +27,15 @@ export function parseBaseUrl(text: string): string {
   return url.href;
 }
 
+async function createShareLink(source: string, args: CliArgs, io: CliIo): Promise<string> {
+  const { scenario, algorithm } = await loadScenarioInput(source, io, args.options);
+  const encoded = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
+  if (!encoded.ok)
+    throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
+  for (const note of encoded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
+  return encoded.value;
+}
+
 /**
  * `link FILE [--base URL]`: prints `{"link": "#s=..."}`. The base URL, if given, precedes the
  * fragment.
@@ -34,12 +44,7 @@ export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<Ex
   const { given, options } = args;
   const [source = ''] = given;
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
-  const { scenario, algorithm } = await loadScenarioInput(source, io, args.options);
-  const encoded = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
-  if (!encoded.ok)
-    throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
-  for (const note of encoded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
-  const url = base + encoded.value;
+  const url = base + ((await createShortLink(source)) ?? (await createShareLink(source, args, io)));
   printSubcommandOutput(args, io, { json: { link: url }, summarize: () => [url] });
   return EXIT_CODES.fine;
 }

@@ -193,17 +193,19 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     name: 'link',
     group: SINGLE_RUNS,
     summary: 'create a share link for a scenario',
-    description: 'Create a share link that replays a scenario in the browser.',
+    description:
+      'Create a share link that replays a scenario in the browser. For the short link of built-in material, give lesson:ID, practice:ID, scenario:ID, assignment:ID or lecture:NUMBER instead of a scenario.',
     arguments: [SCENARIO],
     options: [
       NODES,
       TOPOLOGY,
-      ['--base <url>', 'the URL where Conclave is hosted (default: print only the #s= fragment)'],
+      ['--base <url>', 'the URL where Conclave is hosted (default: print only the fragment)'],
       REPORT_FORMAT_OPTION,
     ],
     examples: [
       'link examples/leader-crash.json',
       'link raft/split-vote --base http://127.0.0.1:4173/ --format text',
+      'link lesson:bully --format text',
     ],
     perform: runCreateLinkCommand,
   },

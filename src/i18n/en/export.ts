@@ -48,9 +48,9 @@ export const exportTexts = {
   'solution.about':
     'A worked solution to print, and a figure without the answer for setting a question.',
   'solution.needsTiming':
-    'A worked solution needs textbook timing, in which every message takes one time unit. This run uses realistic timing. Create an exercise, or open one from the Textbook collection in the scenario library.',
+    'A worked solution needs textbook timing, in which every message takes one time unit. This run uses realistic timing. Create an exercise, or open a textbook exercise from the scenarios.',
   'solution.newExercise': 'New exercise',
-  'solution.library': 'Scenario library',
+  'solution.library': 'Scenarios',
   'solution.building': 'Building the solution…',
   'solution.print': 'Print',
   'solution.printTip': 'Print the solution or save it as PDF',

@@ -205,16 +205,23 @@ describe('the stored run', () => {
 });
 
 describe('the URL', () => {
-  it.each(['?lesson=week.json', '#assignment=bully', '#practice', '#h=abc'])(
-    'still is %s after the page has opened and the playhead has moved',
-    async (url) => {
-      const { app, urls } = await openTab(url);
-      app.controls.eventForward();
-      await settle();
-      expect(pageStore.getState().loadError).toBeNull();
-      expect(urls()).toEqual([url]);
-    },
-  );
+  it.each([
+    '?lesson=week.json',
+    '#assignment=bully',
+    '#practice',
+    '#learn',
+    '#learn=bully',
+    '#lecture=3',
+    '#teach',
+    '#code',
+    '#h=abc',
+  ])('still is %s after the page has opened and the playhead has moved', async (url) => {
+    const { app, urls } = await openTab(url);
+    app.controls.eventForward();
+    await settle();
+    expect(pageStore.getState().loadError).toBeNull();
+    expect(urls()).toEqual([url]);
+  });
 
   it('keeps all clusters of a comparison while they load', async () => {
     const run = createSession(BULLY, (await loadAlgorithmWithProperties('bully'))!).toLink();
@@ -330,7 +337,7 @@ describe('leaving a mode', () => {
     expect(stores.selection.getState().node).toBeNull();
     expect(pageStore.getState().dialog).toBeNull();
     expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(
-      from === 'lesson' ? ['update', 'lesson.madeRoom'] : ['update'],
+      from === 'lesson' && to !== 'program' ? ['update', 'lesson.madeRoom'] : ['update'],
     );
     expect(getComparison(app) !== null).toBe(to === 'comparison');
     expect(stores.lesson.getState().active !== null).toBe(to === 'lesson');
@@ -409,6 +416,7 @@ describe('leaving a mode', () => {
     const [first, second] = [await openTab(), await openTab()];
     await compare(first.app);
     openProgramEditor(second.app);
+    await settle();
     expect([first, second].map(({ app }) => app.mode.getState().kind)).toEqual([
       'comparison',
       'program',

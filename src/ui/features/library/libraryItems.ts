@@ -176,8 +176,9 @@ function createLinkItem(
     fields: {
       names: t(`library.names.${kind}`).split('|'),
       qualifiers: owners.flatMap(getSearchNames),
-      title: [title],
-      topics: owners,
+      // The title ranks low, so that a topic's lesson and scenarios come first unless the query names the kind.
+      title: [],
+      topics: [title],
       text: [about],
     },
   };

@@ -12,10 +12,10 @@ import { createLibrarySearch } from './search';
  * the other top results must match.
  */
 const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
-  ['assignment', ['assignment:ring', 'assignment:bully', 'assignment:echo-election']],
-  ['raft lab', ['assignment:raft-election']],
-  ['practice bully', ['practice:bully']],
-  ['lecture on leases', ['lecture:4']],
+  ['assignment', ['assignment:raft-election'], /^assignment:/],
+  ['raft lab', ['assignment:raft-election'], /raft|^assignment:/],
+  ['practice bully', ['practice:bully'], /bully|^practice:/],
+  ['lecture on leases', ['lecture:4'], /lease|^lecture:/],
   ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['bully', ['lesson:bully'], /^bully\//],
