@@ -118,9 +118,9 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
     await expect.poll(() => readSpeed(conclave)).toBeLessThan(before);
   },
   autoPace: async (conclave, page) => {
-    await expect(conclave.speed).not.toHaveText('Speed: Automatic');
+    await expect(conclave.speed).not.toHaveAccessibleName('Speed: Automatic');
     await press(page, '0');
-    await expect(conclave.speed).toHaveText('Speed: Automatic');
+    await expect(conclave.speed).toHaveAccessibleName('Speed: Automatic');
   },
   hold: async (conclave, page) => {
     await press(page, 'w');

@@ -57,9 +57,8 @@ test('Space pauses after a click while presenting', FULL, async ({ page }) => {
 
 test('Space plays after a click in the embedded view', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const { nextEvent } = new PlaybackControls(conclave);
   await page.goto(`./embed.html${await createShareLink(LED)}`);
-  await nextEvent.click();
+  await conclave.button('Next key event').click();
   await conclave.expectPlaying(false);
   await page.keyboard.press('Space');
   await conclave.expectPlaying(true);

@@ -37,7 +37,7 @@ export class PlaybackControls {
   }
 
   async expectSpeed(name: string): Promise<void> {
-    await expect(this.conclave.speed).toHaveText(`Speed: ${name}`);
+    await expect(this.conclave.speed).toHaveAccessibleName(`Speed: ${name}`);
   }
 }
 

@@ -1,4 +1,4 @@
-/** The modal container for all dialogs. It traps focus and closes on Esc or an outside click. */
+/** The container for all dialogs: a side panel, or a modal that traps focus and closes on Esc or an outside click. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
@@ -6,6 +6,7 @@ import { Dialog, Heading, Modal, ModalOverlay } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import type { DialogId } from '../state/stores/globalUiStore';
 import { pageStore } from '../state/stores/globalUiStore';
+import { SidePanel } from './SidePanel';
 import { DIALOG_CONTENTS } from './dialogContents';
 import { Button } from '../components/Button';
 import { useKeepFocusInside } from '../lib/useKeepFocusInside';
@@ -31,10 +32,29 @@ function DialogBody({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
-export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
+interface DialogHostProps {
+  readonly open: DialogId;
+  readonly isSidePanel: boolean;
+}
+
+export function DialogHost({ open, isSidePanel }: DialogHostProps): ReactNode {
   const { t } = useTranslation();
   const close = (): void => pageStore.setState({ dialog: null });
   const Content = DIALOG_CONTENTS[open];
+  const title = t(`${open}.title`);
+  const renderContent = (onClose: () => void): ReactNode => (
+    <>
+      <div className="dialog__head">
+        <Heading slot="title" level={2}>
+          {title}
+        </Heading>
+        <Button label={t('dialog.close')} icon={X} onPress={onClose} />
+      </div>
+      <Content />
+      <ExportNotices key={open} />
+    </>
+  );
+  if (isSidePanel) return <SidePanel label={title}>{renderContent}</SidePanel>;
   return (
     <ModalOverlay
       className="veil"
@@ -45,16 +65,7 @@ export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
       }}
     >
       <Modal className={`dialog dialog--${open === 'editExercise' ? 'exercise' : open}`}>
-        <DialogBody>
-          <div className="dialog__head">
-            <Heading slot="title" level={2}>
-              {t(`${open}.title`)}
-            </Heading>
-            <Button label={t('dialog.close')} icon={X} onPress={close} />
-          </div>
-          <Content />
-          <ExportNotices key={open} />
-        </DialogBody>
+        <DialogBody>{renderContent(close)}</DialogBody>
       </Modal>
     </ModalOverlay>
   );

@@ -13,6 +13,7 @@ import { Caption } from '../features/caption/Caption';
 import { useCaption } from '../features/caption/useCaption';
 import { FaultButtons } from '../features/actions/FaultButtons';
 import { CrashPage } from './CrashPage';
+import { useIsSidePanelOpen } from '../state/context/sidePanel';
 import { useIsPanelOpen } from '../state/context/useIsPanelOpen';
 import { useLessonLayout } from '../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
@@ -66,7 +67,7 @@ export function MainPage(): ReactNode {
             <SingleRunLayout trouble={loadError} />
           )}
         </div>
-        <OpenDialog />
+        <OpenDialog isSidePanel={false} />
       </AppContext>
       <ErrorBoundary fallback={() => null}>
         <Tooltips />
@@ -120,6 +121,7 @@ function SingleRunLayout({
         <>
           <LessonPanelSlot />
           <DetailsPanelDock />
+          <OpenDialog isSidePanel />
         </>
       )}
       {loadError === null && (
@@ -145,7 +147,7 @@ function SingleRunLayout({
 /** Exposes the view state that affects layout as data attributes for CSS. */
 function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   const { stores } = useApp();
-  const isDocked = useIsPanelOpen();
+  const [hasPanel, hasSidePanel] = [useIsPanelOpen(), useIsSidePanelOpen()];
   const lessonLayout = useLessonLayout();
   const timeline = useStore(stores.view, (state) => state.timeline);
   const messages = useStore(stores.view, (state) => state.messages);
@@ -153,7 +155,7 @@ function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   return (
     <div
       className="page"
-      data-panel={isDocked ? 'open' : 'closed'}
+      data-panel={hasPanel || hasSidePanel ? 'open' : 'closed'}
       data-timeline={timeline}
       data-messages={messages}
       data-present={present}
@@ -269,10 +271,10 @@ function CaptionAndActions(): ReactNode {
   );
 }
 
-function OpenDialog(): ReactNode {
+function OpenDialog({ isSidePanel }: { readonly isSidePanel: boolean }): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  if (dialog === null) return null;
+  if (useIsSidePanelOpen() !== isSidePanel || dialog === null) return null;
   return (
     <ErrorBoundary
       key={dialog}
@@ -291,7 +293,7 @@ function OpenDialog(): ReactNode {
       )}
     >
       <LazyBoundary>
-        <LazyDialogHost open={dialog} />
+        <LazyDialogHost open={dialog} isSidePanel={isSidePanel} />
       </LazyBoundary>
     </ErrorBoundary>
   );

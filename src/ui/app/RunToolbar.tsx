@@ -20,6 +20,7 @@ export function RunToolbar(): ReactNode {
       showLabel
       className="button--text"
       {...(action !== 'present' && { expanded: dialog === action })}
+      {...(dialog === action && { onPress: () => pageStore.setState({ dialog: null }) })}
     />
   );
   return (

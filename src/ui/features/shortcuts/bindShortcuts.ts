@@ -4,6 +4,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import { getComparison } from '../../state/context/currentMode';
+import { isSidePanelOpen } from '../../state/context/sidePanel';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
 /**
@@ -33,7 +34,7 @@ export function bindShortcuts(app: App): () => void {
   const shouldIgnore = (event: KeyboardEvent): boolean => {
     // Ignore shortcuts once a dialog is requested, because the user may start typing before it has
     // loaded.
-    if (pageStore.getState().dialog !== null) return true;
+    if (pageStore.getState().dialog !== null && !isSidePanelOpen(app)) return true;
     // Keys scroll a list, so only shortcuts with a letter apply there.
     if (pageStore.getState().index !== null && /^( |Arrow|Page|Home|End)/.test(event.key))
       return true;
@@ -55,6 +56,8 @@ export function bindShortcuts(app: App): () => void {
         const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';
         if (actsOnRun && pageStore.getState().loadError !== null) return;
         if (pageStore.getState().index !== null && action.needsNoRun !== true) return;
+        if (action.id === 'escape' && isSidePanelOpen(app))
+          return pageStore.setState({ dialog: null });
         action.go(getComparison(app)?.getShortcutTarget() ?? app, binding);
       },
       shouldIgnore,

@@ -1,0 +1,25 @@
+/** Decides whether the open dialog is shown as a panel beside the cluster. */
+import { useStore } from 'zustand';
+import { isSmallPage } from '../../lib/pageWidth';
+import { isPlainMode } from '../modes/modeTransitions';
+import type { DialogId } from '../stores/globalUiStore';
+import { pageStore } from '../stores/globalUiStore';
+import { isLessonPanelOpen } from '../stores/lessonStore';
+import type { App } from './appContext';
+import { useApp } from './appContext';
+
+const SIDE_PANELS: ReadonlySet<DialogId | null> = new Set(['scenarios', 'setup', 'whatIf']);
+
+/** Other layouts have no place for the panel, and show a modal dialog. */
+export function isSidePanelOpen({ mode, stores }: App): boolean {
+  const { dialog, index, loadError, present } = pageStore.getState();
+  if (!SIDE_PANELS.has(dialog) || index !== null || loadError !== null || present) return false;
+  return (
+    isPlainMode(mode.getState()) && !isLessonPanelOpen(stores.lesson.getState()) && !isSmallPage()
+  );
+}
+
+export function useIsSidePanelOpen(): boolean {
+  const app = useApp();
+  return useStore(pageStore, () => isSidePanelOpen(app));
+}
