@@ -11,10 +11,13 @@ export function useKeepFocusInside(dialog: RefObject<HTMLElement | null>): void 
   useEffect(() => {
     const element = dialog.current;
     if (element === null) return;
-    let focused = element.contains(document.activeElement) ? document.activeElement : null;
+    // A popover is outside the dialog, and returns the focus to its own button when it is removed.
+    const findFocused = (): Element | null =>
+      element.contains(document.activeElement) ? document.activeElement : null;
+    let focused = findFocused();
     const listeners = new AbortController();
     const options = { signal: listeners.signal };
-    document.addEventListener('focusin', () => (focused = document.activeElement), options);
+    document.addEventListener('focusin', () => (focused = findFocused()), options);
     const observer = new MutationObserver(() => {
       if (focused?.isConnected === false && document.activeElement === document.body)
         element.focus({ preventScroll: true });
