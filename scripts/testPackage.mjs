@@ -201,7 +201,8 @@ async function changeRun(page, url) {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').fill('many runs');
   await dialog.getByRole('option', { name: /^Run many times/ }).click();
-  await dialog.getByLabel('Runs').selectOption('100');
+  await dialog.getByRole('combobox', { name: 'Runs' }).click();
+  await page.getByRole('option', { name: '100', exact: true }).click();
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
   await dialog.getByRole('slider', { name: /one dot per run/ }).waitFor();
 }

@@ -13,6 +13,7 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { getCoordinationServiceTestSettings } from '../support/serviceTestSettings';
 import { SettingsDialog } from '../support/settingsPageObject';
+import { chooseOption, expectChosenValue } from '../support/select';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -40,11 +41,11 @@ test(
     await expect(new ClusterView(conclave).label('b1')).toContainText('charges');
 
     const settings = await new SettingsDialog(conclave).open();
-    await expect(settings.workload).toHaveValue('payments');
+    await expectChosenValue(settings.workload, 'payments');
     await expect(settings.workloadSection).toContainText('u1, b1, d1');
     const fence = settings.choice('Fencing tokens checked by');
     await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
-    await fence.selectOption({ label: 'the bank' });
+    await chooseOption(fence, 'the bank');
     await settings.field('Number of customers').fill('99');
     await expect(settings.status).toHaveText('Fix this first: Number of customers');
     await settings.field('Number of customers').fill('1');
@@ -55,7 +56,7 @@ test(
     await page.keyboard.press('Escape');
 
     await settings.open();
-    await settings.workload.selectOption({ label: 'None' });
+    await chooseOption(settings.workload, 'None');
     await settings.applyAndRestart();
     await expect(conclave.nodes).toHaveCount(3);
     await expect.poll(getWorkload).toBeUndefined();

@@ -7,6 +7,7 @@ import { openRun } from '../support/openRun';
 import { NodePanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { SettingsDialog } from '../support/settingsPageObject';
+import { chooseOption } from '../support/select';
 
 test('an edge list becomes a graph that can be inspected and changed', FULL, async ({ page }) => {
   const conclave = await openRun(page);
@@ -31,13 +32,13 @@ test('an edge list becomes a graph that can be inspected and changed', FULL, asy
   await expect.poll(() => view.getEdges(), 'edges follow a node').not.toEqual(before);
   await expect(conclave.nodeStates).toContainText('follows 3. Neighbors: 3, 5, 12. Parent');
   const panel = await new NodePanel(conclave).open();
-  await panel.node.selectOption('7');
+  await chooseOption(panel.node, '7');
   await expect(panel.body).toContainText(
     'Neighbors: 3, 5, 12. Parent in the spanning tree: 3. Children: 5, 12.',
   );
 
   const settings = await new SettingsDialog(conclave).open();
-  await settings.graph.selectOption('Ring');
+  await chooseOption(settings.graph, 'Ring');
   await settings.applyAndRestart();
   await expect.poll(() => view.getEdges()).toHaveLength(5);
 });

@@ -5,6 +5,7 @@ import { downloadFile } from '../support/fileTransfer';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { chooseOption } from '../support/select';
 
 test('an exercise hides its answer until asked, has a worked solution, and switches conventions', async ({
   page,
@@ -46,7 +47,7 @@ test('an exercise hides its answer until asked, has a worked solution, and switc
 
   const toCrashed = answer.convention('Messages to a crashed node');
   await toCrashed.focus();
-  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowRight');
   await expect(answer.total).toHaveText('12');
   await expect(toCrashed).toBeFocused();
   await expect
@@ -55,7 +56,7 @@ test('an exercise hides its answer until asked, has a worked solution, and switc
   expect(conclave.getLinkInUrl()?.document['about']).toContain('Source: Tanenbaum and van Steen');
   await conclave.undo.click();
   await expect(answer.total).toHaveText('15');
-  await answer.convention('COORDINATOR goes to').selectOption('all');
+  await chooseOption(answer.convention('COORDINATOR goes to'), 'all');
   await expect(answer.total).toHaveText('16');
 });
 

@@ -8,6 +8,7 @@ import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { Library } from '../support/libraryPageObject';
+import { chooseOption } from '../support/select';
 
 test('runs are plotted, opened, stopped and swept over a parameter', FULL, async ({ page }) => {
   test.slow();
@@ -18,7 +19,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
 
   await test.step('100 runs plot 100 dots, and the slowest run opens by keyboard', async () => {
     const { dots } = batch;
-    await batch.runs.selectOption('100');
+    await chooseOption(batch.runs, '100');
     await batch.run.click();
     await expect(dots).toHaveAttribute('aria-valuemax', '100', { timeout: 60_000 });
     await expect(dots).toContainText('Number of runs');
@@ -39,7 +40,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
   });
 
   await test.step('stopping early keeps the results so far, which can be saved as CSV', async () => {
-    await batch.runs.selectOption('10000');
+    await chooseOption(batch.runs, '10000');
     await batch.run.click();
     await expect
       .poll(() => batch.progress.evaluate((one: HTMLProgressElement) => one.value))
@@ -50,8 +51,8 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
   });
 
   await test.step('a parameter sweep is plotted next to the published curve', async () => {
-    await batch.runs.selectOption('100');
-    await batch.sweep.selectOption('electionTimeoutMs');
+    await chooseOption(batch.runs, '100');
+    await chooseOption(batch.sweep, 'electionTimeoutMs');
     await batch.values.fill('[150,200], [150,300]');
     await batch.run.click();
     await expect(batch.chart).toHaveAccessibleName(/by Election timeout \(ms\)$/, {
@@ -83,9 +84,10 @@ test('split brain that never ends is shown as never recovered', FULL, async ({ p
   );
   await new ComparisonPage(conclave).start('Bully');
   await batch.open();
-  await batch.runs.selectOption('100');
+  await chooseOption(batch.runs, '100');
   await batch.run.click();
-  await batch.metric.selectOption('splitBrainMs', { timeout: 60_000 });
+  await batch.metric.waitFor({ timeout: 60_000 });
+  await chooseOption(batch.metric, 'splitBrainMs');
   const never = 'never recovered';
   await expect(batch.cells(/^Bully/)).toHaveText([never, never, never, '100 of 100']);
   await expect(batch.cells(/^Raft/)).toHaveText([/ms$/, /ms$/, /ms$/, '0 of 100']);

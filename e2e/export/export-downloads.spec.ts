@@ -21,6 +21,7 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { DESKTOP, LAPTOP, PHONE, resize } from '../support/screens';
+import { chooseOption } from '../support/select';
 
 const PNG_SIZE = { width: 2560, height: 1440 };
 const GIF_SIZE = { width: 960, height: 540 };
@@ -99,7 +100,7 @@ test(
 
     const batch = new BatchRunDialog(conclave);
     await batch.open();
-    await batch.runs.selectOption('100');
+    await chooseOption(batch.runs, '100');
     await batch.run.click();
     await expect(batch.dots).toHaveCount(2, { timeout: 60_000 });
     const chart = await downloadFile(batch.saveSvg);

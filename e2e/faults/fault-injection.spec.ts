@@ -20,6 +20,7 @@ import {
 } from '../support/menuHelpers';
 import { openRaftRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { chooseOption } from '../support/select';
 
 type ExpectedCommand = Readonly<Record<string, unknown>>;
 
@@ -154,7 +155,7 @@ const INPUT_METHODS: Readonly<Record<string, InputMethod>> = {
     async openAllLinksDialog(conclave) {
       const network = new NetworkDialog(conclave);
       await network.openFromLink(NODE, OTHER);
-      await network.links.selectOption('All links');
+      await chooseOption(network.links, 'All links');
     },
     async actOnMessage(conclave, button, index) {
       const labels = new ClusterView(conclave).heartbeatLabels;

@@ -7,6 +7,7 @@ import { HomeworkEditorPage } from '../support/homeworkEditorPageObject';
 import { HomeworkPage } from '../support/homeworkPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { clearStorage } from '../support/storageHelpers';
+import { chooseOption } from '../support/select';
 
 test(
   'a lecturer creates three questions with variants and prints 120 sheets in 10 clicks',
@@ -58,9 +59,9 @@ test('own questions get variants, parts, a pool and a ticked answer', FULL, asyn
   await page.keyboard.press('Control+z');
   await expect(variantAnswer).toHaveText(first);
 
-  await editor.alternativeOf.selectOption({ index: 1 });
+  await chooseOption(editor.alternativeOf, { index: 1 });
   await expect(editor.alternativeLabels).toHaveText([/1 of 2/, /2 of 2/]);
-  await editor.alternativeOf.selectOption({ index: 0 });
+  await chooseOption(editor.alternativeOf, { index: 0 });
   await editor.addAboutSameRun.click();
   await editor.customQuestion.click();
   await editor.writeQuestion('Is this a ring?', ['Yes', 'No']);

@@ -6,6 +6,7 @@ import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { openRaftRun, openRun } from '../support/openRun';
 import { EventsPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { chooseOption } from '../support/select';
 
 test('seeks to an event by keyboard and by mouse, and filters the list', async ({ page }) => {
   const { fragment, event } = await findMomentInClusterState('election', 'raft', 5);
@@ -38,17 +39,17 @@ test('seeks to an event by keyboard and by mouse, and filters the list', async (
 
   await test.step('filter by kind and by message type', async () => {
     await expect(events.count).toHaveText(/^[\d,]+ events$/);
-    await events.type.selectOption('Faults and actions');
+    await chooseOption(events.type, 'Faults and actions');
     await expect(events.rowsWith('Crash n3')).toBeVisible();
-    await events.type.selectOption('RequestVote');
+    await chooseOption(events.type, 'RequestVote');
     await expect(events.rows.first()).toContainText('RequestVote n');
     await expect(events.rowsWith('RequestVote n')).toHaveCount(await events.rows.count());
     await expect(events.count).toHaveText(/^\d+ of [\d,]+ events$/);
-    await events.type.selectOption('All types');
+    await chooseOption(events.type, 'All types');
   });
 
   await test.step('filter by node and text', async () => {
-    await events.node.selectOption('n3');
+    await chooseOption(events.node, 'n3');
     await events.search.fill('crash n3');
     await expect(events.rows).toHaveCount(1);
     await events.search.fill('is down n3');

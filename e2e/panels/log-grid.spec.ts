@@ -6,6 +6,7 @@ import { openRun } from '../support/openRun';
 import { OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
+import { chooseOption } from '../support/select';
 
 const FIGURE_7: Scenario = {
   v: 2,
@@ -49,10 +50,10 @@ test("shows Figure 7's logs and who would vote for each server", async ({ page }
   await expect(view.label('n1')).toContainText('(10 total)');
   await expect(view.label('n4')).toContainText('(11 total)');
 
-  await overview.candidate.selectOption('n2');
+  await chooseOption(overview.candidate, 'n2');
   await expect(overview.body).toContainText('Would get 4 votes, needs 4. n2 can win.');
   await expect(overview.votesFor('n2')).toContainText('n4NoSame last term, longer log (11 > 9)');
-  await overview.candidate.selectOption('n7');
+  await chooseOption(overview.candidate, 'n7');
   await expect(overview.body).toContainText(
     'Would get 1 vote, needs 4. n7 cannot win this election.',
   );

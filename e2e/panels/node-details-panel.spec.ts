@@ -5,6 +5,7 @@ import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { findFirstMatchingStep, hasStepAppliedRule } from '../support/shareLinkToMatchingStep';
+import { chooseOption, expectChosenValue } from '../support/select';
 
 test("shows what an event changed, and predicts the node's next step", async ({ page }) => {
   const candidacy = await findFirstMatchingStep(
@@ -16,7 +17,7 @@ test("shows what an event changed, and predicts the node's next step", async ({ 
   const panel = await new NodePanel(conclave).open();
 
   await test.step('with no selection and no leader, it shows the node that handled the event', async () => {
-    await expect(panel.node).toHaveValue(node);
+    await expectChosenValue(panel.node, node);
     await expect(panel.body).toContainText(
       'Changed in this event: currentTerm, votedFor, role, leaderHint, votes.',
     );
@@ -40,7 +41,9 @@ test("shows what an event changed, and predicts the node's next step", async ({ 
 
   await test.step('the prediction names the timer and the rule, and comes true', async () => {
     const controls = new PlaybackControls(conclave);
-    await panel.node.selectOption(node);
+    // The panel already shows the node, and choosing the shown option is not a change.
+    await chooseOption(panel.node, 'n3');
+    await chooseOption(panel.node, node);
     await controls.previousEvent.click();
     await expect(panel.prediction).toContainText(
       /The next timer \(election time(r|out)\) fires in [\d.]+ ms, unless/,
@@ -52,14 +55,14 @@ test("shows what an event changed, and predicts the node's next step", async ({ 
   });
 
   await test.step('a crashed node shows its persistent state', async () => {
-    await panel.node.selectOption('n3');
+    await chooseOption(panel.node, 'n3');
     await expect(panel.body).toContainText('This node is down. Only its persistent state remains.');
     await expect(panel.variable('currentTerm')).toContainText('1');
     await expect(panel.body).toContainText('The node does nothing until it is restarted.');
   });
 
   await test.step('another node links to the last event that it handled', async () => {
-    await panel.node.selectOption(node === 'n1' ? 'n2' : 'n1');
+    await chooseOption(panel.node, node === 'n1' ? 'n2' : 'n1');
     await expect(panel.body).toContainText(
       /last event did not change|Changed in the node’s last event/,
     );
@@ -83,10 +86,10 @@ test(
       ({ us }) => us > 1_400_000,
     );
     const panel = await new NodePanel(await openRun(page, fragment)).open();
-    await panel.node.selectOption('n1');
+    await chooseOption(panel.node, 'n1');
     await expect(panel.localTimers).toContainText(/[\d.]+ ms of [\d.]+ ms left/);
     await expect(panel.body).toContainText('runs 10% fast');
-    await panel.node.selectOption('n2');
+    await chooseOption(panel.node, 'n2');
     await expect(panel.body).toContainText(
       'The node is paused. Incoming messages are queued until it resumes.',
     );

@@ -95,8 +95,9 @@ test(
       seed: '3',
       commands: [{ atMs: 1500, do: 'partition', groups: [['n4', 'n5'], ['rest']] }],
     });
-    await expect(breakpoints.condition(/grants/)).toHaveCount(0);
-    await expect(breakpoints.condition('receives COORDINATOR')).toHaveCount(1);
+    const conditions = await breakpoints.listConditions();
+    expect(conditions.filter((one) => one.includes('grants'))).toEqual([]);
+    expect(conditions.filter((one) => one.includes('receives COORDINATOR'))).toHaveLength(1);
     await breakpoints.breakpoint('a property is violated').check();
     expect(await findAxeViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');

@@ -5,6 +5,7 @@ import { openRun } from '../support/openRun';
 import { NodePanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
+import { chooseOption } from '../support/select';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -25,7 +26,7 @@ test(
       'The run begins after the leader, n3, has crashed.',
     );
     const panel = await new NodePanel(conclave).open();
-    await panel.node.selectOption('n1');
+    await chooseOption(panel.node, 'n1');
     await expect(panel.body).toContainText(
       'n1 has its own parameters: electionTimeoutMs = 90–100.',
     );

@@ -7,6 +7,7 @@ import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
 import { openRaftRun, openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { SettingsDialog } from '../support/settingsPageObject';
+import { chooseOption } from '../support/select';
 
 const HEARTBEAT = 'Heartbeat interval';
 const TIMEOUT = 'Election timeout';
@@ -102,8 +103,8 @@ test('a fixed parameter restarts the run, and undo or Back restores the old run'
 
 test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }) => {
   const { conclave, settings } = await openSettings(page);
-  await settings.crashedInbox.selectOption('is queued until the node restarts');
-  await settings.initialTimers.selectOption('random');
+  await chooseOption(settings.crashedInbox, 'is queued until the node restarts');
+  await chooseOption(settings.initialTimers, 'random');
   await settings.minDiskWrite.fill('1');
   await settings.maxDiskWrite.fill('3');
   await settings.clockDrift('n2').fill('10');
@@ -134,7 +135,7 @@ test('every variant of every algorithm has a form and can be started', FULL, asy
       if (variants.length === 0) await page.keyboard.press('Escape');
       for (const [index, variant] of variants.entries()) {
         if (index > 0) await settings.open();
-        await settings.variant.selectOption(variant);
+        await chooseOption(settings.variant, variant);
         expect(await settings.dialog.innerText()).not.toMatch(
           /\b(param|variant)\.\w|undefined|NaN/,
         );

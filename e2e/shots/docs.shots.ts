@@ -6,6 +6,7 @@ import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { openPageInClusterState, emulateTheme } from './picture';
+import { chooseOption } from '../support/select';
 
 const FOLDER = 'docs/images';
 
@@ -85,8 +86,8 @@ test('export', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await conclave.button('Export').click();
-  const content = conclave.dialog.getByLabel('Content');
-  await content.selectOption('timeline');
+  const content = conclave.dialog.getByRole('combobox', { name: 'Content' });
+  await chooseOption(content, 'timeline');
   await expect(conclave.dialog.getByRole('img', { name: 'Image preview' })).toBeVisible();
   await saveAnnotated(page, 'export', [content, conclave.button('Save as SVG')]);
 });
@@ -96,7 +97,7 @@ test('animation', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await conclave.button('Export').click();
-  await conclave.dialog.getByLabel('Format').selectOption('gif');
+  await chooseOption(conclave.dialog.getByRole('combobox', { name: 'Format' }), 'gif');
   const download = page.waitForEvent('download', { timeout: 100_000 });
   await conclave.button('Export animation').click();
   await (await download).saveAs(`${FOLDER}/election.gif`);

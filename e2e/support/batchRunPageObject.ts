@@ -25,10 +25,10 @@ export class BatchRunDialog {
   constructor(private readonly conclave: ConclavePage) {
     const { dialog } = conclave;
     this.dialog = dialog;
-    this.runs = dialog.getByLabel('Runs', { exact: true });
-    this.sweep = dialog.getByLabel('Parameter sweep');
+    this.runs = dialog.getByRole('combobox', { name: 'Runs', exact: true });
+    this.sweep = dialog.getByRole('combobox', { name: 'Parameter sweep' });
     this.values = dialog.getByLabel('Values');
-    this.metric = dialog.getByLabel('Metric');
+    this.metric = dialog.getByRole('combobox', { name: 'Metric' });
     this.run = dialog.getByRole('button', { name: 'Run', exact: true });
     this.stop = dialog.getByRole('button', { name: 'Stop' });
     this.progress = dialog.getByRole('progressbar');

@@ -3,6 +3,7 @@ import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { parseNodeIdFromAriaLabel } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
+import { chooseOption } from './select';
 
 export class ComparisonPage {
   readonly exit: Locator;
@@ -25,7 +26,8 @@ export class ComparisonPage {
     await page.keyboard.press('v');
     if (choices.length > 1) await this.conclave.button('Add a third cluster').click();
     for (const [at, label] of choices.entries())
-      if (label !== null) await dialog.getByLabel('Compare with').nth(at).selectOption({ label });
+      if (label !== null)
+        await chooseOption(dialog.getByRole('combobox', { name: 'Compare with' }).nth(at), label);
     await dialog.getByRole('button', { name: /^Compare .* with/ }).click();
     await expect(stage).toHaveCount(choices.length + 1);
   }

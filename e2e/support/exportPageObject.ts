@@ -7,6 +7,7 @@ import { downloadFile } from './fileTransfer';
 import { getBox } from './geometry';
 import { expect } from './playwrightFixtures';
 import { SharePage } from './sharePageObject';
+import { chooseOption, listOptions } from './select';
 
 const BUTTONS = {
   svg: 'Save as SVG',
@@ -45,7 +46,7 @@ export class ExportPage {
     this.error = dialog.getByRole('alert');
     this.allButtons = dialog.getByRole('button');
     this.printedLink = page.getByRole('contentinfo').getByRole('link');
-    this.format = dialog.getByLabel('Format');
+    this.format = dialog.getByRole('combobox', { name: 'Format' });
   }
 
   async openFromShareDialog(): Promise<void> {
@@ -72,7 +73,7 @@ export class ExportPage {
   }
 
   async chooseContent(content: ExportableView): Promise<void> {
-    await this.conclave.dialog.getByLabel('Content').selectOption(content);
+    await chooseOption(this.conclave.dialog.getByRole('combobox', { name: 'Content' }), content);
   }
 
   /** Cancels an animation export. Returns the role of what has the focus as soon as the button is gone. */
@@ -93,7 +94,7 @@ export class ExportPage {
   }
 
   async chooseDarkTheme(): Promise<void> {
-    await this.conclave.dialog.getByLabel('Theme').selectOption('night');
+    await chooseOption(this.conclave.dialog.getByRole('combobox', { name: 'Theme' }), 'night');
   }
 
   save(kind: ExportKind): Promise<DownloadedFile> {
@@ -101,14 +102,14 @@ export class ExportPage {
   }
 
   async saveAnimation(format: string): Promise<DownloadedFile> {
-    await this.format.selectOption(format);
+    await chooseOption(this.format, format);
     return this.save('animation');
   }
 
   /** Returns WebM, and MP4 if this build of Chromium has an H.264 encoder. */
   async listVideoFormats(): Promise<readonly string[]> {
-    await expect(this.format.locator('option[value=webm]')).toBeAttached();
-    const hasMp4 = (await this.format.locator('option[value=mp4]').count()) > 0;
+    await expect.poll(() => listOptions(this.format, 'value')).toContain('webm');
+    const hasMp4 = (await listOptions(this.format, 'value')).includes('mp4');
     return hasMp4 ? ['webm', 'mp4'] : ['webm'];
   }
 }

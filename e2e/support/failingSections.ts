@@ -33,7 +33,8 @@ const createPanelCase = (
   name: `the panel ${name}`,
   fault,
   open: async (conclave) => conclave.openPanel(name),
-  content: ({ page }) => page.getByRole('tabpanel', { name }).locator('p, li, h3, select').first(),
+  content: ({ page }) =>
+    page.getByRole('tabpanel', { name }).locator('p, li, h3, [role=combobox]').first(),
   message: /stopped working\. Your run is not affected\./,
 });
 

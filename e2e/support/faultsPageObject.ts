@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { getMenuItem, openLinkMenuByMouse } from './menuHelpers';
+import { chooseOption } from './select';
 
 export class MessageCard {
   readonly card: Locator;
@@ -63,7 +64,7 @@ export class ActionHistory {
 
   async scheduleCrash(node: string, time: string): Promise<void> {
     const form = this.panel.getByRole('region', { name: 'Schedule an action' });
-    await form.getByRole('combobox', { name: 'Target' }).selectOption(node);
+    await chooseOption(form.getByRole('combobox', { name: 'Target' }), node);
     await form.getByRole('textbox', { name: 'Scheduled time' }).fill(time);
     await form.getByRole('button', { name: 'Add' }).click();
   }

@@ -55,9 +55,9 @@ export function findPageLayoutProblems(
 
 /**
  * The selector for controls whose size is checked. It excludes glossary terms, which are inline
- * text and only one line high.
+ * text and only one line high, and the hidden native select that React Aria adds for autofill.
  */
-const CONTROLS = 'button, select, input, [role=tab], [role=menuitem]';
+const CONTROLS = 'button, select:not([aria-hidden] *), input, [role=tab], [role=menuitem]';
 
 /** Lists the controls that are shorter than `minHeightPx` or partly off screen. */
 export function findSmallOrOffscreenControls(

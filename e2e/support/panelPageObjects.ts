@@ -43,7 +43,7 @@ export class OverviewPanel extends Panel {
   readonly logIndexes = this.logs.getByRole('columnheader');
   readonly earlierEntries = this.conclave.button('Earlier entries');
   readonly visibleEntries = this.body.getByRole('slider', { name: 'Visible entries' });
-  readonly candidate = this.body.getByLabel('Who would vote for');
+  readonly candidate = this.body.getByRole('combobox', { name: 'Who would vote for' });
 
   constructor(conclave: ConclavePage) {
     super(conclave, 'Overview');

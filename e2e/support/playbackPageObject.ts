@@ -2,6 +2,7 @@
 import type { JSHandle, Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
+import { chooseOption, listOptions } from './select';
 
 export class PlaybackControls {
   readonly previousEvent: Locator;
@@ -96,14 +97,14 @@ export class BreakpointsDialog {
     return this.dialog.getByRole('checkbox', { name });
   }
 
-  /** A condition that a new breakpoint can have. */
-  condition(name: string | RegExp): Locator {
-    return this.dialog.getByRole('option', { name });
+  /** The labels of the conditions that a new breakpoint can have. */
+  listConditions(): Promise<string[]> {
+    return listOptions(this.dialog.getByRole('combobox', { name: 'Condition' }), 'label');
   }
 
   async add(node: string, condition: string): Promise<void> {
-    await this.dialog.getByRole('combobox', { name: 'Node' }).selectOption(node);
-    await this.dialog.getByRole('combobox', { name: 'Condition' }).selectOption(condition);
+    await chooseOption(this.dialog.getByRole('combobox', { name: 'Node' }), node);
+    await chooseOption(this.dialog.getByRole('combobox', { name: 'Condition' }), condition);
     await this.dialog.getByRole('button', { name: 'Add' }).click();
   }
 

@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
+import { listOptions } from './select';
 
 export class SettingsDialog {
   readonly dialog: Locator;
@@ -89,16 +90,14 @@ export class SettingsDialog {
     await this.dialog.getByRole('button', { name }).click();
   }
 
-  listVariants(): Promise<string[]> {
-    return this.variant
-      .locator('option')
-      .evaluateAll((all) => all.map((option) => option.getAttribute('value') ?? ''));
+  async listVariants(): Promise<string[]> {
+    return (await this.variant.isVisible()) ? listOptions(this.variant, 'value') : [];
   }
 
   /** Lists the texts and controls that are cut off at the side, and controls under 24 px high. */
   findClippedOrSmallElements(): Promise<string[]> {
     return this.dialog.evaluate((dialog) =>
-      [...dialog.querySelectorAll('input, select, button, p')].flatMap((element) => {
+      [...dialog.querySelectorAll('input, button, p')].flatMap((element) => {
         const { left, right, height } = element.getBoundingClientRect();
         const isSmall = element.tagName !== 'P' && height < 24;
         return left < 0 || right > innerWidth || isSmall

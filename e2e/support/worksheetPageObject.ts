@@ -4,6 +4,7 @@ import { CommandPalettePage } from './commandPalettePageObject';
 import type { ConclavePage } from './conclavePageObject';
 import type { DownloadedFile } from './fileTransfer';
 import { chooseFile, downloadFile } from './fileTransfer';
+import { chooseOption } from './select';
 
 export class WorksheetPage {
   readonly count: Locator;
@@ -41,12 +42,12 @@ export class WorksheetPage {
   }
 
   async takeIdsFrom(column: string): Promise<void> {
-    await this.conclave.dialog.getByRole('combobox', { name: 'IDs from' }).selectOption(column);
+    await chooseOption(this.conclave.dialog.getByRole('combobox', { name: 'IDs from' }), column);
   }
 
   async leaveOutAnswerKey(): Promise<void> {
     const include = this.conclave.dialog.getByRole('combobox', { name: 'Include' });
-    await include.selectOption('Sheets only');
+    await chooseOption(include, 'Sheets only');
   }
 
   download(): Promise<DownloadedFile> {

@@ -204,7 +204,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
   const { drawnOn } = window as unknown as {
     drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
   };
-  const select = document.querySelector<HTMLSelectElement>('.panel__body select');
+  const select = document.querySelector('.panel__body [role=combobox]');
   const table = document.querySelector('.panel__body table.variables');
   const overview = document.querySelector('.overview__leader');
   const caption = document.querySelector('[data-caption]');
@@ -249,7 +249,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       select === null || table === null
         ? null
         : {
-            node: select.value,
+            node: text(select),
             words: text(document.querySelector('.panel__body p')),
             rows: all('tbody tr:not(.variables__part, .variables__help)', table).map((row) => ({
               name: getCurrentText(row.querySelector('th')),

@@ -73,7 +73,7 @@ export interface KeyPress {
 }
 
 const INPUT_SELECTOR =
-  'input:not([type=checkbox]):not([type=radio]), textarea, select:not([data-chosen]), [contenteditable=true], [role=slider], [role=listbox], [role=menu], [role=combobox], [role=textbox], [role=spinbutton]';
+  'input:not([type=checkbox]):not([type=radio]), textarea, select:not([data-chosen]), [contenteditable=true], [role=slider], [role=listbox], [role=menu], [role=combobox]:not([data-chosen]), [role=textbox], [role=spinbutton]';
 const ARROW_NAVIGATION_SELECTOR = '[role=tablist], [role=radiogroup], [role=grid], [role=tree]';
 const ACTIVATABLE_SELECTOR =
   'input[type=checkbox], input[type=radio], button, a[href], summary, [role=tab], [role=switch], [role=option]';

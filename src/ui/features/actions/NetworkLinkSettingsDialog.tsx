@@ -3,7 +3,7 @@
  * applied as one command, and do not affect messages already in flight.
  */
 import type { ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { faultActionTexts } from '../../../i18n/en/faultActions';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -13,6 +13,7 @@ import { getEffectiveLinkSettings } from '../../../scene/currentNetworkSettings'
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import type { LinkSettingsTarget } from '../../state/actions/networkActions';
 import type { LinkSettingsFormFields } from './linkSettingsForm';
@@ -52,18 +53,13 @@ export function NetworkLinkSettingsDialog(): ReactNode {
   return (
     <div className="rules">
       {all.length > 1 && (
-        <select
-          className="field"
-          aria-label={t('rules.scope')}
+        <Select
+          label={t('rules.scope')}
+          hideLabel
           value={scope}
-          onChange={(event) => setScope(event.target.value)}
-        >
-          {all.map((one) => (
-            <option key={one} value={one}>
-              {formatScope(one)}
-            </option>
-          ))}
-        </select>
+          options={all.map((value) => ({ value, label: formatScope(value) }))}
+          onChange={setScope}
+        />
       )}
       {all.length === 1 && <p>{t('rules.scope.all')}</p>}
       <LinkRulesForm key={scope} scope={scope} from={from} to={to} />
@@ -179,19 +175,17 @@ interface OrderingFieldProps {
 /** Chooses whether a link is FIFO or may reorder messages. */
 function OrderingField({ fifo, onChange }: OrderingFieldProps): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   return (
-    <div className="rules__line">
-      <label htmlFor={id}>{t('rules.field.order')}</label>
-      <select
-        id={id}
-        className="field rules__order"
-        value={fifo ? 'kept' : 'free'}
-        onChange={(event) => onChange(event.target.value === 'kept')}
-      >
-        <option value="free">{t('act.order.free')}</option>
-        <option value="kept">{t('act.order.kept')}</option>
-      </select>
-    </div>
+    <Select
+      label={t('rules.field.order')}
+      layout="row"
+      className="rules__line"
+      value={fifo}
+      options={[
+        { value: false, label: t('act.order.free') },
+        { value: true, label: t('act.order.kept') },
+      ]}
+      onChange={onChange}
+    />
   );
 }

@@ -17,6 +17,7 @@ import { useMainApp } from '../../state/context/currentMode';
 import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { ParamField } from '../settings/ParamField';
 import { getParamLabel, getVariantLabel } from '../../lib/labels/paramLabel';
 import { useParamFormatter } from '../settings/useParamFormatter';
@@ -170,40 +171,26 @@ function ComparisonChoiceField({
   };
   return (
     <div className="compare-form__choice">
-      <label>
-        <span>{t('compare.with')}</span>
-        <select
-          className="field"
-          value={`${pick.of} ${pick.id}`}
-          onChange={(event) => choose(event.target.value)}
-        >
-          {groupAlgorithms(others).map((group) => (
-            <optgroup key={group.name} label={group.name}>
-              {group.algorithms.map(({ id, name }) => (
-                <option key={id} value={`algorithm ${id}`}>
-                  {name}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-          {variants.length > 0 && (
-            <optgroup label={t('compare.variants')}>
-              {variants.map((id) => (
-                <option key={id} value={`variant ${id}`}>
-                  {formatter.variant(id)}
-                </option>
-              ))}
-            </optgroup>
-          )}
-          <optgroup label={t('compare.params')}>
-            {presentation.params.map((param) => (
-              <option key={param.name} value={`param ${param.name}`}>
-                {getParamLabel(param, presentation.texts)}
-              </option>
-            ))}
-          </optgroup>
-        </select>
-      </label>
+      <Select
+        label={t('compare.with')}
+        value={`${pick.of} ${pick.id}`}
+        options={[
+          ...groupAlgorithms(others).flatMap(({ name: group, algorithms }) =>
+            algorithms.map(({ id, name }) => ({ value: `algorithm ${id}`, label: name, group })),
+          ),
+          ...variants.map((id) => ({
+            value: `variant ${id}`,
+            label: formatter.variant(id),
+            group: t('compare.variants'),
+          })),
+          ...presentation.params.map((param) => ({
+            value: `param ${param.name}`,
+            label: getParamLabel(param, presentation.texts),
+            group: t('compare.params'),
+          })),
+        ]}
+        onChange={choose}
+      />
       {onRemove !== null && <Button label={t('compare.drop')} icon={X} onPress={onRemove} />}
       {pick.of === 'param' && spec !== undefined && (
         <ParamField

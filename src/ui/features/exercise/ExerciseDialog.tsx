@@ -1,7 +1,7 @@
 /** The "New exercise" form, which turns a textbook question into an ordinary scenario. */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
-import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -19,6 +19,7 @@ import { applyExerciseEdit } from '../../../scenario/exercise/editExercise';
 import type { ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useMainApp } from '../../state/context/currentMode';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
@@ -200,7 +201,6 @@ export function ExerciseDialog(): ReactNode {
 
 function AlgorithmFields({ draft }: FieldProps): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const algorithms = listExerciseAlgorithms();
   const variants = algorithms.find((one) => one.id === draft.algorithm)?.variants ?? [];
   const { algorithmHint } = findExerciseDefinition(draft.algorithm, draft.variant) ?? {};
@@ -216,23 +216,17 @@ function AlgorithmFields({ draft }: FieldProps): ReactNode {
         onChange={(algorithm) => editDraft(setDraftAlgorithm(draft, algorithm))}
       />
       {variants.length > 1 && (
-        <div className="exercise__row">
-          <label htmlFor={id} className="exercise__label">
-            {t('exercise.variant')}
-          </label>
-          <select
-            id={id}
-            className="field"
-            value={draft.variant ?? variants[0]}
-            onChange={({ target }) => editDraft({ ...draft, variant: target.value })}
-          >
-            {variants.map((variant) => (
-              <option key={variant} value={variant}>
-                {findExerciseDefinition(draft.algorithm, variant)?.variantLabel ?? variant}
-              </option>
-            ))}
-          </select>
-        </div>
+        <Select
+          label={t('exercise.variant')}
+          layout="row"
+          className="exercise__row"
+          value={draft.variant ?? variants[0]}
+          options={variants.map((value) => ({
+            value,
+            label: findExerciseDefinition(draft.algorithm, value)?.variantLabel ?? value,
+          }))}
+          onChange={(variant) => editDraft({ ...draft, variant })}
+        />
       )}
     </>
   );
@@ -256,24 +250,16 @@ function ConventionFields({ draft, definition }: FieldProps): ReactNode {
         {count === 0 ? t('exercise.conventions') : t('exercise.conventionsChanged', { count })}
       </summary>
       {conventions.map(({ id, label, options, selected }) => (
-        <label key={id}>
-          {label}
-          <select
-            className="field"
-            value={selected}
-            onChange={({ target }) => {
-              const value = options[target.selectedIndex]?.value;
-              if (value !== undefined)
-                editDraft({ ...draft, conventions: { ...draft.conventions, [id]: value } });
-            }}
-          >
-            {options.map((option, index) => (
-              <option key={option.label} value={index}>
-                {option.label}
-              </option>
-            ))}
-          </select>
-        </label>
+        <Select
+          key={id}
+          label={label}
+          layout="row"
+          value={options[selected]?.value}
+          options={options}
+          onChange={(value) =>
+            editDraft({ ...draft, conventions: { ...draft.conventions, [id]: value } })
+          }
+        />
       ))}
     </details>
   );

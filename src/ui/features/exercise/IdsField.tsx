@@ -6,6 +6,7 @@ import type { ExerciseNode } from '../../../scenario/exercise/parseIds';
 import { formatIds, orderNodes, parseIds } from '../../../scenario/exercise/parseIds';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { generateSeed } from '../../lib/randomSeed';
 import { editDraft } from './draftStore';
 import { setDraftIds } from './exerciseDraft';
@@ -86,18 +87,16 @@ function IdGenerator(props: {
     order === 'reversed' ? nodes.toReversed() : orderNodes(nodes, order, generateSeed());
   return (
     <div className="exercise__chips exercise__order" role="group" aria-label={t('exercise.order')}>
-      <select
-        className="field"
-        aria-label={t('exercise.count')}
+      <Select
+        label={t('exercise.count')}
+        hideLabel
         value={nodes.length}
-        onChange={({ target }) => onChange(resizeIds(nodes, Number(target.value)))}
-      >
-        {Array.from({ length: MAX_NODES }, (_, index) => (
-          <option key={index} value={index + 1}>
-            {t('title.nodesCount', { count: index + 1 })}
-          </option>
-        ))}
-      </select>
+        options={Array.from({ length: MAX_NODES }, (_, index) => ({
+          value: index + 1,
+          label: t('title.nodesCount', { count: index + 1 }),
+        }))}
+        onChange={(count) => onChange(resizeIds(nodes, count))}
+      />
       {ORDERS.filter((order) => isRing || order !== 'reversed').map((order) => (
         <Button key={order} onPress={() => onChange(formatIds(reorder(order)))}>
           {t(`exercise.order.${order}`)}

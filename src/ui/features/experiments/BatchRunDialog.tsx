@@ -20,6 +20,7 @@ import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
@@ -134,16 +135,13 @@ function ExperimentResults(): ReactNode {
   const faults = describeFaults(t, first.report.scenario);
   return (
     <section ref={outcome} className="batch__outcome" aria-busy={progress !== null}>
-      <label>
-        {t('batch.figure')}{' '}
-        <select className="field" value={metric.id} onChange={({ target }) => setId(target.value)}>
-          {metrics.map((one) => (
-            <option key={one.id} value={one.id}>
-              {getMetricName(one)}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Select
+        label={t('batch.figure')}
+        layout="row"
+        value={metric.id}
+        options={metrics.map((one) => ({ value: one.id, label: getMetricName(one) }))}
+        onChange={setId}
+      />
       <p>
         <strong>{faults}</strong> {about}
       </p>

@@ -10,6 +10,7 @@ import { isNodeCount, parseSweepValues } from '../../../lab/parseAndApplySweepVa
 import { formatSweepValues, listSweepSuggestions } from '../../../lab/sweepSuggestions';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { useApp } from '../../state/context/appContext';
 import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
@@ -95,38 +96,33 @@ export function ExperimentForm(): ReactNode {
       }}
     >
       {!isFormulasOnly && (
-        <>
-          <label htmlFor={`${id}-runs`}>{t('batch.runs')}</label>
-          <select
-            id={`${id}-runs`}
-            className="field"
-            value={runs}
-            onChange={({ target }) => setRuns(Number(target.value))}
-          >
-            {RUN_COUNT_OPTIONS.map((count) => (
-              <option key={count} value={count}>
-                {formatNumber(count, 0, i18n.language)}
-              </option>
-            ))}
-          </select>
-        </>
+        <Select
+          label={t('batch.runs')}
+          layout="cells"
+          value={runs}
+          options={RUN_COUNT_OPTIONS.map((value) => ({
+            value,
+            label: formatNumber(value, 0, i18n.language),
+          }))}
+          onChange={setRuns}
+        />
       )}
-      <label htmlFor={`${id}-over`}>{t('batch.over')}</label>
-      <select
-        id={`${id}-over`}
-        className="field"
+      <Select
+        label={t('batch.over')}
+        layout="cells"
         value={over}
-        onChange={({ target }) => choose(target.value)}
-      >
-        <option value="">{t('batch.over.none')}</option>
-        {sweepOptions.map(({ name }) => (
-          <option key={name} value={name}>
-            {name === FORMULAS_ONLY
-              ? t('batch.over.formulas')
-              : getSweepLabel(t, clusters, name, i18n.language)}
-          </option>
-        ))}
-      </select>
+        options={[
+          { value: '', label: t('batch.over.none') },
+          ...sweepOptions.map(({ name }) => ({
+            value: name,
+            label:
+              name === FORMULAS_ONLY
+                ? t('batch.over.formulas')
+                : getSweepLabel(t, clusters, name, i18n.language),
+          })),
+        ]}
+        onChange={choose}
+      />
       {over !== '' && (
         <>
           <label htmlFor={`${id}-values`}>{t('batch.values')}</label>

@@ -1,11 +1,12 @@
 /** Exports a time range as an animation, and shows the format choice, duration and progress. */
 import type { ReactNode } from 'react';
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
@@ -41,7 +42,6 @@ interface Props {
 export function AnimationExportSection({ look, range }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();
-  const id = useId();
   const { session, stores } = app;
   const making = useStore(animationExportStore, (state) => state.making);
   const pace = useStore(stores.player, (state) => state.pace);
@@ -86,19 +86,13 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
   return (
     <>
       <div className="export__form">
-        <label htmlFor={`${id}-kind`}>{t('export.kind')}</label>
-        <select
-          id={`${id}-kind`}
-          className="field"
+        <Select
+          label={t('export.kind')}
+          layout="cells"
           value={kind}
-          onChange={({ target }) => setChosen(target.value as AnimationFormat)}
-        >
-          {formats.map((one) => (
-            <option key={one} value={one}>
-              {t(`export.kind.${one}`)}
-            </option>
-          ))}
-        </select>
+          options={formats.map((value) => ({ value, label: t(`export.kind.${value}`) }))}
+          onChange={setChosen}
+        />
       </div>
       <p>{t(isTooLong ? 'export.tooLong' : 'export.lasts', values)}</p>
       <Button

@@ -1,7 +1,7 @@
 /** Exports a still image, with options for its content, theme and file format. */
 import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import type { ExportableView } from '../../../export/renderRunSvg';
@@ -14,6 +14,7 @@ import { downloadBlob, downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { Checkbox } from '../../components/Checkbox';
+import { Select } from '../../components/Select';
 import { svgToPng } from './rasterizeSvg';
 import { getStageViewSettings } from './getStageViewSettings';
 
@@ -52,7 +53,6 @@ function renderSvg(
 export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const id = useId();
   const isCompared = useComparison() !== null;
   const subjects = isCompared ? (['comparison', ...EXPORTABLE_VIEWS] as const) : EXPORTABLE_VIEWS;
   const [subject, setSubject] = useState<ExportableView | 'comparison'>(subjects[0]);
@@ -69,32 +69,23 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
     <section className="export__part">
       <h3>{t('export.picture')}</h3>
       <div className="export__form">
-        <label htmlFor={`${id}-subject`}>{t('export.subject')}</label>
-        <select
-          id={`${id}-subject`}
-          className="field"
+        <Select
+          label={t('export.subject')}
+          layout="cells"
           value={subject}
-          onChange={({ target }) => setSubject(target.value as ExportableView)}
-        >
-          {subjects.map((one) => (
-            <option key={one} value={one}>
-              {t(`export.${one}`)}
-            </option>
-          ))}
-        </select>
-        <label htmlFor={`${id}-look`}>{t('export.look')}</label>
-        <select
-          id={`${id}-look`}
-          className="field"
+          options={subjects.map((value) => ({ value, label: t(`export.${value}`) }))}
+          onChange={setSubject}
+        />
+        <Select
+          label={t('export.look')}
+          layout="cells"
           value={look}
-          onChange={({ target }) => onThemeChange(target.value as ExportTheme)}
-        >
-          {(['paper', 'night'] as const).map((one) => (
-            <option key={one} value={one}>
-              {t(`export.${one}`)}
-            </option>
-          ))}
-        </select>
+          options={(['paper', 'night'] as const).map((value) => ({
+            value,
+            label: t(`export.${value}`),
+          }))}
+          onChange={onThemeChange}
+        />
         {subject !== 'comparison' && (
           <Checkbox label={t('export.wide')} checked={wide} onChange={setWide} />
         )}

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
-import { InlineSelect } from './InlineSelect';
+import { Select } from '../../components/Select';
 
 type NodeSelection = NodeId | readonly NodeId[] | undefined;
 
@@ -34,15 +34,16 @@ export function ConditionNodeSelect({ who, anyone, onChange }: Props): ReactNode
   };
   return (
     <>
-      <InlineSelect
+      <Select
         label={t('goal.who')}
+        hideLabel
         value={isList ? SOME : (who ?? ANY)}
         options={[
-          { value: ANY, words: anyone },
-          ...all.map((id) => ({ value: id, words: getLabel(id) })),
-          { value: SOME, words: t(isList ? 'goal.who.of' : 'goal.who.some') },
+          { value: ANY, label: anyone },
+          ...all.map((id) => ({ value: id, label: getLabel(id) })),
+          { value: SOME, label: t(isList ? 'goal.who.of' : 'goal.who.some') },
         ]}
-        onPick={pick}
+        onChange={pick}
       />
       {isList && (
         <span className="goal__nodes" role="group" aria-label={t('goal.who.of')}>

@@ -11,6 +11,7 @@ import { isDurationGoal } from '../../../session/goalEvaluation';
 import { useApp } from '../../state/context/appContext';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import { formatTimeInput, parseTimeInput } from '../../lib/timeInput';
+import { Select } from '../../components/Select';
 import type { GoalConditionType } from './conditionTypes';
 import {
   createGoalCondition,
@@ -20,8 +21,6 @@ import {
   setConditionField,
 } from './conditionTypes';
 import type { SingleConditionGoal } from './goalTreeEdits';
-import { InlineSelect } from './InlineSelect';
-import type { InlineSelectOption } from './InlineSelect';
 import { InlineNumberField } from './InlineNumberField';
 import { useGoalLabels } from './useGoalLabels';
 import { ConditionTypeSelect } from './ConditionTypeSelect';
@@ -156,49 +155,50 @@ function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
   const shown = nth === undefined || times.includes(nth) ? times : [nth, ...times];
   const types = includeSelected(Object.keys(presentation.messages), type).map((one) => ({
     value: one,
-    words: t('goal.type.one', { type: one }),
+    label: t('goal.type.one', { type: one }),
   }));
   const ruleOptions = includeSelected(
     rules.map(({ id }) => id),
     rule,
   ).map((id) => {
     const group = rules.find((one) => one.id === id)?.group;
-    return { value: id, words: group === undefined ? id : `${id} (${group})` };
+    return { value: id, label: group === undefined ? id : `${id} (${group})` };
   });
   return (
     <>
       {(needs.type || type !== undefined) && (
-        <InlineSelect
+        <Select
           label={t('goal.type')}
+          hideLabel
           value={type ?? ''}
-          options={[{ value: '', words: t('goal.type.any') }, ...types]}
-          onPick={(value) => change('type', value)}
+          options={[{ value: '', label: t('goal.type.any') }, ...types]}
+          onChange={(value) => change('type', value)}
         />
       )}
       {(needs.rule || rule !== undefined) && (
-        <InlineSelect
+        <Select
           label={t('goal.rule')}
+          hideLabel
           value={rule ?? ''}
           options={[
-            ...(rule === undefined ? [{ value: '', words: t('goal.rule.none') }] : []),
+            ...(rule === undefined ? [{ value: '', label: t('goal.rule.none') }] : []),
             ...ruleOptions,
           ]}
-          onPick={(value) => change('rule', value)}
+          onChange={(value) => change('rule', value)}
         />
       )}
-      <InlineSelect
+      <Select
         label={t('goal.nth')}
-        value={nth === undefined ? '' : String(nth)}
+        hideLabel
+        value={nth}
         options={[
-          { value: '', words: t('goal.nth.any') },
-          ...shown.map((count): InlineSelectOption => ({
-            value: String(count),
-            words: t('goal.nth.no', { count, ordinal: true }),
+          { value: undefined, label: t('goal.nth.any') },
+          ...shown.map((count) => ({
+            value: count,
+            label: t('goal.nth.no', { count, ordinal: true }),
           })),
         ]}
-        onPick={(value) =>
-          onChange(setConditionField(goal, 'nth', value === '' ? undefined : Number(value)))
-        }
+        onChange={(next) => onChange(setConditionField(goal, 'nth', next))}
       />
       {afterMs !== undefined && (
         <DurationField
@@ -253,11 +253,12 @@ function MetricBounds({ goal, onChange }: Props<MetricGoal>): ReactNode {
   );
   return (
     <>
-      <InlineSelect
+      <Select
         label={t('goal.bound')}
+        hideLabel
         value={bound}
-        options={bounds.map((one) => ({ value: one, words: t(`goal.bound.${one}`) }))}
-        onPick={changeBound}
+        options={bounds.map((one) => ({ value: one, label: t(`goal.bound.${one}`) }))}
+        onChange={changeBound}
       />
       {atLeast !== undefined && field('atLeast', 'goal.amount', atLeast)}
       {bound === 'both' && <span>{t('goal.and')}</span>}

@@ -5,6 +5,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
+import { Select } from '../../components/Select';
 import type { GoalConditionType } from './conditionTypes';
 import {
   GOAL_CONDITION_CATEGORIES,
@@ -31,28 +32,23 @@ export function ConditionTypeSelect({ choice, hasNode, isNew, onPick }: Props): 
   const isKnown = choice === null || known.some((one) => getConditionTypeKey(one) === key);
   const all = isKnown ? known : [...known, choice];
   return (
-    <select
-      className="field goal__pick goal__what"
-      aria-label={t('goal.what')}
+    <Select
+      label={t('goal.what')}
+      hideLabel
       autoFocus={isNew}
+      placeholder={t('goal.choose')}
       value={key}
-      onChange={(event) => {
-        const next = all.find((one) => getConditionTypeKey(one) === event.target.value);
+      options={GOAL_CONDITION_CATEGORIES.flatMap((kind) => all.filter(({ of }) => of === kind)).map(
+        (one) => ({
+          value: getConditionTypeKey(one),
+          label: labels.choice(one, hasNode),
+          group: t(`goal.kind.${one.of}`),
+        }),
+      )}
+      onChange={(value) => {
+        const next = all.find((one) => getConditionTypeKey(one) === value);
         if (next !== undefined) onPick(next);
       }}
-    >
-      {choice === null && <option value="">{t('goal.choose')}</option>}
-      {GOAL_CONDITION_CATEGORIES.map((kind) => (
-        <optgroup key={kind} label={t(`goal.kind.${kind}`)}>
-          {all
-            .filter(({ of }) => of === kind)
-            .map((one) => (
-              <option key={getConditionTypeKey(one)} value={getConditionTypeKey(one)}>
-                {labels.choice(one, hasNode)}
-              </option>
-            ))}
-        </optgroup>
-      ))}
-    </select>
+    />
   );
 }

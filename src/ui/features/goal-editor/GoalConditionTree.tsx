@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_SUBGOALS, MAX_GOAL_DEPTH } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import type { GoalOperator, SingleConditionGoal } from './goalTreeEdits';
 import {
   GOAL_OPERATORS,
@@ -16,7 +17,6 @@ import {
   replaceSubgoal,
   insertSubgoalAfter,
 } from './goalTreeEdits';
-import { InlineSelect } from './InlineSelect';
 import { ConditionSentence } from './ConditionSentence';
 
 export interface GoalConditionTreeProps {
@@ -195,20 +195,17 @@ function GoalLines(props: GoalConditionTreeProps): ReactNode {
   const [removed, setRemoved] = useState(0);
   const operator = getGoalOperator(goal) ?? 'all';
   const lines = getSubgoals(goal);
-  const changeOperator = (next: string): void => {
-    const chosen = GOAL_OPERATORS.find((one) => one === next);
-    if (chosen !== undefined) onChange(combineGoals(chosen, lines));
-  };
   return (
     <ol className="goal__lines">
       {lines.map((line, at) => (
         <li key={`${removed} ${at}`} aria-label={t('goal.line', { number: at + 1 })}>
           {at === 1 && (
-            <InlineSelect
+            <Select
               label={t('goal.joint')}
+              hideLabel
               value={operator}
-              options={GOAL_OPERATORS.map((one) => ({ value: one, words: t(`goal.joint.${one}`) }))}
-              onPick={changeOperator}
+              options={GOAL_OPERATORS.map((one) => ({ value: one, label: t(`goal.joint.${one}`) }))}
+              onChange={(next) => onChange(combineGoals(next, lines))}
             />
           )}
           {at > 1 && <strong className="goal__joint">{t(`goal.joint.${operator}`)}</strong>}

@@ -2,6 +2,7 @@
  * Tests that the goal editor offers and labels every condition type, displays any valid goal in
  * full, and preserves the other fields on an edit.
  */
+import type { ReactElement, ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseLessonSchema } from '../../../lessons/lessonSchema';
@@ -14,6 +15,7 @@ import { EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/clusterStateTimeRanges';
 import type { Session } from '../../../session/types';
 import { workloadKinds } from '../../../workloads/registry';
+import type { SelectOption, SelectProps } from '../../components/Select';
 import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
@@ -26,6 +28,7 @@ import {
   getGoalConditionTypes,
   setConditionField,
 } from './conditionTypes';
+import type { ConditionTypeSelect as TypeSelect } from './ConditionTypeSelect';
 import type { GoalForm as Form } from './GoalForm';
 import type { SingleConditionGoal } from './goalTreeEdits';
 import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './goalTreeEdits';
@@ -35,31 +38,51 @@ const LABEL = 'It is solved when';
 const START = { event: 0, us: 0 };
 
 let GoalForm: typeof Form;
+let ConditionTypeSelect: typeof TypeSelect;
 let plain: Session;
 const workloads: Session[] = [];
 beforeAll(async () => {
   initTranslations(initialPageTexts, narrationTexts);
   ({ GoalForm } = await import('./GoalForm'));
+  ({ ConditionTypeSelect } = await import('./ConditionTypeSelect'));
   plain = await createTestSession({ seed: '3' });
   for (const kind of workloadKinds) workloads.push(await createTestSession({ workload: { kind } }));
   for (const run of [plain, ...workloads]) run.seekUs(3_000_000);
 });
 
+function renderInApp(session: Session, children: ReactNode): string {
+  const app = { session, stores: createRunStores() } as unknown as App;
+  return renderToStaticMarkup(<AppContext value={app}>{children}</AppContext>);
+}
+
 /** Renders the form to static markup. */
 function render(session: Session, goal: Goal | null): string {
-  const app = { session, stores: createRunStores() } as unknown as App;
-  return renderToStaticMarkup(
-    <AppContext value={app}>
-      <GoalForm label={LABEL} goal={goal} from={START} onChange={() => undefined} />
-    </AppContext>,
+  return renderInApp(
+    session,
+    <GoalForm label={LABEL} goal={goal} from={START} onChange={() => undefined} />,
   );
+}
+
+/** Reads the options from the props of the select, because its list is not in the markup while closed. */
+function listTypeOptions(session: Session): readonly SelectOption<string>[] {
+  const options: SelectOption<string>[] = [];
+  function Probe(): null {
+    const select = ConditionTypeSelect({
+      choice: null,
+      hasNode: false,
+      isNew: false,
+      onPick: () => undefined,
+    });
+    options.push(...(select as ReactElement<SelectProps<string>>).props.options);
+    return null;
+  }
+  renderInApp(session, <Probe />);
+  return options;
 }
 
 /** Returns the selected options and input values, in order. */
 function getFieldValues(markup: string): readonly string[] {
-  const parts = markup.matchAll(
-    /<option[^>]* selected=""[^>]*>([^<]*)|<input[^>]* value="([^"]*)"/g,
-  );
+  const parts = markup.matchAll(/role="combobox"[^>]*><span>([^<]*)|<input[^>]* value="([^"]*)"/g);
   return [...parts].map(([, chosen, typed]) => chosen ?? typed ?? '');
 }
 
@@ -72,9 +95,10 @@ describe('condition types', () => {
         ...CLUSTER_STATE_CONDITION_NAMES,
         ...listMetricNames(run),
       ]);
-      const options = [...render(run, null).matchAll(/<option value="(\w+ \w+)"[^>]*>([^<]*)</g)];
-      expect(options.map(([, key]) => key)).toEqual(choices.map(getConditionTypeKey));
-      for (const [, key, label] of options) expect(label, key).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
+      const options = listTypeOptions(run);
+      expect(options.map(({ value }) => value)).toEqual(choices.map(getConditionTypeKey));
+      for (const { value, label } of options)
+        expect(label, value).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
       for (const choice of choices) {
         const goal = createGoalCondition(choice, null, run);
         expect(getGoalConditionType(goal)).toEqual(choice);

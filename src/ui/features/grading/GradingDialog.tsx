@@ -1,6 +1,6 @@
 /** The grading dialog: the teacher chooses a lesson, and then grades its homework or its task answers. */
 import type { ReactNode } from 'react';
-import { useEffect, useId, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { answerGradingTexts } from '../../../i18n/en/answerGrading';
@@ -16,6 +16,7 @@ import type { EditedLesson } from '../../state/stores/editedLessonStore';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
 import { FileButton } from '../../components/FileInput';
+import { Select } from '../../components/Select';
 import { formatProblems } from './formatProblems';
 import type { GradableLesson } from './gradingStore';
 import { gradingStore, setLessonToGrade } from './gradingStore';
@@ -85,7 +86,6 @@ function useHomework(lesson: GradableLesson | undefined): LoadedLesson | null {
 
 export function GradingDialog(): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const lessons = useGradableLessons();
   const known = useStore(gradingStore, (state) => state.lesson);
   const shown = lessons.find((one) => one.id === known?.id) ?? lessons[0];
@@ -112,21 +112,13 @@ export function GradingDialog(): ReactNode {
         </p>
       )}
       <div className="answers__ways answers__lesson">
-        <label htmlFor={id}>{t(homework === null ? 'answers.lesson' : 'answers.homework')}</label>
-        <select
-          id={id}
-          className="field"
-          value={shown?.id ?? ''}
-          onChange={({ target }) =>
-            setLessonToGrade(lessons.find((one) => one.id === target.value) ?? null, true)
-          }
-        >
-          {lessons.map((one) => (
-            <option key={one.id} value={one.id}>
-              {one.title}
-            </option>
-          ))}
-        </select>
+        <Select
+          label={t(homework === null ? 'answers.lesson' : 'answers.homework')}
+          layout="cells"
+          value={shown?.id}
+          options={lessons.map(({ id, title }) => ({ value: id, label: title }))}
+          onChange={(id) => setLessonToGrade(lessons.find((one) => one.id === id) ?? null, true)}
+        />
         <FileButton
           label={t(homework === null ? 'answers.openLesson' : 'answers.openHomework')}
           onChoose={([file]) =>

@@ -1,7 +1,7 @@
 /** Collects the submissions and the roster of a homework, and grades them whenever a file is added. */
 import { FilePlus, Users, X } from 'lucide-react';
 import type { DragEvent, ReactNode } from 'react';
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { LoadedLesson } from '../../../lessons';
@@ -9,6 +9,7 @@ import { readRoster } from '../../../lessons/homework/roster';
 import type { InputFile } from '../../../lessons/homework/submissionFiles';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
+import { Select } from '../../components/Select';
 import { formatProblems } from './formatProblems';
 import { HomeworkResults, formatGradesSummary } from './HomeworkResults';
 import type { HomeworkInputs } from './homeworkGradingStore';
@@ -24,7 +25,6 @@ const MAX_FILES_NAMED = 2;
 
 export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson }): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const { files, text, roster, progress, result } = useStore(homeworkGradingStore);
   const [fileError, setFileError] = useState('');
   useEffect(() => {
@@ -128,19 +128,13 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
             )}
           </div>
           {roster?.read.ok && roster.read.value.idColumnChoices.length > 1 && (
-            <div className="answers__ways">
-              <label htmlFor={id}>{t('answers.idColumn')}</label>
-              <select
-                id={id}
-                className="field"
-                value={roster.read.value.idColumn}
-                onChange={({ target }) => setRoster(roster.file, target.value)}
-              >
-                {roster.read.value.idColumnChoices.map((label) => (
-                  <option key={label}>{label}</option>
-                ))}
-              </select>
-            </div>
+            <Select
+              label={t('answers.idColumn')}
+              layout="row"
+              value={roster.read.value.idColumn}
+              options={roster.read.value.idColumnChoices.map((value) => ({ value, label: value }))}
+              onChange={(column) => setRoster(roster.file, column)}
+            />
           )}
           {roster !== null && (!roster.read.ok || roster.read.notes !== undefined) && (
             <p role="alert" className="homework-grading__roster-notes" tabIndex={0}>

@@ -6,6 +6,7 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Command, CommandAction } from '../../../scenario/types';
 import { createManualCommandAtMs } from '../../../session/editManualCommands';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { useApp } from '../../state/context/appContext';
 import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickNodeActions';
 import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
@@ -45,33 +46,27 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
     <section aria-labelledby={id}>
       <h3 id={id}>{t('done.add')}</h3>
       <form className="done__add" noValidate onSubmit={submit}>
-        <select
-          className="field"
-          aria-label={t('done.what')}
-          value={actionId}
-          onChange={(event) => setActionId(event.target.value)}
-        >
-          {available.map((one) => (
-            <option key={one.id} value={one.id}>
-              {t(one.labelKey)}
-            </option>
-          ))}
-          <option value={HEAL}>{t('did.heal')}</option>
-        </select>
+        <Select
+          label={t('done.what')}
+          hideLabel
+          value={chosen?.id ?? HEAL}
+          options={[
+            ...available.map((one) => ({ value: one.id, label: t(one.labelKey) })),
+            { value: HEAL, label: t('did.heal') },
+          ]}
+          onChange={setActionId}
+        />
         {chosen !== undefined && (
-          <select
-            className="field"
-            aria-label={t('done.whom')}
+          <Select
+            label={t('done.whom')}
+            hideLabel
             value={node ?? ''}
-            onChange={(event) => setTarget(event.target.value)}
-          >
-            <option value="">{t(actionId === 'restart' ? 'whom.crashed' : 'whom.leader')}</option>
-            {session.world.ids.map((one) => (
-              <option key={one} value={one}>
-                {one}
-              </option>
-            ))}
-          </select>
+            options={[
+              { value: '', label: t(actionId === 'restart' ? 'whom.crashed' : 'whom.leader') },
+              ...session.world.ids.map((value) => ({ value, label: value })),
+            ]}
+            onChange={setTarget}
+          />
         )}
         <span>{t('done.at')}</span>
         <CommandTimeField

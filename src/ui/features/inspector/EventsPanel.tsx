@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { Algorithm } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
+import { Select } from '../../components/Select';
 import type { EventFilter, EventKindFilter } from './filteredEventList';
 import { EventListBox } from './EventListBox';
 import './events.css';
@@ -48,38 +49,30 @@ export function EventsPanel(): ReactNode {
   return (
     <div className="events">
       <div className="events__filters">
-        <select
-          className="field"
-          aria-label={t('events.node')}
+        <Select
+          label={t('events.node')}
+          hideLabel
           value={actor}
-          onChange={(event) => setActor(Number(event.target.value))}
-        >
-          <option value={-1}>{t('events.everyNode')}</option>
-          {session.world.ids.map((id, index) => (
-            <option key={id} value={index}>
-              {id}
-            </option>
-          ))}
-        </select>
-        <select
-          className="field"
-          aria-label={t('events.kind')}
+          options={[
+            { value: -1, label: t('events.everyNode') },
+            ...session.world.ids.map((label, value) => ({ value, label })),
+          ]}
+          onChange={setActor}
+        />
+        <Select
+          label={t('events.kind')}
+          hideLabel
           value={kind}
-          onChange={(event) => setKind(event.target.value)}
-        >
-          {KINDS.map((one) => (
-            <option key={one} value={one}>
-              {t(`events.${one}`)}
-            </option>
-          ))}
-          <optgroup label={t('events.type')}>
-            {types.map((type) => (
-              <option key={type} value={`${TYPE_PREFIX}${type}`}>
-                {type}
-              </option>
-            ))}
-          </optgroup>
-        </select>
+          options={[
+            ...KINDS.map((value) => ({ value, label: t(`events.${value}`) })),
+            ...types.map((label) => ({
+              value: TYPE_PREFIX + label,
+              label,
+              group: t('events.type'),
+            })),
+          ]}
+          onChange={setKind}
+        />
         <input
           className="field"
           type="search"

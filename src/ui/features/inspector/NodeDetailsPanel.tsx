@@ -27,6 +27,7 @@ import {
   diffVariables,
 } from './variableDiff';
 import { formatPhrase } from '../../../narration/phraseFormat';
+import { Select } from '../../components/Select';
 import './nodePanel.css';
 
 export function NodeDetailsPanel(): ReactNode {
@@ -48,21 +49,16 @@ export function NodeDetailsPanel(): ReactNode {
   return (
     <div className="node">
       <div className="node__head">
-        <select
-          className="field"
-          aria-label={t('node.which')}
+        <Select
+          label={t('node.which')}
+          hideLabel
           value={id}
-          onChange={(event) => {
-            selectNode(stores.selection, event.target.value);
+          options={world.ids.map((value) => ({ value, label: value }))}
+          onChange={(next) => {
+            selectNode(stores.selection, next);
             frames.invalidate();
           }}
-        >
-          {world.ids.map((one) => (
-            <option key={one} value={one}>
-              {one}
-            </option>
-          ))}
-        </select>
+        />
         <p>
           <GlossaryText text={describeNodeForScreenReader(session, id).map(say).join(', ')} />
         </p>

@@ -29,6 +29,7 @@ import { getExerciseProgress } from '../../../session/exerciseAnswer';
 import { findLeadership } from '../../../session/exerciseElections';
 import { describeOverwrittenEntries } from '../../../session/overwrittenEntries';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { seekToAnswer, switchConvention } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -230,7 +231,7 @@ function Conventions(props: { readonly conventions: readonly ConventionInForce[]
   const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
   if (props.conventions.length === 0) return null;
   return (
-    <fieldset className="exercise-answer__conventions" disabled={isInLesson || isComparing}>
+    <fieldset className="exercise-answer__conventions">
       <legend>{t('exerciseAnswer.conventions')}</legend>
       {props.conventions.map((convention) =>
         convention.options.length === 1 ? (
@@ -238,23 +239,15 @@ function Conventions(props: { readonly conventions: readonly ConventionInForce[]
             {convention.label}: {convention.valueLabel}
           </p>
         ) : (
-          <label key={convention.id}>
-            <span>{convention.label}</span>
-            <select
-              className="field"
-              value={String(convention.value)}
-              onChange={({ target }) => {
-                const option = convention.options[target.selectedIndex];
-                if (option !== undefined) void switchConvention(app, convention, option.value);
-              }}
-            >
-              {convention.options.map(({ value, label }) => (
-                <option key={String(value)} value={String(value)}>
-                  {label}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select
+            key={convention.id}
+            label={convention.label}
+            layout="row"
+            isDisabled={isInLesson || isComparing}
+            value={convention.value}
+            options={convention.options}
+            onChange={(value) => void switchConvention(app, convention, value)}
+          />
         ),
       )}
     </fieldset>

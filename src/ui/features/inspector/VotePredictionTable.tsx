@@ -14,6 +14,7 @@ import type {
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LogRow } from '../../../session/logGrid';
 import { useApp } from '../../state/context/appContext';
+import { Select } from '../../components/Select';
 
 /** Returns the predictor once it has loaded. A failure to load goes to the error boundary. */
 export function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredictor | null {
@@ -73,21 +74,16 @@ export function VotePredictionTable({ rows, earlier }: Props): ReactNode {
   const format = ({ key, values }: TranslatablePhrase): string => t(key, { replace: values });
   return (
     <div className="votes">
-      <label className="votes__question">
-        {t('votes.question')}
-        <select
-          className="field"
+      <div className="votes__question">
+        <Select
+          label={t('votes.question')}
+          layout="cells"
           value={candidate}
-          onChange={(event) => setChoice({ node: event.target.value, selected })}
-        >
-          {servers.map((node) => (
-            <option key={node} value={node}>
-              {node}
-            </option>
-          ))}
-        </select>
+          options={servers.map((value) => ({ value, label: value }))}
+          onChange={(node) => setChoice({ node, selected })}
+        />
         <span aria-hidden>?</span>
-      </label>
+      </div>
       {session.scenario.bug !== undefined && <p>{t('votes.ignoresBug')}</p>}
       <p className="logs__note">{earlier?.premise ?? format(premise)}</p>
       <p className="votes__total" data-wins={canWin || undefined}>

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
+import { Select } from '../../components/Select';
 import { draftStore, getSceneDisplayTitle } from './draftStoreInstance';
 import type { DraftScene } from './lessonDraft';
 import { sanitizeSingleLineText } from './lessonDraft';
@@ -13,7 +14,6 @@ import {
   listRunGroup,
   renamePool,
 } from './sceneGroupEdits';
-import { SelectField } from './SelectField';
 import { useEditorTexts } from './useEditorTexts';
 
 export function PoolField({ scene }: { readonly scene: DraftScene }): ReactNode {
@@ -38,20 +38,19 @@ export function PoolField({ scene }: { readonly scene: DraftScene }): ReactNode 
       .join(' / ');
   return (
     <>
-      <SelectField
+      <Select
         label={t('writing.alternativeOf')}
+        hint={`${t('writing.poolHint')} ${targets.length < others.length ? t('writing.poolParts') : ''}`}
         value={listAlternatives(scene)[0]?.key ?? ''}
         options={[
-          { id: '', label: t('writing.noPool') },
-          ...targets.map((one) => ({ id: one.key, label: format(one) })),
+          { value: '', label: t('writing.noPool') },
+          ...targets.map((one) => ({ value: one.key, label: format(one) })),
         ]}
         onChange={(target) =>
           draftStore.change(target === '' ? leavePool(key) : joinPool(key, target))
         }
       />
-      <p className="writing__said">
-        {t('writing.poolHint')} {targets.length < others.length && t('writing.poolParts')}
-      </p>
+
       {pool !== undefined && (
         <label className="writing__field">
           <span className="writing__label">{t('writing.poolName')}</span>

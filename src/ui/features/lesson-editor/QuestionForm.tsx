@@ -14,6 +14,7 @@ import { computeAnswer, computeCorrectResponse, getQuestionType } from '../../..
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
 import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { BLANK_OPTIONS, ChoiceOptionsForm } from './ChoiceOptionsForm';
 import { removeSceneExercise } from './draftEdits';
 import { draftStore, updateDraftScene } from './draftStoreInstance';
@@ -23,7 +24,6 @@ import { NumberField } from './NumberField';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { PointsField } from './PointsField';
 import { formatCorrectAnswer } from './previewInstance';
-import { SelectField } from './SelectField';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 import { useEditorTexts } from './useEditorTexts';
@@ -82,10 +82,10 @@ export function QuestionForm(props: Props): ReactNode {
           {t('writing.useText', { text: suggestedText })}
         </Button>
       )}
-      <SelectField
+      <Select
         label={t('writing.answerType')}
         value={type}
-        options={types.map((id) => ({ id, label: t(`writing.type.${id}`) }))}
+        options={types.map((id) => ({ value: id, label: t(`writing.type.${id}`) }))}
         onChange={chooseType}
       />
       {ask.answer === undefined ? (
@@ -137,18 +137,18 @@ function ComputedAnswerForm({
   }, [varies, instance, preview, answer]);
   const options = specs
     .filter(({ spec }) => spec.type === answer.type)
-    .map((one) => ({ ...one, id: formatSpecName(one.spec) }));
+    .map((one) => ({ ...one, value: formatSpecName(one.spec) }));
   const id = formatSpecName(answer);
   // A lesson file can ask for something that is not among the suggestions.
-  const unlisted = options.some((one) => one.id === id) ? [] : [{ id, label: id }];
+  const unlisted = options.some((one) => one.value === id) ? [] : [{ value: id, label: id }];
   return (
     <>
-      <SelectField
+      <Select
         label={t('writing.computed')}
         value={id}
         options={[...unlisted, ...options]}
         onChange={(next) => {
-          const chosen = options.find((one) => one.id === next);
+          const chosen = options.find((one) => one.value === next);
           if (chosen !== undefined) onChooseSpec(chosen);
         }}
       />

@@ -7,6 +7,7 @@ import type { LessonTask } from '../../../lessons';
 import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { evaluateGoal } from '../../../session/goalEvaluation';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { removeSceneExercise } from './draftEdits';
 import { updateDraftScene, draftStore } from './draftStoreInstance';
 import { LessonTextField } from './LessonTextField';
@@ -52,27 +53,20 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
           {t('writing.solvesItself')}
         </p>
       )}
-      <label className="writing__label writing__most">
-        {t('writing.atMost')}
-        <select
-          className="field"
-          value={atMost ?? ''}
-          onChange={({ target }) => {
-            const { atMost: _, ...rest } = task;
-            const limit = Number(target.value);
-            updateDraftScene(scene, { task: limit === 0 ? rest : { ...rest, atMost: limit } });
-          }}
-        >
-          <option value="">{t('writing.anyNumber')}</option>
-          {[...new Set([...CHANGE_LIMIT_OPTIONS, ...(atMost === undefined ? [] : [atMost])])].map(
-            (count) => (
-              <option key={count} value={count}>
-                {count}
-              </option>
-            ),
-          )}
-        </select>
-      </label>
+      <Select
+        label={t('writing.atMost')}
+        layout="row"
+        className="writing__most"
+        value={atMost ?? 0}
+        options={[...new Set([0, ...CHANGE_LIMIT_OPTIONS, atMost ?? 0])].map((value) => ({
+          value,
+          label: value === 0 ? t('writing.anyNumber') : String(value),
+        }))}
+        onChange={(limit) => {
+          const { atMost: _, ...rest } = task;
+          updateDraftScene(scene, { task: limit === 0 ? rest : { ...rest, atMost: limit } });
+        }}
+      />
       <LessonTextField
         label={t('writing.hint')}
         value={hint}

@@ -7,8 +7,8 @@ import type { SceneTemplate, TemplateOption } from '../../../lessons';
 import { MAX_DRAWN_ID } from '../../../lessons/limits';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Checkbox } from '../../components/Checkbox';
+import { Select } from '../../components/Select';
 import { NumberField } from './NumberField';
-import { SelectField } from './SelectField';
 
 registerUiTranslations(topologyTexts);
 
@@ -92,9 +92,9 @@ function ValueFields({ option: { key, label, value, kinds }, onChange }: ValuePr
     );
   }
   if (key === 'order') {
-    const options = ORDERS.map((id) => ({ id, label: t(`writing.order.${id}`) }));
+    const options = ORDERS.map((id) => ({ value: id, label: t(`writing.order.${id}`) }));
     return (
-      <SelectField
+      <Select
         hideLabel
         label={label}
         value={value as (typeof ORDERS)[number]}

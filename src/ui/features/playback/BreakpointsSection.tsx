@@ -1,7 +1,7 @@
 /** Lists the built-in and user-defined breakpoints, with a form to add one. */
 import { X } from 'lucide-react';
 import type { FormEvent, ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { canEventConditionMatch } from '../../../session/findMatchingEvents';
@@ -17,6 +17,7 @@ import {
 } from '../../state/stores/breakpointStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { getBreakpointLabel } from './watchBreakpoints';
 
 /**
@@ -87,7 +88,6 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: Breakpoint }): Rea
 function AddBreakpointForm(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
-  const id = useId();
   const [who, setWho] = useState('');
   const [what, setWhat] = useState('');
   const conditions = getNodeConditions(session);
@@ -101,33 +101,26 @@ function AddBreakpointForm(): ReactNode {
   return (
     <form className="time-sheet__add" onSubmit={add}>
       <span aria-hidden="true">{t('stops.add')}</span>
-      <select
-        id={`${id}-who`}
-        className="field"
-        aria-label={t('stops.who')}
+      <Select
+        label={t('stops.who')}
+        hideLabel
         value={node ?? ''}
-        onChange={(event) => setWho(event.target.value)}
-      >
-        <option value="">{t('stops.any')}</option>
-        {session.world.ids.map((one) => (
-          <option key={one} value={one}>
-            {one}
-          </option>
-        ))}
-      </select>
-      <select
-        id={`${id}-what`}
-        className="field"
-        aria-label={t('stops.what')}
+        options={[
+          { value: '', label: t('stops.any') },
+          ...session.world.ids.map((value) => ({ value, label: value })),
+        ]}
+        onChange={setWho}
+      />
+      <Select
+        label={t('stops.what')}
+        hideLabel
         value={getBreakpointKey(condition)}
-        onChange={(event) => setWhat(event.target.value)}
-      >
-        {conditions.map((one) => (
-          <option key={getBreakpointKey(one)} value={getBreakpointKey(one)}>
-            {t(`stops.does.${one.when}`, { type: one.type })}
-          </option>
-        ))}
-      </select>
+        options={conditions.map((one) => ({
+          value: getBreakpointKey(one),
+          label: t(`stops.does.${one.when}`, { type: one.type }),
+        }))}
+        onChange={setWhat}
+      />
       <Button submits variant="outlined">
         {t('stops.addIt')}
       </Button>

@@ -9,6 +9,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumberErrors';
 import type { FormParamSpec, ParamDraft } from './paramFormValues';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramFormValues';
@@ -204,20 +205,15 @@ function Switch({ label, word, draft, change, describedBy }: SwitchProps): React
 function Choice(props: ParamInputProps & { readonly of: readonly string[] }): ReactNode {
   const { spec, name, draft, change, words, describedBy, isInvalid, of } = props;
   return (
-    <select
-      className="field"
-      aria-label={name}
+    <Select
+      label={name}
+      hideLabel
       aria-describedby={describedBy}
-      aria-invalid={isInvalid}
+      isInvalid={isInvalid}
       value={draft.text}
-      onChange={(event) => change({ text: event.target.value })}
-    >
-      {of.map((one) => (
-        <option key={one} value={one}>
-          {words.choice(spec, one)}
-        </option>
-      ))}
-    </select>
+      options={of.map((value) => ({ value, label: words.choice(spec, value) }))}
+      onChange={(text) => change({ text })}
+    />
   );
 }
 

@@ -3,12 +3,13 @@
  * clocks.
  */
 import type { ReactNode } from 'react';
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { useApp } from '../../state/context/appContext';
+import { Select } from '../../components/Select';
 import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramFormValues';
 import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramFormValues';
@@ -36,11 +37,12 @@ export function ParamsSection(props: ParamsSectionProps): ReactNode {
   return (
     <>
       {variants.length > 1 && variant !== null && (
-        <LabeledSelect
+        <Select
+          layout="row"
+          className="setup__line"
           label={t('params.variant')}
           value={variant}
-          options={variants}
-          getLabel={words.variant}
+          options={variants.map((value) => ({ value, label: words.variant(value) }))}
           onChange={onVariant}
         />
       )}
@@ -124,11 +126,15 @@ interface SectionProps {
 export function CrashedInboxField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (
-    <LabeledSelect
+    <Select
+      layout="row"
+      className="setup__line"
       label={t('setup.crashedInbox')}
       value={fields.crashedInbox}
-      options={['lost', 'kept']}
-      getLabel={(one) => t(`setup.crashedInbox.${one}`)}
+      options={(['lost', 'kept'] as const).map((value) => ({
+        value,
+        label: t(`setup.crashedInbox.${value}`),
+      }))}
       onChange={(crashedInbox) => change({ crashedInbox })}
     />
   );
@@ -138,11 +144,15 @@ export function CrashedInboxField({ fields, change }: SectionProps): ReactNode {
 export function InitialTimersField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (
-    <LabeledSelect
+    <Select
+      layout="row"
+      className="setup__line"
       label={t('setup.timers')}
       value={fields.timers}
-      options={['fresh', 'random']}
-      getLabel={(one) => t(`setup.timers.${one}`)}
+      options={(['fresh', 'random'] as const).map((value) => ({
+        value,
+        label: t(`setup.timers.${value}`),
+      }))}
       onChange={(timers) => change({ timers })}
     />
   );
@@ -209,38 +219,5 @@ function NumberInput({ label, value, onChange }: NumberInputProps): ReactNode {
       value={value}
       onChange={(event) => onChange(event.target.value)}
     />
-  );
-}
-
-interface LabeledSelectProps<T extends string> {
-  readonly label: string;
-  readonly value: T;
-  readonly options: readonly T[];
-  readonly getLabel: (one: T) => string;
-  readonly onChange: (one: T) => void;
-}
-
-export function LabeledSelect<T extends string>(props: LabeledSelectProps<T>): ReactNode {
-  const { label, value, options, getLabel, onChange } = props;
-  const id = useId();
-  return (
-    <div className="setup__line">
-      <label htmlFor={id}>{label}</label>
-      <select
-        id={id}
-        className="field"
-        value={value}
-        onChange={(event) => {
-          const chosen = options.find((one) => one === event.target.value);
-          if (chosen !== undefined) onChange(chosen);
-        }}
-      >
-        {options.map((one) => (
-          <option key={one} value={one}>
-            {getLabel(one)}
-          </option>
-        ))}
-      </select>
-    </div>
   );
 }

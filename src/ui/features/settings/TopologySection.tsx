@@ -9,10 +9,10 @@ import { formatEdges } from '../../../scenario/exercise/parseEdges';
 import { getTopologySpec } from '../../../scenario/getTopologySpec';
 import { listTopologyKinds } from '../../../scenario/topologyValidation';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { useApp } from '../../state/context/appContext';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';
 import { openDialog } from './RunSetupPickers';
-import { LabeledSelect } from './SettingsSections';
 import type { SettingsFormModel } from './useSettingsForm';
 
 registerUiTranslations(topologyTexts);
@@ -33,16 +33,20 @@ export function TopologySection({ algorithm, form }: Props): ReactNode {
   return (
     <section className="setup__part" aria-label={t('topology.title')}>
       <h3>{t('topology.title')}</h3>
-      <LabeledSelect
+      <Select
+        layout="row"
+        className="setup__line"
         label={t('topology.kind')}
         value={form.state.topology ?? current}
-        options={current === 'edges' ? [current, ...kinds] : kinds}
-        getLabel={(kind) => t(`topology.${kind}`)}
+        hint={t('topology.hint')}
+        options={(current === 'edges' ? ([current, ...kinds] as const) : kinds).map((value) => ({
+          value,
+          label: t(`topology.${value}`),
+        }))}
         onChange={(kind) =>
           form.change({ topology: kind === current || kind === 'edges' ? undefined : kind })
         }
       />
-      <p className="setup__intro">{t('topology.hint')}</p>
       {'edges' in spec && form.state.topology === undefined && (
         <p className="setup__intro">{t('topology.edgeList', { edges: formatEdges(spec.edges) })}</p>
       )}

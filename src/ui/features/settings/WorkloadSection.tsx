@@ -9,12 +9,10 @@ import { MAX_NODES } from '../../../scenario/limits';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { paramValuesToDrafts, isSameParamValue } from './paramFormValues';
-import { LabeledSelect, ParamsSection } from './SettingsSections';
+import { ParamsSection } from './SettingsSections';
 import type { WorkloadOption, SettingsFormModel } from './useSettingsForm';
-
-/** The dropdown value for "no workload". */
-const NONE = '';
 
 interface Props {
   readonly offered: readonly WorkloadOption[];
@@ -25,19 +23,21 @@ export function WorkloadSection({ offered, form }: Props): ReactNode {
   const { t } = useTranslation();
   const { state, change } = form;
   const entry = offered.find(({ of }) => of.id === state.workload);
-  const nameOf = (kind: string): string =>
-    offered.find(({ of }) => of.id === kind)?.name ?? t('workload.none');
   return (
     <section className="setup__part" aria-label={t('workload.title')}>
       <h3>{t('workload.title')}</h3>
-      <LabeledSelect
+      <Select
+        layout="row"
+        className="setup__line"
         label={t('workload.kind')}
-        value={state.workload ?? NONE}
-        options={[NONE, ...offered.map(({ of }) => of.id)]}
-        getLabel={nameOf}
-        onChange={(kind) => change({ workload: kind === NONE ? null : kind })}
+        hint={entry?.of.idea ?? t('workload.noneIdea')}
+        value={state.workload}
+        options={[
+          { value: null, label: t('workload.none') },
+          ...offered.map(({ of, name }) => ({ value: of.id, label: name })),
+        ]}
+        onChange={(workload) => change({ workload })}
       />
-      <p className="setup__intro">{entry?.of.idea ?? t('workload.noneIdea')}</p>
       {entry !== undefined && <WorkloadParams entry={entry} form={form} />}
     </section>
   );

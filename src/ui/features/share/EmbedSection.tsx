@@ -19,6 +19,7 @@ import { isSingleFileBuild, isLocalhost } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { embedTexts } from '../../../i18n/en/embed';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { buildEmbedCode } from './embedCode';
@@ -91,20 +92,13 @@ export function EmbedSection({ link }: { readonly link: string }): ReactNode {
             {t('frame.ms')}
           </label>
         ))}
-        <label>
-          {t('frame.theme')}
-          <select
-            className="field"
-            value={options.theme}
-            onChange={(event) => change({ theme: event.target.value as EmbedTheme })}
-          >
-            {EMBED_THEMES.map((theme) => (
-              <option key={theme} value={theme}>
-                {t(`frame.theme.${theme}`)}
-              </option>
-            ))}
-          </select>
-        </label>
+        <Select
+          label={t('frame.theme')}
+          layout="row"
+          value={options.theme}
+          options={EMBED_THEMES.map((value) => ({ value, label: t(`frame.theme.${value}`) }))}
+          onChange={(theme) => change({ theme })}
+        />
         {(['loop', 'controls'] as const).map((name) => (
           <label key={name}>
             <input

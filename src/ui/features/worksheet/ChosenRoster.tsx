@@ -7,6 +7,7 @@ import { readRoster } from '../../../lessons/homework/roster';
 import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import type { Result } from '../../../scenario/types';
 import { Button } from '../../components/Button';
+import { Select } from '../../components/Select';
 import { failWithReadError } from './ExamControls';
 
 export interface RosterFile {
@@ -48,24 +49,19 @@ export function ChosenRoster({ file: { name, roster, source }, onChange }: Props
       </b>
       <Button label={t('worksheet.removeRoster')} icon={X} onPress={() => onChange(null)} />
       {source !== undefined && source.idColumnChoices.length > 1 && (
-        <label>
-          {t('worksheet.idColumn')}
-          <select
-            className="field"
-            value={source.idColumn}
-            onChange={({ target: { value: idColumn } }) =>
-              onChange({
-                name,
-                roster: readRoster(source.bytes, idColumn),
-                source: { ...source, idColumn },
-              })
-            }
-          >
-            {source.idColumnChoices.map((column) => (
-              <option key={column}>{column}</option>
-            ))}
-          </select>
-        </label>
+        <Select
+          label={t('worksheet.idColumn')}
+          layout="row"
+          value={source.idColumn}
+          options={source.idColumnChoices.map((value) => ({ value, label: value }))}
+          onChange={(idColumn) =>
+            onChange({
+              name,
+              roster: readRoster(source.bytes, idColumn),
+              source: { ...source, idColumn },
+            })
+          }
+        />
       )}
     </>
   );

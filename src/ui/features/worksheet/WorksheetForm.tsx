@@ -18,6 +18,7 @@ import type { LoadedLesson } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
 import { FileButton } from '../../components/FileInput';
+import { Select } from '../../components/Select';
 import { downloadText, toFileName } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { PrintPreview } from '../print/PrintPreview';
@@ -116,20 +117,16 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
       </div>
       {file?.roster.ok === false && <ProblemList problems={file.roster.problems} />}
       <div className="exam-dialog__row">
-        <label>
-          {t('worksheet.contents')}
-          <select
-            className="field"
-            value={contents}
-            onChange={({ target }) => setContents(target.value as WorksheetContents)}
-          >
-            {WORKSHEET_CONTENTS.map((one) => (
-              <option key={one} value={one}>
-                {t(`worksheet.contents.${one}`)}
-              </option>
-            ))}
-          </select>
-        </label>
+        <Select
+          label={t('worksheet.contents')}
+          layout="row"
+          value={contents}
+          options={WORKSHEET_CONTENTS.map((value) => ({
+            value,
+            label: t(`worksheet.contents.${value}`),
+          }))}
+          onChange={setContents}
+        />
         <Checkbox
           label={t('worksheet.doubleSided')}
           checked={isDoubleSided}
