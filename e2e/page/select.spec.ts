@@ -55,7 +55,8 @@ test('a select works by keyboard, and gives the keys back after a choice', async
   });
 
   await test.step('in a zoomed panel, the list opens directly below the button', async () => {
-    await new PresentationPage(conclave).enter();
+    const presentation = new PresentationPage(conclave);
+    await presentation.enter();
     await presentation.why.click();
     await expect(conclave.details).toBeVisible();
     await conclave.openPanel('Node');

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
-import type { EmbedOptions, EmbedTheme } from '../../../scenario/embedLink';
+import type { EmbedOptions } from '../../../scenario/embedLink';
 import {
   EMBED_THEMES,
   DEFAULT_EMBED_OPTIONS,
