@@ -43,7 +43,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     await chooseOption(batch.runs, '10000');
     await batch.run.click();
     await expect
-      .poll(() => batch.progress.evaluate((one: HTMLProgressElement) => one.value))
+      .poll(() => batch.progress.evaluate((one) => Number(one.ariaValueNow)))
       .toBeGreaterThan(0);
     await batch.stop.click();
     await expect(batch.status).toContainText(/^Stopped after [\d,]+ runs/);

@@ -4,13 +4,14 @@ import './checkbox.css';
 
 interface CheckboxProps {
   readonly label: string;
+  readonly tip?: string;
   readonly checked: boolean;
   readonly onChange: (on: boolean) => void;
 }
 
-export function Checkbox({ label, checked, onChange }: CheckboxProps): ReactNode {
+export function Checkbox({ label, tip, checked, onChange }: CheckboxProps): ReactNode {
   return (
-    <label className="export__check">
+    <label className="export__check" data-tip={tip}>
       <input
         type="checkbox"
         checked={checked}

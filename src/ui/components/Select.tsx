@@ -35,6 +35,7 @@ export interface SelectProps<Value> extends FormFieldProps {
   /** Shown while no option has the value. */
   readonly placeholder?: string;
   readonly isDisabled?: boolean;
+  readonly autoFocus?: boolean;
   readonly onChange: (value: Value) => void;
 }
 
@@ -55,6 +56,7 @@ export function Select<const Value>(props: SelectProps<Value>): ReactNode {
   return (
     <AriaSelect
       {...fieldProps}
+      autoFocus={props.autoFocus === true}
       isDisabled={isDisabled}
       value={index < 0 ? null : index}
       onChange={(key) => {

@@ -6,21 +6,20 @@ import './formField.css';
 export interface FormFieldProps {
   readonly label: string;
   /** Gives the label to screen readers only, for a field whose purpose is already visible. */
-  readonly hideLabel?: boolean;
+  readonly hideLabel?: boolean | undefined;
   /**
    * `column` puts the label above the control, and `row` before it. With `cells`, the parent lays
    * out both. Defaults to `column`, or to `cells` if the label is hidden.
    */
-  readonly layout?: 'column' | 'row' | 'cells';
+  readonly layout?: 'column' | 'row' | 'cells' | undefined;
   /** A description shown after the control. */
   readonly hint?: string | undefined;
   /** Why the value is invalid, or null if it is valid. */
-  readonly error?: string | null;
+  readonly error?: string | null | undefined;
   /** Marks the field invalid when its error is shown elsewhere. */
-  readonly isInvalid?: boolean;
+  readonly isInvalid?: boolean | undefined;
   readonly 'aria-describedby'?: string | undefined;
-  readonly autoFocus?: boolean;
-  readonly className?: string;
+  readonly className?: string | undefined;
 }
 
 /** The props of the React Aria component around `FieldParts`. */
@@ -32,7 +31,6 @@ export function getFieldProps(props: FormFieldProps) {
     isInvalid,
     // With native validation, the browser would block the form and show a message of its own.
     validationBehavior: 'aria' as const,
-    autoFocus: props.autoFocus === true,
     ...(hideLabel && { 'aria-label': label }),
     ...(describedBy !== undefined && { 'aria-describedby': describedBy }),
   };

@@ -1,8 +1,9 @@
 /** The message card's buttons: drop, duplicate, deliver now and delay. */
 import type { ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
+import { TextField } from '../../components/TextField';
 import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
@@ -18,7 +19,6 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
   const { session, controls, stores } = useApp();
   const labels = useActionLabels();
   useSessionTick();
-  const id = useId();
   const [typed, setTyped] = useState('50');
   const flight = findInFlightMessage(session, sent);
   if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
@@ -62,21 +62,15 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
           <Button submits variant="outlined">
             {t('act.delayOne')}
           </Button>
-          <input
-            className="field"
+          <TextField
+            label={t('message.delayMs')}
+            hideLabel
             inputMode="decimal"
-            aria-label={t('message.delayMs')}
-            aria-invalid={problem !== null}
-            {...(problem !== null && { 'aria-describedby': id })}
+            unit={t('unit.ms')}
+            error={problem}
             value={typed}
-            onChange={(event) => setTyped(event.target.value)}
+            onChange={setTyped}
           />
-          <span>{t('unit.ms')}</span>
-          {problem !== null && (
-            <p id={id} className="rules__problem" role="alert">
-              {problem}
-            </p>
-          )}
         </form>
       )}
     </div>

@@ -14,6 +14,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import type { LinkSettingsTarget } from '../../state/actions/networkActions';
 import type { LinkSettingsFormFields } from './linkSettingsForm';
@@ -130,12 +131,12 @@ interface NumberFieldsProps {
 function NumberFields({ fields, onChange }: NumberFieldsProps): ReactNode {
   const { t } = useTranslation();
   const renderInput = (name: 'loss' | 'duplicate' | 'from' | 'to', label: string): ReactNode => (
-    <input
-      className="field"
+    <TextField
+      label={label}
+      hideLabel
       inputMode="decimal"
-      aria-label={label}
       value={fields[name]}
-      onChange={(event) => onChange({ [name]: event.target.value })}
+      onChange={(text) => onChange({ [name]: text })}
     />
   );
   return (

@@ -41,6 +41,7 @@ import { PercentileCells, PercentileHeaders } from './PercentileColumns';
 import type { ExperimentCluster } from './planExperiment';
 import { useClusters } from './useClusters';
 import { useMetricNameFormatter } from './useMetricFormatters';
+import '../../components/table.css';
 import '../../../styles/batchRuns.css';
 
 registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
@@ -263,7 +264,7 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
   const { t } = useTranslation();
   const hasCensored = lines.some(({ metric, report }) => metric.measure(report).neverRecovered > 0);
   return (
-    <table className="batch__table">
+    <table className="table batch__table">
       <caption>{t('batch.table')}</caption>
       <thead>
         <tr>

@@ -1,6 +1,6 @@
 /** The form of the "Run many times" dialog. */
 import type { ReactNode } from 'react';
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Json } from '../../../engine/protocol';
@@ -11,6 +11,9 @@ import { formatSweepValues, listSweepSuggestions } from '../../../lab/sweepSugge
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
+import { Checkbox } from '../../components/Checkbox';
+import { ProgressBar } from '../../components/ProgressBar';
 import { useApp } from '../../state/context/appContext';
 import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
@@ -30,7 +33,6 @@ const FORMULA_NODE_COUNTS: readonly Json[] = [3, 5, 8, 12, 16, 20, 25];
 
 export function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();
-  const id = useId();
   const { controls } = useApp();
   const progress = useStore(experimentStore, (state) => state.progress);
   const clusters = useClusters();
@@ -124,46 +126,27 @@ export function ExperimentForm(): ReactNode {
         onChange={choose}
       />
       {over !== '' && (
-        <>
-          <label htmlFor={`${id}-values`}>{t('batch.values')}</label>
-          <input
-            id={`${id}-values`}
-            className="field"
-            value={values}
-            placeholder={t('batch.values.hint')}
-            onChange={({ target }) => setValues(target.value)}
-          />
-        </>
+        <TextField
+          label={t('batch.values')}
+          layout="cells"
+          placeholder={t('batch.values.hint')}
+          value={values}
+          onChange={setValues}
+        />
       )}
       {!isFormulasOnly && canVaryFaults && (
-        <label className="batch__check" data-tip={t('batch.varies.why')}>
-          <input
-            type="checkbox"
-            checked={varies}
-            onChange={({ target }) => setVaries(target.checked)}
-          />
-          {t('batch.varies')}
-        </label>
+        <Checkbox
+          label={t('batch.varies')}
+          tip={t('batch.varies.why')}
+          checked={varies}
+          onChange={setVaries}
+        />
       )}
       {!isFormulasOnly && canShuffleNodes(clusters) && (
-        <label className="batch__check">
-          <input
-            type="checkbox"
-            checked={shuffles}
-            onChange={({ target }) => setShuffles(target.checked)}
-          />
-          {t('batch.shuffles')}
-        </label>
+        <Checkbox label={t('batch.shuffles')} checked={shuffles} onChange={setShuffles} />
       )}
       {!isFormulasOnly && (
-        <label className="batch__check">
-          <input
-            type="checkbox"
-            checked={judged}
-            onChange={({ target }) => setJudged(target.checked)}
-          />
-          {t('batch.judged')}
-        </label>
+        <Checkbox label={t('batch.judged')} checked={judged} onChange={setJudged} />
       )}
       {progress === null ? (
         <Button variant="primary" disabledReason={reason} onPress={begin}>
@@ -175,9 +158,9 @@ export function ExperimentForm(): ReactNode {
         </Button>
       )}
       {progress !== null && (
-        <progress
+        <ProgressBar
           value={progress}
-          aria-label={t('batch.progress', { percent: Math.floor(progress * 100) })}
+          label={t('batch.progress', { percent: Math.floor(progress * 100) })}
         />
       )}
     </form>

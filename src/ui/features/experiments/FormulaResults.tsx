@@ -61,7 +61,7 @@ function FormulaTable({ series }: { readonly series: FormulaSeries }): ReactNode
   const hasGraph = series.topology !== undefined;
   const headers = ['n', ...(hasGraph ? ['m', 'D'] : []), series.text, t('batch.formulas.measured')];
   return (
-    <table className="batch__table">
+    <table className="table batch__table">
       <caption>{t(`batch.formulas.${series.case}`)}</caption>
       <thead>
         <tr>

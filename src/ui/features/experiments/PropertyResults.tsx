@@ -45,7 +45,7 @@ function InconclusiveTable({ points }: Pick<Props, 'points'>): ReactNode {
   );
   if (rows.length === 0) return null;
   return (
-    <table className="batch__table batch__table--promises">
+    <table className="table batch__table batch__table--promises">
       <caption>{t('batch.inconclusive')}</caption>
       <thead>
         <tr>
@@ -82,7 +82,7 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
   }
   const isSinglePoint = points.length === 1;
   return (
-    <table className="batch__table batch__table--promises">
+    <table className="table batch__table batch__table--promises">
       <caption>{t('batch.promises')}</caption>
       <thead>
         <tr>

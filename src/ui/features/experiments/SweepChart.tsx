@@ -184,7 +184,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
         {t(isComparison ? 'batch.bands.compared' : 'batch.bands.how')} {curve?.description}
       </p>
       {lines.map(({ name, reports }) => (
-        <table key={name} className="batch__table">
+        <table key={name} className="table batch__table">
           {isComparison && <caption>{name}</caption>}
           <thead>
             <tr>

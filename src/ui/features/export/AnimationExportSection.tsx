@@ -7,6 +7,7 @@ import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { ProgressBar } from '../../components/ProgressBar';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
@@ -58,7 +59,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
     const percent = Math.floor(making.fraction * 100);
     return (
       <div className="export__making">
-        <progress value={making.fraction} aria-label={t('export.making', { percent })} />
+        <ProgressBar value={making.fraction} label={t('export.making', { percent })} />
         <Button variant="outlined" onPress={cancelAnimationExport}>
           {t('export.cancel')}
         </Button>

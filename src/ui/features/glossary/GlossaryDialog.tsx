@@ -6,6 +6,7 @@ import { glossaryTexts } from '../../../i18n/en/glossary';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { glossaryQueryStore } from './glossaryRequest';
+import { TextField } from '../../components/TextField';
 import './glossary.css';
 
 registerUiTranslations(glossaryTexts);
@@ -32,13 +33,13 @@ export function GlossaryDialog(): ReactNode {
     });
   return (
     <div className="glossary">
-      <input
-        className="field"
+      <TextField
+        label={t('glossary.find')}
+        hideLabel
         type="search"
-        aria-label={t('glossary.find')}
         placeholder={t('glossary.find')}
         value={typed}
-        onChange={(event) => setInput(event.target.value)}
+        onChange={setInput}
       />
       {entries.length === 0 && <p role="status">{t('glossary.none')}</p>}
       <div

@@ -3,9 +3,10 @@
  * message.
  */
 import type { ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
+import { TextField } from '../../components/TextField';
 
 interface Props {
   readonly label: string;
@@ -28,36 +29,28 @@ export function InlineNumberField({
   onChange,
 }: Props): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const [typed, setTyped] = useState<string | null>(null);
   const parsed = typed === null ? value : parse(typed);
   // If the value was changed elsewhere, show it instead of the stale typed text.
   const text = typed === null || (parsed !== null && parsed !== value) ? format(value) : typed;
   const isInvalid = parsed === null;
   return (
-    <span className="goal__typed">
-      <input
-        className="field goal__figure"
-        inputMode="text"
-        autoComplete="off"
-        aria-label={label}
-        aria-invalid={isInvalid}
-        {...(isInvalid && { 'aria-describedby': id })}
-        value={text}
-        onChange={(event) => {
-          setTyped(event.target.value);
-          const next = parse(event.target.value);
-          if (next !== null && next !== value) onChange(next);
-        }}
-        onBlur={() => {
-          if (!isInvalid) setTyped(null);
-        }}
-      />
-      {isInvalid && (
-        <span id={id} className="goal__problem" role="alert">
-          {getAmbiguousNumberError(t, text) ?? errorMessage}
-        </span>
-      )}
-    </span>
+    <TextField
+      label={label}
+      hideLabel
+      layout="row"
+      className="goal__figure"
+      autoComplete="off"
+      error={isInvalid ? (getAmbiguousNumberError(t, text) ?? errorMessage) : null}
+      value={text}
+      onChange={(nextText) => {
+        setTyped(nextText);
+        const next = parse(nextText);
+        if (next !== null && next !== value) onChange(next);
+      }}
+      onBlur={() => {
+        if (!isInvalid) setTyped(null);
+      }}
+    />
   );
 }

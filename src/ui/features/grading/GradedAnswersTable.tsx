@@ -22,6 +22,7 @@ import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import type { GradingResult } from './gradingStore';
 import { getRunLanguage } from '../../../i18n/timeUnit';
+import '../../components/table.css';
 
 /** Opens an answer's run, with a notice that leads back to the table. */
 async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string): Promise<void> {
@@ -40,7 +41,7 @@ export function GradedAnswersTable({
   const { t } = useTranslation();
   return (
     <>
-      <table className="answers__table">
+      <table className="table answers__table">
         <thead>
           <tr>
             <th scope="col">{t('answers.who')}</th>

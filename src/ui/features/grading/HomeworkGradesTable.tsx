@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { HomeworkGrades, StudentGrade } from '../../../lessons/homework/gradeTypes';
 import { listReasons } from '../../../lessons/homework/gradesCsv';
+import '../../components/table.css';
 
 interface Props {
   readonly grades: HomeworkGrades;
@@ -20,7 +21,7 @@ export function HomeworkGradesTable({ grades, students }: Props): ReactNode {
       aria-label={t('answers.grades')}
       tabIndex={0}
     >
-      <table className="answers__table homework-grading__table">
+      <table className="table answers__table homework-grading__table">
         <thead>
           <tr>
             <th scope="col">{t('answers.who')}</th>

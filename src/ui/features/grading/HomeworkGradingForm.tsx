@@ -10,6 +10,8 @@ import type { InputFile } from '../../../lessons/homework/submissionFiles';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
+import { ProgressBar } from '../../components/ProgressBar';
 import { formatProblems } from './formatProblems';
 import { HomeworkResults, formatGradesSummary } from './HomeworkResults';
 import type { HomeworkInputs } from './homeworkGradingStore';
@@ -84,13 +86,14 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
             )}
           </div>
           <div className="homework-grading__paste">
-            <textarea
-              className="field answers__text"
-              aria-label={t('answers.paste')}
+            <TextField
+              label={t('answers.paste')}
+              hideLabel
+              multiline
               placeholder={t('answers.paste')}
               spellCheck={false}
               value={text}
-              onChange={({ target }) => setHomeworkInputs({ text: target.value })}
+              onChange={(next) => setHomeworkInputs({ text: next })}
             />
             <Button
               variant={progress === null ? 'primary' : 'outlined'}
@@ -145,9 +148,9 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
       </div>
       {fileError !== '' && <p role="alert">{fileError}</p>}
       {progress !== null && (
-        <progress
-          aria-label={t('answers.grading')}
-          {...(progress.all !== null && { value: progress.done, max: progress.all })}
+        <ProgressBar
+          label={t('answers.grading')}
+          value={progress.all === null ? null : progress.done / Math.max(1, progress.all)}
         />
       )}
       <p role="status" className="homework-grading__summary">

@@ -13,6 +13,7 @@ import {
   listGradebookStudents,
 } from '../../../lessons/homework/gradesCsv';
 import { Button } from '../../components/Button';
+import { Checkbox } from '../../components/Checkbox';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
@@ -108,14 +109,7 @@ export function HomeworkResults({ grades }: { readonly grades: HomeworkGrades })
       <CollapsedList title={t('answers.missingStudents')} items={missing.map(describePerson)} />
       <CollapsedList title={t('answers.unassigned')} items={unassigned} />
       {submitted.some(needsReview) && (
-        <label className="homework-grading__filter">
-          <input
-            type="checkbox"
-            checked={isFiltered}
-            onChange={({ target }) => setFiltered(target.checked)}
-          />
-          {t('answers.onlyReview')}
-        </label>
+        <Checkbox label={t('answers.onlyReview')} checked={isFiltered} onChange={setFiltered} />
       )}
       {submitted.length > 0 && (
         <HomeworkGradesTable

@@ -4,7 +4,7 @@
  */
 import type { TFunction } from 'i18next';
 import type { DragEvent, ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { findLessonByTitle } from '../../../lessons/findByCurrentOrFormerTitle';
@@ -22,6 +22,7 @@ import {
   setPastedAnswersText,
 } from './gradingStore';
 import { FileButton } from '../../components/FileInput';
+import { TextField } from '../../components/TextField';
 import { formatProblems } from './formatProblems';
 
 interface Props {
@@ -32,7 +33,6 @@ interface Props {
 
 export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const { text, isPicked, progress, checked } = useStore(gradingStore);
   const [isFailed, setFailed] = useState(false);
   const [fileNote, setFileNote] = useState('');
@@ -69,17 +69,17 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
   };
   return (
     <div className="answers" onDrop={dropFile}>
-      <label htmlFor={`${id}-text`}>{t('answers.text')}</label>
-      <textarea
-        id={`${id}-text`}
-        className="field answers__text"
+      <TextField
+        label={t('answers.text')}
+        layout="cells"
+        multiline
         autoFocus
         spellCheck={false}
         placeholder={t('answers.hint')}
         value={text}
-        onChange={(event) => {
+        onChange={(next) => {
           setFileNote('');
-          setPastedAnswersText(event.target.value);
+          setPastedAnswersText(next);
         }}
       />
       <div className="answers__ways">

@@ -1,6 +1,5 @@
 /** The input for a command's time. Invalid text stays as typed, with an error message. */
 import type { ReactNode, Ref } from 'react';
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
@@ -9,6 +8,7 @@ import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import type { ParsedCommandTime } from './parseCommandTime';
 import { parseCommandTime } from './parseCommandTime';
 import { appendTimeUnit } from '../../../i18n/timeUnit';
+import { TextField } from '../../components/TextField';
 
 /**
  * Returns a parser for a command's time. The parser rejects times after the end of the run or
@@ -38,25 +38,20 @@ interface Props {
 
 export function CommandTimeField({ label, text, error, onType, ref }: Props): ReactNode {
   const { t, i18n } = useTranslation();
-  const id = useId();
+  const message =
+    error &&
+    (getAmbiguousNumberError(t, text) ??
+      t(error.key, { time: formatTime(error.us, i18n.language) }));
   return (
-    <>
-      <input
-        ref={ref}
-        className="field done__time"
-        autoComplete="off"
-        aria-label={label}
-        aria-invalid={error !== null}
-        {...(error !== null && { 'aria-describedby': id })}
-        value={text}
-        onChange={(event) => onType(event.target.value)}
-      />
-      {error !== null && (
-        <p id={id} className="done__refused" role="alert">
-          {getAmbiguousNumberError(t, text) ??
-            t(error.key, { time: formatTime(error.us, i18n.language) })}
-        </p>
-      )}
-    </>
+    <TextField
+      ref={ref ?? null}
+      label={label}
+      hideLabel
+      className="done__time"
+      autoComplete="off"
+      error={message}
+      value={text}
+      onChange={onType}
+    />
   );
 }

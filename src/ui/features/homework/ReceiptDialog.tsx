@@ -15,6 +15,7 @@ import { receiptStore } from '../../state/stores/receiptStore';
 import { homeworkGradingStore, setHomeworkInputs } from '../grading/homeworkGradingStore';
 import { describeResponse } from './describeResponse';
 import './homework.css';
+import '../../components/table.css';
 
 registerUiTranslations({ ...lessonPlayerTexts, ...homeworkPlayerTexts });
 
@@ -64,7 +65,7 @@ export function ReceiptDialog(): ReactNode {
         ))}
       </dl>
       <p>{t('receipt.note')}</p>
-      <table>
+      <table className="table">
         <thead>
           <tr>
             <th scope="col">{t('student.question')}</th>

@@ -3,10 +3,11 @@
  * nothing about earlier students, because several may share a browser.
  */
 import type { ReactNode } from 'react';
-import { useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasVariants, normalizeStudentId } from '../../../lessons';
 import { Button } from '../../components/Button';
+import { TextField } from '../../components/TextField';
 import { useApp } from '../../state/context/appContext';
 import {
   findStudentProfile,
@@ -31,7 +32,6 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
   const { loaded, instance, at } = activeLesson;
   const app = useApp();
   const { t } = useTranslation();
-  const fieldId = useId();
   const idField = useRef<HTMLInputElement>(null);
   const { lesson } = instance?.template ?? loaded;
   const current = instance?.key === null ? null : homeworkStore.getState().student;
@@ -52,6 +52,8 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
     await openLessonInstance(app, { ...instance, key }, place);
     onDone();
   };
+  const note =
+    current === null ? t('student.returnNote') : t('student.changeNote', { id: current.id });
   const startLabel = t(current === null ? 'student.start' : 'student.continue');
   return (
     <form
@@ -70,43 +72,30 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
           <LessonText noGlossary text={lesson.about} />
         </p>
       )}
-      <div className="answer-field">
-        <label htmlFor={fieldId}>{t('student.id')}</label>
-        <input
-          ref={idField}
-          id={fieldId}
-          className="field"
-          autoComplete="off"
-          autoCapitalize="none"
-          autoCorrect="off"
-          spellCheck={false}
-          maxLength={MAX_FIELD_LENGTH}
-          aria-required
-          aria-invalid={isMissing}
-          aria-describedby={`${fieldId}-problem ${fieldId}-why`}
-          value={id}
-          onChange={({ target }) => setId(target.value)}
-        />
-        <p id={`${fieldId}-problem`} className="answer-field__problem">
-          {isMissing && t('student.missingId')}
-        </p>
-        <p id={`${fieldId}-why`}>
-          {t(hasVariants(lesson) ? 'student.why' : 'student.whySame')}{' '}
-          {current === null ? t('student.returnNote') : t('student.changeNote', { id: current.id })}
-        </p>
-      </div>
-      <div className="answer-field">
-        <label htmlFor={`${fieldId}-name`}>{t('student.name')}</label>
-        <input
-          dir="auto"
-          id={`${fieldId}-name`}
-          className="field"
-          autoComplete="name"
-          maxLength={MAX_FIELD_LENGTH}
-          value={typedName ?? (isSameStudent ? current.name : '')}
-          onChange={({ target }) => setTypedName(target.value)}
-        />
-      </div>
+      <TextField
+        ref={idField}
+        label={t('student.id')}
+        className="answer-field"
+        autoComplete="off"
+        autoCapitalize="none"
+        autoCorrect="off"
+        spellCheck={false}
+        maxLength={MAX_FIELD_LENGTH}
+        aria-required
+        hint={`${t(hasVariants(lesson) ? 'student.why' : 'student.whySame')} ${note}`}
+        error={isMissing ? t('student.missingId') : null}
+        value={id}
+        onChange={setId}
+      />
+      <TextField
+        label={t('student.name')}
+        className="answer-field"
+        dir="auto"
+        autoComplete="name"
+        maxLength={MAX_FIELD_LENGTH}
+        value={typedName ?? (isSameStudent ? current.name : '')}
+        onChange={setTypedName}
+      />
       <div className="lesson__row">
         <Button submits variant="primary">
           {startLabel}

@@ -6,6 +6,7 @@ import type { Algorithm } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
 import type { EventFilter, EventKindFilter } from './filteredEventList';
 import { EventListBox } from './EventListBox';
 import './events.css';
@@ -73,13 +74,13 @@ export function EventsPanel(): ReactNode {
           ]}
           onChange={setKind}
         />
-        <input
-          className="field"
+        <TextField
+          label={t('events.words')}
+          hideLabel
           type="search"
-          aria-label={t('events.words')}
           placeholder={t('events.words')}
           value={text}
-          onChange={(event) => setText(event.target.value)}
+          onChange={setText}
         />
       </div>
       <ActionButton action="done" showLabel className="events__done" />

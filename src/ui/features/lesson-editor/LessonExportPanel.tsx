@@ -105,14 +105,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
             return withNotes ? fullLesson : omitTeacherNotes(fullLesson);
           }}
         />
-        <label className="writing__check">
-          <input
-            type="checkbox"
-            checked={withNotes}
-            onChange={({ target }) => setNotes(target.checked)}
-          />
-          {t('writing.withNotes')}
-        </label>
+        <Checkbox label={t('writing.withNotes')} checked={withNotes} onChange={setNotes} />
       </div>
       <DraftHomeworkActions reason={reason} />
       {isHomework && check !== null && (

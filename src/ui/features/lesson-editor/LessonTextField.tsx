@@ -1,55 +1,23 @@
 /** A labeled text field that filters out characters that a lesson document cannot contain. */
 import type { ReactNode } from 'react';
-import { useId } from 'react';
+import type { TextFieldProps } from '../../components/TextField';
+import { TextField } from '../../components/TextField';
 import { sanitizeLessonText } from './lessonDraft';
 
-interface Props {
-  readonly label: string;
-  readonly value: string;
+interface Props extends Omit<TextFieldProps, 'onChange'> {
   readonly maxLength: number;
   readonly singleLine?: boolean;
-  readonly placeholder?: string;
-  /** Exposes the label to screen readers only, for fields whose purpose is already visible. */
-  readonly hideLabel?: boolean;
   readonly onType: (text: string) => void;
 }
 
-export function LessonTextField({
-  label,
-  value,
-  maxLength,
-  singleLine = false,
-  placeholder,
-  hideLabel = false,
-  onType,
-}: Props): ReactNode {
-  const id = useId();
-  const inputProps = {
-    id,
-    value,
-    maxLength,
-    dir: 'auto',
-    className: 'field',
-    ...(placeholder !== undefined && { placeholder }),
-  };
+export function LessonTextField({ singleLine = false, onType, ...props }: Props): ReactNode {
   return (
-    <div className="writing__field">
-      <label htmlFor={id} className={hideLabel ? 'visually-hidden' : 'writing__label'}>
-        {label}
-      </label>
-      {singleLine ? (
-        <input
-          {...inputProps}
-          autoComplete="off"
-          onChange={(event) => onType(sanitizeLessonText(event.target.value, maxLength))}
-        />
-      ) : (
-        <textarea
-          {...inputProps}
-          rows={2}
-          onChange={(event) => onType(sanitizeLessonText(event.target.value, maxLength))}
-        />
-      )}
-    </div>
+    <TextField
+      {...props}
+      {...(singleLine ? { autoComplete: 'off' } : { multiline: true })}
+      layout="column"
+      dir="auto"
+      onChange={(text) => onType(sanitizeLessonText(text, props.maxLength))}
+    />
   );
 }

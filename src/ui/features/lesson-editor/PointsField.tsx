@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_POINTS } from '../../../lessons/limits';
+import { NumberField } from '../../components/TextField';
 import { draftStore } from './draftStoreInstance';
-import { NumberField } from './NumberField';
 import { setPoints } from './sceneGroupEdits';
 
 interface Props {

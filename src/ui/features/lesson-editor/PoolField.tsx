@@ -1,8 +1,10 @@
 /** Makes a scene an alternative of another scene, and names their pool. */
 import type { ReactNode } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
 import { draftStore, getSceneDisplayTitle } from './draftStoreInstance';
 import type { DraftScene } from './lessonDraft';
 import { sanitizeSingleLineText } from './lessonDraft';
@@ -20,6 +22,8 @@ export function PoolField({ scene }: { readonly scene: DraftScene }): ReactNode 
   const { t } = useEditorTexts();
   const draft = useStore(draftStore.store, (state) => state.draft);
   const { key, pool } = scene;
+  // The name is applied on leaving the field, because a half-typed name could be another pool's.
+  const [typed, setTyped] = useState<string | null>(null);
   const listAlternatives = (one: DraftScene): readonly DraftScene[] =>
     listPool(draft, one).filter((member) => member !== scene);
   // A pool is listed once, by its first scene.
@@ -52,22 +56,18 @@ export function PoolField({ scene }: { readonly scene: DraftScene }): ReactNode 
       />
 
       {pool !== undefined && (
-        <label className="writing__field">
-          <span className="writing__label">{t('writing.poolName')}</span>
-          {/* The name is applied on leaving the field, because a half-typed name could be another pool's. */}
-          <input
-            key={pool}
-            dir="auto"
-            className="field"
-            maxLength={MAX_LABEL_CODE_POINTS}
-            defaultValue={pool}
-            onBlur={({ target }) => {
-              const name = sanitizeSingleLineText(target.value, MAX_LABEL_CODE_POINTS).trim();
-              target.value = pool;
-              if (name !== '' && name !== pool) draftStore.change(renamePool(pool, name));
-            }}
-          />
-        </label>
+        <TextField
+          label={t('writing.poolName')}
+          dir="auto"
+          maxLength={MAX_LABEL_CODE_POINTS}
+          value={typed ?? pool}
+          onChange={setTyped}
+          onBlur={() => {
+            const name = sanitizeSingleLineText(typed ?? pool, MAX_LABEL_CODE_POINTS).trim();
+            setTyped(null);
+            if (name !== '' && name !== pool) draftStore.change(renamePool(pool, name));
+          }}
+        />
       )}
     </>
   );

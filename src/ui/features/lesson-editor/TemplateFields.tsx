@@ -8,7 +8,7 @@ import { MAX_DRAWN_ID } from '../../../lessons/limits';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Checkbox } from '../../components/Checkbox';
 import { Select } from '../../components/Select';
-import { NumberField } from './NumberField';
+import { NumberField } from '../../components/TextField';
 
 registerUiTranslations(topologyTexts);
 
@@ -118,15 +118,16 @@ function ValueFields({ option: { key, label, value, kinds }, onChange }: ValuePr
         <>
           <NumberField
             label={t('writing.minimum', { label })}
-            shortLabel=""
+            hideLabel
             value={range[0]}
             min={min}
             max={max}
             onChange={(low) => onChange([low, Math.max(low, range[1])])}
           />
+          {t('writing.to')}
           <NumberField
             label={t('writing.maximum', { label })}
-            shortLabel={t('writing.to')}
+            hideLabel
             value={range[1]}
             min={range[0]}
             max={max}

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_TIME_MS } from '../../../scenario/limits';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { TextField } from '../../components/TextField';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { parseTimeInput } from '../../lib/timeInput';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
@@ -80,7 +81,6 @@ interface FieldProps {
 
 function GoToField({ label, buttonLabel, helpId, initialValue, onSubmit }: FieldProps): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const [text, setText] = useState(initialValue);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -88,15 +88,14 @@ function GoToField({ label, buttonLabel, helpId, initialValue, onSubmit }: Field
   };
   return (
     <form className="time-sheet__field" onSubmit={submit} noValidate>
-      <label htmlFor={id}>{label}</label>
-      <input
-        id={id}
-        className="field"
+      <TextField
+        label={label}
+        layout="cells"
         inputMode="decimal"
         autoComplete="off"
-        value={text}
         aria-describedby={helpId}
-        onChange={(event) => setText(event.target.value)}
+        value={text}
+        onChange={setText}
       />
       <Button submits variant="outlined" aria-label={buttonLabel}>
         {t('go.do')}

@@ -10,6 +10,7 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
 import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumberErrors';
 import type { FormParamSpec, ParamDraft } from './paramFormValues';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramFormValues';
@@ -169,15 +170,16 @@ function NumberInput({
   isInvalid,
 }: NumberInputProps): ReactNode {
   return (
-    <input
-      className={`field ${long ? 'setup__figures' : 'setup__figure'}`}
+    <TextField
+      label={label}
+      hideLabel
+      className={long ? 'setup__figures' : 'setup__figure'}
       inputMode={long ? 'text' : 'decimal'}
       autoComplete="off"
-      aria-label={label}
       aria-describedby={describedBy}
-      aria-invalid={isInvalid}
+      isInvalid={isInvalid}
       value={draft[at]}
-      onChange={(event) => change({ [at]: event.target.value })}
+      onChange={(text) => change({ [at]: text })}
     />
   );
 }

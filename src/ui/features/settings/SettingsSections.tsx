@@ -10,6 +10,7 @@ import type { Problem } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { useApp } from '../../state/context/appContext';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
 import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramFormValues';
 import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramFormValues';
@@ -158,19 +159,23 @@ export function InitialTimersField({ fields, change }: SectionProps): ReactNode 
   );
 }
 
+const NUMBER_INPUT = { hideLabel: true, className: 'setup__figure', inputMode: 'decimal' } as const;
+
 export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="setup__line">
       <span>{t('setup.write')}</span>
       <span className="setup__pair">
-        <NumberInput
+        <TextField
+          {...NUMBER_INPUT}
           label={t('setup.write.from')}
           value={fields.writeFrom}
           onChange={(writeFrom) => change({ writeFrom })}
         />
         <span aria-hidden>–</span>
-        <NumberInput
+        <TextField
+          {...NUMBER_INPUT}
           label={t('setup.write.to')}
           value={fields.writeTo}
           onChange={(writeTo) => change({ writeTo })}
@@ -192,7 +197,8 @@ export function ClockDriftFields({ fields, change }: SectionProps): ReactNode {
       {ids.map((node) => (
         <label key={node} className="setup__clock">
           <span>{node}</span>
-          <NumberInput
+          <TextField
+            {...NUMBER_INPUT}
             label={t('setup.clock', { node })}
             value={fields.clocks[node] ?? '0'}
             onChange={(text) => change({ clocks: { ...fields.clocks, [node]: text } })}
@@ -201,23 +207,5 @@ export function ClockDriftFields({ fields, change }: SectionProps): ReactNode {
         </label>
       ))}
     </fieldset>
-  );
-}
-
-interface NumberInputProps {
-  readonly label: string;
-  readonly value: string;
-  readonly onChange: (text: string) => void;
-}
-
-function NumberInput({ label, value, onChange }: NumberInputProps): ReactNode {
-  return (
-    <input
-      className="field setup__figure"
-      inputMode="decimal"
-      aria-label={label}
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
-    />
   );
 }

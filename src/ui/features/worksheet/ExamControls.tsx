@@ -1,11 +1,12 @@
 /** The controls that the worksheet dialog and the question bank dialog share. */
 import type { ReactNode } from 'react';
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { worksheetTexts } from '../../../i18n/en/worksheet';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { Problem, Result } from '../../../scenario/types';
 import { failWithProblem } from '../../../scenario/validationProblems';
+import { TextField } from '../../components/TextField';
+import { ProgressBar } from '../../components/ProgressBar';
 import type { ExamBuild } from './useExamBuild';
 import './worksheetDialog.css';
 
@@ -39,25 +40,18 @@ interface CountFieldProps {
 
 export function CountField({ label, text, max, onChange }: CountFieldProps): ReactNode {
   const { t } = useTranslation();
-  const errorId = useId();
-  const isInvalid = parseCount(text, max) === null;
   return (
-    <>
-      <label>
-        {label}
-        <input
-          className="field exam-dialog__count"
-          inputMode="numeric"
-          autoFocus
-          value={text}
-          aria-invalid={isInvalid}
-          aria-describedby={isInvalid ? errorId : undefined}
-          onFocus={({ target }) => target.select()}
-          onChange={({ target }) => onChange(target.value)}
-        />
-      </label>
-      {isInvalid && <p id={errorId}>{t('worksheet.invalidCount', { max })}</p>}
-    </>
+    <TextField
+      label={label}
+      layout="cells"
+      className="exam-dialog__count"
+      inputMode="numeric"
+      autoFocus
+      error={parseCount(text, max) === null ? t('worksheet.invalidCount', { max }) : null}
+      value={text}
+      onFocus={({ target }) => target.select()}
+      onChange={onChange}
+    />
   );
 }
 
@@ -78,7 +72,7 @@ export function BuildStatus<T>(props: BuildStatusProps<T>): ReactNode {
           {progress !== null && t('worksheet.building')}
           {result?.ok && describe(result.value)}
         </p>
-        {progress !== null && <progress aria-label={t('worksheet.building')} value={progress} />}
+        {progress !== null && <ProgressBar label={t('worksheet.building')} value={progress} />}
       </div>
       {result?.ok === false && <p role="alert">{result.reason}</p>}
       {warnings.length > 0 && (
