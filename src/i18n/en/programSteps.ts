@@ -1,6 +1,5 @@
 /** Texts around the steps that explain a program's failure. */
 export const programStepsTexts = {
-  'violation.tag.decisive': 'Decisive step',
   'violation.cause': 'Cause',
   'violation.code': 'Code of the main steps',
 };

@@ -4,7 +4,6 @@
  */
 import { estimateTextWidth } from '../../scene/fontMetrics';
 import { TIMELINE_FONT_PX } from '../../scene/timeline/messageLabels';
-import { STEP_BADGE_RADIUS_PX } from '../../scene/timeline/numberedSteps';
 import type { TimelineScene, TimelineLabel } from '../../scene/timeline/types';
 import type { TimelineColors } from './timelineStyles';
 
@@ -88,27 +87,5 @@ export function paintPlaybackLoopMarkers(
     context.fillStyle = colors.ground;
     context.textAlign = 'center';
     context.fillText(name, x + (inward * LOOP_HANDLE_PX) / 2, plot.bottom - 6.5);
-  }
-}
-
-/** Draws the numbers of the steps that led to a violation. */
-export function paintStepBadges(
-  context: Context2D,
-  { badges, plot }: TimelineScene,
-  colors: TimelineColors,
-): void {
-  for (const { number, x, y } of badges) {
-    // A badge at the very start of the range must not be cut off.
-    const centerX = x >= plot.left ? Math.max(x, plot.left + 2) : x;
-    context.beginPath();
-    context.arc(centerX, y, STEP_BADGE_RADIUS_PX, 0, 2 * Math.PI);
-    context.strokeStyle = colors.ground;
-    context.lineWidth = 3;
-    context.stroke();
-    context.fillStyle = colors.ink;
-    context.fill();
-    context.fillStyle = colors.ground;
-    context.textAlign = 'center';
-    context.fillText(String(number), centerX, y + 0.5);
   }
 }

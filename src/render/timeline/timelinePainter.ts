@@ -15,7 +15,6 @@ import type { TimelineColors } from './timelineStyles';
 import {
   paintTimelineLabelBackgrounds,
   paintPlaybackLoopMarkers,
-  paintStepBadges,
   paintTimelineLabel,
 } from './labelPainter';
 import {
@@ -83,7 +82,6 @@ export class TimelinePainter {
     for (const label of scene.words) if (isKnown(label)) paintTimelineLabel(context, label, colors);
     paintPlaybackLoopMarkers(context, scene, colors);
     this.paintPlayhead(scene, colors);
-    paintStepBadges(context, scene, colors);
     context.restore();
     for (const name of scene.names) {
       context.font = `${name.small === true ? TIMELINE_FONT_PX : 15}px ${colors.font}`;

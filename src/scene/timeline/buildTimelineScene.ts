@@ -12,9 +12,7 @@ import {
 import { getKeyEvents } from '../../narration/keyEventList';
 import type { MessageHistogram } from './messageHistogram';
 import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
-import type { CausalHighlight, CausalRelation } from './causalCone';
-import type { NumberedStep } from './numberedSteps';
-import { placeStepBadges } from './numberedSteps';
+import type { CausalCone, CausalRelation } from './causalCone';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageIndex } from './messageIndex';
 import type { TimelineMessageClassifier } from './messageClassifier';
@@ -69,9 +67,7 @@ export interface TimelineSources {
   readonly kinds: TimelineMessageClassifier;
   readonly spans: NodeStatusHistory;
   readonly bins: MessageHistogram;
-  readonly cone: CausalHighlight | null;
-  /** The steps of an explanation, which get numbered badges. */
-  readonly steps?: readonly NumberedStep[];
+  readonly cone: CausalCone | null;
 }
 
 export function computeTimelinePlotArea(
@@ -133,13 +129,6 @@ export function buildTimelineScene(
     dots,
     spans,
     marks: buildKeyEventMarks(sources, plot),
-    badges: placeStepBadges(
-      (sources.steps ?? []).map(({ event, node }) => ({
-        x: timeToTimelineX(plot, run.trace.timeUs(event)),
-        // A fault of the whole network goes into the row of the key event markers.
-        y: node === null ? plot.top - 13 : timelineLaneToY(plot, index.lane(node)),
-      })),
-    ),
     words,
     names: placeTimelineNodeNames(sources.spans, run, rows, plot, view),
     ticks: buildAxisTicks(plot, view),
@@ -172,7 +161,7 @@ function getVisibleMessages(
   return found.length > MAX_TIMELINE_MESSAGE_LINES ? null : found;
 }
 
-function light(cone: CausalHighlight | null, lit: CausalRelation): TimelineEmphasisLevel {
+function light(cone: CausalCone | null, lit: CausalRelation): TimelineEmphasisLevel {
   if (cone === null) return 1;
   return lit === 'none' ? 0 : 2;
 }

@@ -137,6 +137,3 @@ export class CausalCone {
     return this.index.targetsOf(command).some((lane) => (this.latest[lane] as number) > command);
   }
 }
-
-/** Decides which events and messages the timeline highlights. All others are dimmed. */
-export type CausalHighlight = Pick<CausalCone, 'extendTo' | 'of' | 'getMessageRelation'>;

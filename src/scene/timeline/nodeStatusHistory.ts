@@ -33,6 +33,18 @@ interface NodeRecord {
   readonly tries: NodeTermChange[];
 }
 
+export function getNodeStatus(
+  { algorithm }: RunView,
+  node: NodeId,
+  { up, role, belief, leaderships }: Pick<NodeRecord, 'up' | 'role' | 'belief' | 'leaderships'>,
+): TimelineNodeStatus {
+  const glyph = algorithm.presentation.roles[role]?.glyph;
+  if (!up) return 'down';
+  if (leaderships > 0) return 'leads';
+  if (belief === node || glyph === 'crown') return 'claims';
+  return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
+}
+
 /** Counts the items at or before `us` in a list that is sorted by time. */
 function countUntil<T>(list: readonly T[], us: Micros, getTime: (one: T) => Micros): number {
   let low = 0;
@@ -153,12 +165,7 @@ export class NodeStatusHistory {
   }
 
   private updateStatus(record: NodeRecord, node: NodeId, us: Micros): void {
-    const glyph = this.run.algorithm.presentation.roles[record.role]?.glyph;
-    let look: TimelineNodeStatus = 'plain';
-    if (!record.up) look = 'down';
-    else if (record.leaderships > 0) look = 'leads';
-    else if (record.belief === node || glyph === 'crown') look = 'claims';
-    else if (glyph === 'hand' || glyph === 'electing') look = 'stands';
+    const look = getNodeStatus(this.run, node, record);
     const { spans, paused } = record;
     if (spans.at(-1)?.fromUs === us && spans.length > 1) spans.pop();
     const last = spans.at(-1);

@@ -114,13 +114,6 @@ export interface NodeTrafficHistogram {
   readonly heights: Float32Array;
 }
 
-/** The number of a step in the explanation of a violation. */
-export interface TimelineStepBadge {
-  readonly number: number;
-  readonly x: number;
-  readonly y: number;
-}
-
 export interface TimelineScene {
   readonly plot: TimelinePlotArea;
   readonly rows: readonly number[];
@@ -130,7 +123,6 @@ export interface TimelineScene {
   readonly dots: readonly TimelineEventDot[];
   readonly spans: readonly NodeStatusSpanMark[];
   readonly marks: readonly TimelineKeyEventMark[];
-  readonly badges: readonly TimelineStepBadge[];
   /** The labels that scroll with time, unlike the fixed node names. */
   readonly words: readonly TimelineLabel[];
   readonly names: readonly TimelineLabel[];

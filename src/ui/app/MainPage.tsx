@@ -5,7 +5,12 @@ import { useStore } from 'zustand';
 import type { LoadError } from '../state/stores/globalUiStore';
 import { pageStore } from '../state/stores/globalUiStore';
 import { AppContext, useApp } from '../state/context/appContext';
-import { useComparison, useIsEditorOpen } from '../state/context/currentMode';
+import {
+  useComparison,
+  useIsCounterexample,
+  useIsEditorOpen,
+  useIsStoryShown,
+} from '../state/context/currentMode';
 import { ClusterStage } from '../features/stage/Stage';
 import { StageTextAlternative } from '../features/stage/StageTextAlternative';
 import { LeaderBar } from '../features/leader-bar/LeaderBar';
@@ -22,10 +27,12 @@ import { LazyBoundary } from '../components/LazyBoundary';
 import {
   LazyBugBanner,
   LazyDialogHost,
+  LazyExploreBanner,
   LazyPresentationToolbar,
   LazyComparisonPage,
   LazyLearnPage,
   LazyProgramEditor,
+  LazyStoryPage,
   LazyTeachPage,
 } from './lazyComponents';
 import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
@@ -47,6 +54,7 @@ export function MainPage(): ReactNode {
   const loadError = useStore(pageStore, (state) => state.loadError);
   const index = useStore(pageStore, (state) => (loadError === null ? state.index : null));
   const isCompared = comparison !== null && loadError === null && index === null;
+  const isStory = useIsStoryShown() && loadError === null;
   return (
     <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
       <AppContext value={isCompared ? comparison.combinedApp : app}>
@@ -62,6 +70,10 @@ export function MainPage(): ReactNode {
                 lessonPanel={<LessonPanelSlot />}
                 presentationControls={<PresentationControls />}
               />
+            </LazyBoundary>
+          ) : isStory ? (
+            <LazyBoundary>
+              <LazyStoryPage presentationControls={<PresentationControls />} />
             </LazyBoundary>
           ) : (
             <SingleRunLayout trouble={loadError} />
@@ -205,11 +217,10 @@ function ProgramEditorSlot(): ReactNode {
   );
 }
 
-function BugBannerSlot(): ReactNode {
+function BannerSlot({ hasBug }: { readonly hasBug: boolean }): ReactNode {
+  const isExploring = useIsCounterexample();
   return (
-    <LazyBoundary>
-      <LazyBugBanner />
-    </LazyBoundary>
+    <LazyBoundary>{isExploring ? <LazyExploreBanner /> : hasBug && <LazyBugBanner />}</LazyBoundary>
   );
 }
 
@@ -221,7 +232,7 @@ function Cluster(): ReactNode {
     <>
       <div className="page__stage">
         <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
-          <ClusterStage banner={session.algorithm.bug && <BugBannerSlot />} />
+          <ClusterStage banner={<BannerSlot hasBug={session.algorithm.bug !== undefined} />} />
           <SafeTextAlternative />
         </SectionBoundary>
       </div>

@@ -36,7 +36,7 @@ const loaders = {
   compare: loadComparisonPage,
   atRest: () => import('./printingAndOfflineSetup'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
-  violation: () => import('../features/counterexample/ViolationPanel'),
+  violation: () => import('../features/counterexample/explanationViews'),
 };
 
 /** The speaker notes window is a separate page. */
@@ -67,6 +67,10 @@ export const LazyBugBanner = createLazyComponent(
 );
 export const LazyViolationPanel = createLazyComponent(
   async () => (await loaders.violation()).ViolationPanel,
+);
+export const LazyStoryPage = createLazyComponent(async () => (await loaders.violation()).StoryPage);
+export const LazyExploreBanner = createLazyComponent(
+  async () => (await loaders.violation()).ExploreBanner,
 );
 
 /** Prefetches all lazy modules when the browser is idle. */

@@ -1,22 +1,30 @@
-/** The steps that caused a program's failure, the state that it ended in, and the code that ran. */
+/** What only a program's explanation has: its conclusions, the state that it ended in, and the code that ran. */
 import type { ReactNode } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   ABRIDGED_NOTE,
   formatFinalState,
   formatFinalStatesHeading,
-  listStepDetails,
 } from '../../../explanation/formatDetails';
 import type { Explanation } from '../../../explanation/types';
 import { programStepsTexts } from '../../../i18n/en/programSteps';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { TextWithCode } from '../../components/TextWithCode';
+import { useApp } from '../../state/context/appContext';
 import { StepList } from './StepList';
-import type { StepListProps } from './StepList';
+import type { StoryViolation } from './story';
+import { createStory, getViolatingOutcome, listProgramSteps } from './story';
+import { useStoryPosition } from './useStoryPosition';
+import './explanation.css';
 
 registerUiTranslations(programStepsTexts);
 
-export function Conclusions({ cause }: { readonly cause: Explanation }): ReactNode {
+interface CauseProps {
+  readonly cause: Explanation;
+}
+
+export function Conclusions({ cause }: CauseProps): ReactNode {
   return cause.conclusions.map(({ pattern, text }) => (
     <p key={pattern}>
       <TextWithCode text={text} />
@@ -24,26 +32,14 @@ export function Conclusions({ cause }: { readonly cause: Explanation }): ReactNo
   ));
 }
 
-interface ProgramStepsProps extends Pick<StepListProps, 'violation'> {
-  readonly cause: Explanation;
-}
-
-export function ProgramSteps({ violation, cause }: ProgramStepsProps): ReactNode {
+export function ProgramAppendix({ cause }: CauseProps): ReactNode {
   const { t } = useTranslation();
   const { isAbridged, finalStates, code } = cause;
-  const steps: StepListProps['steps'] = cause.steps.map((step) => ({
-    event: step.event,
-    us: Math.round(step.atMs * 1000),
-    text: step.text,
-    tag: step.isDecisive ? 'decisive' : step.kind === 'fault' ? 'fault' : null,
-    details: listStepDetails(step),
-  }));
   return (
     <>
-      <StepList violation={violation} steps={steps} />
-      {isAbridged && <p className="violation__property">{ABRIDGED_NOTE}</p>}
+      {isAbridged && <p className="violation__aside">{ABRIDGED_NOTE}</p>}
       {finalStates.length > 0 && (
-        <details className="violation__rules">
+        <details className="violation__more">
           <summary>{formatFinalStatesHeading(cause)}</summary>
           {finalStates.map((state) => (
             <p key={state.node}>{formatFinalState(state)}</p>
@@ -51,7 +47,7 @@ export function ProgramSteps({ violation, cause }: ProgramStepsProps): ReactNode
         </details>
       )}
       {code.length > 0 && (
-        <details className="violation__rules">
+        <details className="violation__more">
           <summary>{t('violation.code')}</summary>
           <pre className="violation__code">
             {code.map(({ line, text }) => (
@@ -60,6 +56,30 @@ export function ProgramSteps({ violation, cause }: ProgramStepsProps): ReactNode
           </pre>
         </details>
       )}
+    </>
+  );
+}
+
+/** The steps of a failed test, whose run must be open. */
+export function ProgramSteps(
+  props: CauseProps & { readonly violation: StoryViolation },
+): ReactNode {
+  const { cause, violation } = props;
+  const { event, atMs, explanation } = violation;
+  const { session } = useApp();
+  const story = useMemo(
+    () =>
+      createStory(
+        session,
+        listProgramSteps(cause),
+        getViolatingOutcome({ event, atMs, explanation }),
+      ),
+    [session, cause, event, atMs, explanation],
+  );
+  return (
+    <>
+      <StepList {...useStoryPosition(story)} />
+      <ProgramAppendix cause={cause} />
     </>
   );
 }

@@ -1,87 +1,105 @@
-/** The numbered steps that led to a failure. Each moves the playhead to its event. */
-import { Bug, CircleAlert, Zap } from 'lucide-react';
-import type { ReactNode } from 'react';
+/** The numbered steps of a story, beside their sequence diagram. Each moves the playhead to its event. */
+import { Bug, Zap } from 'lucide-react';
+import type { CSSProperties, ReactNode } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Micros } from '../../../engine/protocol';
-import type { FoundViolation } from '../../../fuzz/search/types';
 import { counterexampleTexts } from '../../../i18n/en/counterexample';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { useApp } from '../../state/context/appContext';
-import './violationPanel.css';
+import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
+import { Chip } from '../../components/Chip';
+import { MessageLegend, SequenceDiagram } from './SequenceDiagram';
+import type { StoryStep } from './story';
+import { getMoment } from './story';
+import { useDiagramGrid } from './useDiagramGrid';
+import type { StoryPosition } from './useStoryPosition';
+import './stepList.css';
 
 registerUiTranslations(counterexampleTexts);
 
-const STEP_ICONS = { fault: Zap, bug: Bug, decisive: Bug } as const;
+/** The width of a character of a lane's name. */
+const CHARACTER_PX = 8.5;
 
-interface ListedStep {
-  readonly event: number;
-  readonly us: Micros;
-  readonly text: ReactNode;
-  readonly tag: keyof typeof STEP_ICONS | null;
-  readonly details?: readonly string[];
-}
-
-export interface StepListProps {
-  readonly violation: Pick<FoundViolation, 'event' | 'atMs' | 'explanation'>;
-  readonly steps: readonly ListedStep[];
-}
-
-export function StepList({ violation, steps }: StepListProps): ReactNode {
-  const { t, i18n } = useTranslation();
-  const { session, controls } = useApp();
-  const violationUs = Math.round(violation.atMs * 1000);
-  const { playhead } = session;
-  const current = steps.findLast(({ event }) => event < playhead.event);
-  const isReached = playhead.event > violation.event && playhead.us >= violationUs;
-  const renderTag = (Icon: typeof Bug, label: string, kind: string): ReactNode => (
-    <span className={`violation__tag violation__tag--${kind}`}>
-      <Icon size={14} aria-hidden /> {label}
+function StepText({ text, node, kind }: StoryStep): ReactNode {
+  const { t } = useTranslation();
+  const name = node === null ? '' : capitalizeNodeName(formatNodeNames(node));
+  const subject = text.startsWith(`${name} `) ? name : '';
+  return (
+    <span>
+      <b>{subject}</b>
+      {text.slice(subject.length)}{' '}
+      {kind !== 'protocol' && (
+        <Chip tone={kind === 'bug' ? 'bad' : 'plain'} icon={kind === 'bug' ? Bug : Zap}>
+          {t(`story.${kind}`)}
+        </Chip>
+      )}
     </span>
   );
+}
+
+interface StepListProps extends StoryPosition {
+  /** Is shown inside the current step. */
+  readonly children?: ReactNode;
+}
+
+export function StepList({ story, current, goTo, children }: StepListProps): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { steps, outcome, diagram } = story;
+  const { lanes } = diagram;
+  const list = useRef<HTMLOListElement>(null);
+  const grid = useDiagramGrid(list, lanes.length, steps.length + 1, current);
+  useEffect(() => {
+    list.current?.children[Math.max(0, current)]?.scrollIntoView({ block: 'nearest' });
+  }, [current, story]);
+  const isCrowded = lanes.some(
+    ({ node }) => node.length * CHARACTER_PX > (grid?.laneWidth ?? Infinity),
+  );
+  const renderRow = (step: StoryStep | null, index: number): ReactNode => (
+    <li
+      key={index}
+      data-outcome={step ? undefined : outcome.isViolation ? 'violation' : 'safe'}
+      data-later={index > current}
+    >
+      <button type="button" aria-current={index === current && 'step'} onClick={() => goTo(index)}>
+        <span className="story-steps__place">
+          {step ? (
+            <span className="visually-hidden">{index + 1}.</span>
+          ) : (
+            t(outcome.isViolation ? 'story.violation' : 'story.noViolation')
+          )}
+        </span>{' '}
+        {step ? <StepText {...step} /> : <span>{outcome.text}</span>}{' '}
+        <time>{formatTime(getMoment(story, index).us, i18n.language)}</time>
+      </button>
+      <div className="story-steps__details">
+        {step?.note !== undefined && <p>{step.note}</p>}
+        {step?.details?.map((detail, at) => (
+          <p key={at} hidden={index !== current && step.kind !== 'bug'}>
+            {detail}
+          </p>
+        ))}
+        {index === current && children}
+      </div>
+    </li>
+  );
   return (
-    <ol className="violation__steps" aria-label={t('violation.steps')}>
-      {steps.map((step, index) => (
-        <li key={step.event}>
-          <button
-            type="button"
-            aria-current={step === current && !isReached && 'step'}
-            onClick={() => controls.seekEvent(step.event + 1)}
-          >
-            <span className="violation__number">{index + 1}</span>
-            <span>
-              {step.text}{' '}
-              <span className="violation__time">{formatTime(step.us, i18n.language)}</span>{' '}
-              {step.tag !== null &&
-                renderTag(STEP_ICONS[step.tag], t(`violation.tag.${step.tag}`), step.tag)}
-              {step.details?.map((detail, at) => (
-                <span key={at} className="violation__detail">
-                  {' '}
-                  {detail}
-                </span>
-              ))}
-            </span>
-          </button>
-        </li>
-      ))}
-      <li>
-        <button
-          type="button"
-          aria-current={isReached && 'step'}
-          onClick={() =>
-            violationUs > session.trace.timeUs(violation.event)
-              ? controls.seekUs(violationUs)
-              : controls.seekEvent(violation.event + 1)
-          }
-        >
-          <span className="violation__number">{steps.length + 1}</span>
-          <span>
-            {t('violation.happened', { what: violation.explanation })}{' '}
-            <span className="violation__time">{formatTime(violationUs, i18n.language)}</span>{' '}
-            {renderTag(CircleAlert, t('violation.tag.violation'), 'violation')}
-          </span>
-        </button>
-      </li>
-    </ol>
+    <div className="story-steps" style={{ '--lanes': lanes.length } as CSSProperties}>
+      <div className="story-steps__head" aria-hidden>
+        <div data-crowded={isCrowded}>
+          {lanes.map(({ node }) => (
+            <b key={node}>{node}</b>
+          ))}
+        </div>
+        <div>
+          <MessageLegend diagram={diagram} />
+        </div>
+      </div>
+      <div className="story-steps__body">
+        <ol ref={list} aria-label={t('story.steps')}>
+          {[...steps, null].map(renderRow)}
+        </ol>
+        {grid && <SequenceDiagram {...{ diagram, steps, current, grid }} />}
+      </div>
+    </div>
   );
 }

@@ -53,7 +53,10 @@ const POINTER_IDLE_MS = 3000;
 
 export function togglePresentationMode(stores: RunStores): void {
   const present = !pageStore.getState().present;
-  stores.view.setState({ panel: null, timeline: false });
+  // The steps of a counterexample are what is presented. In a lesson, they would cover the scene.
+  const keepsSteps =
+    stores.view.getState().panel === 'violation' && stores.lesson.getState().active === null;
+  stores.view.setState({ timeline: false, ...(!keepsSteps && { panel: null }) });
   pageStore.setState({ present, ...(present && { dialog: null }) });
   presentationStore.setState({ dark: false });
   void (present ? enterFullscreen() : exitFullscreen());

@@ -8,9 +8,6 @@ import type { TimelineColors } from '../../../render/timeline/timelineStyles';
 import { TimelinePainter } from '../../../render/timeline/timelinePainter';
 import { MessageHistogram } from '../../../scene/timeline/messageHistogram';
 import { CausalCone } from '../../../scene/timeline/causalCone';
-import type { CausalHighlight } from '../../../scene/timeline/causalCone';
-import { createStepHighlight } from '../../../scene/timeline/numberedSteps';
-import type { NumberedStep } from '../../../scene/timeline/numberedSteps';
 import type { TimelineHit, TimelineHitTolerance } from '../../../scene/timeline/timelineHitTest';
 import { hitTestTimeline } from '../../../scene/timeline/timelineHitTest';
 import { TimelineMessageIndex } from '../../../scene/timeline/messageIndex';
@@ -236,10 +233,7 @@ export class TimelineController {
     const key = this.getRenderKey(view);
     if (key !== this.key) {
       this.key = key;
-      const steps = this.getNumberedSteps();
-      const cone = this.getHighlight(steps);
-      this.picture = buildTimelineScene({ ...this.sources(), cone, steps }, view);
-      options.canvas.dataset['steps'] = String(steps.length);
+      this.picture = buildTimelineScene({ ...this.sources(), cone: this.getCausalCone() }, view);
       painter.paint(this.picture, options.colors(), this.scale);
       options.canvas.dataset['lines'] = String(this.picture.lines.length);
       options.canvas.dataset['loopMarks'] = this.picture.loop.map(({ name }) => name).join('');
@@ -294,27 +288,11 @@ export class TimelineController {
       view.message,
       view.selectedNode,
       event?.event,
-      this.getNumberedSteps().map((step) => step.event),
       cursor?.event,
       cursor?.lane,
       view.loop.fromUs,
       view.loop.toUs,
     ].join(' ');
-  }
-
-  private getNumberedSteps(): readonly NumberedStep[] {
-    const { explanation } = this.stores.timeline.getState();
-    const { revision, trace } = this.app.session;
-    if (explanation?.revision !== revision) return [];
-    return explanation.steps.filter(({ event }) => event < trace.length);
-  }
-
-  /** A selected event takes precedence over the steps of an explanation. */
-  private getHighlight(steps: readonly NumberedStep[]): CausalHighlight | null {
-    const cone = this.getCausalCone();
-    return cone !== null || steps.length === 0
-      ? cone
-      : createStepHighlight(this.app.session, steps);
   }
 
   private getCausalCone(): CausalCone | null {

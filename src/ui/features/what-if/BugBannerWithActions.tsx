@@ -9,7 +9,8 @@ import { useApp } from '../../state/context/appContext';
 import { BugBanner } from './BugBanner';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
 
-export function BugBannerWithActions(): ReactNode {
+/** `children` are more buttons. */
+export function BugBannerWithActions({ children }: { readonly children?: ReactNode }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   useStore(app.stores.player, (state) => state.opened);
@@ -19,6 +20,7 @@ export function BugBannerWithActions(): ReactNode {
   return (
     <BugBanner>
       <div className="bug-banner__actions">
+        {children}
         <Button
           variant="outlined"
           icon={Columns2}

@@ -13,6 +13,10 @@ function omitDescriptions(scenario: Scenario): Scenario {
   return setup;
 }
 
+/** Returns the open run's seed and faults for the correct algorithm. */
+export const getCorrectScenario = ({ session }: App): Scenario =>
+  switchBugOff(omitDescriptions(session.toScenario()));
+
 /** Restarts the run with the same seed and faults. A `bug` of null selects the correct algorithm. */
 export async function reopenWithBug(app: App, bug: BugDescription | null): Promise<void> {
   const scenario = omitDescriptions(app.session.toScenario());
@@ -31,7 +35,7 @@ export async function reopenWithBug(app: App, bug: BugDescription | null): Promi
  * opens paused at the violation.
  */
 export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
-  const scenario = switchBugOff(omitDescriptions(app.session.toScenario()));
+  const scenario = getCorrectScenario(app);
   const algorithm = await app.runAccess.load(scenario);
   if (algorithm === null) return;
   const { session, stores, controls } = app;

@@ -33,8 +33,21 @@ export function useMainApp(): App {
   return useComparison()?.own ?? app;
 }
 
+export const useIsCounterexample = (): boolean =>
+  useStore(useApp().mode, ({ kind }) => kind === 'counterexample');
+
 export const useIsEditorOpen = (): boolean =>
   useStore(useApp().mode, ({ kind }) => kind === 'program');
+
+/** True while a counterexample fills the page. Opening the timeline or another panel shows the usual layout. */
+export function useIsStoryShown(): boolean {
+  const { stores } = useApp();
+  const isAlone = useStore(
+    stores.view,
+    ({ panel, timeline }) => panel === 'violation' && !timeline,
+  );
+  return useIsCounterexample() && isAlone;
+}
 
 /** Returns a check that the same run is still open in the same mode, for use after loading something. */
 export function watchOpenRun({ session, mode }: App): () => boolean {

@@ -74,7 +74,7 @@ export function createModeStore<C extends ClosableComparison>(
     if (event.type === 'compare') stores.view.setState({ panel: null, timeline: false });
     const explained = event.type === 'explain' ? event : next !== mode && next;
     if (explained && 'property' in explained)
-      stores.view.setState({ panel: 'violation', explained: explained.property });
+      stores.view.setState({ panel: 'violation', explained: explained.property, timeline: false });
   };
   return {
     ...store,

@@ -14,7 +14,6 @@ export function resetRunState({ selection, acts, tool, time, timeline, view }: R
   clearPlaybackLoop(time);
   time.setState({ stopped: null, requestedTimelineWindow: null });
   clearTimelineEventReferences(timeline);
-  timeline.setState({ explanation: null });
   view.setState(({ panel, defaultPanel }) => ({
     zoom: null,
     panel: panel === 'violation' ? defaultPanel : panel,

@@ -93,10 +93,17 @@ export function createPlaybackControls({
     const current = pace === 'auto' ? getNearestSpeed(auto.msPerSecond, presets) : pace;
     stores.player.setState({ pace: getSpeed(current, presets) });
   };
+  const search = createSearchControls({ stores, session, player }, pauseAndMove);
+  const preferStory = (by: 1 | -1, move: () => void) => (): void =>
+    (stores.time.getState().moveByStep ?? move)(by);
   applyTimeUnit(session.scenario);
   return {
     changed,
-    ...createSearchControls({ stores, session, player }, pauseAndMove),
+    ...search,
+    storyForward: preferStory(1, search.storyForward),
+    storyBack: preferStory(-1, search.storyBack),
+    keyEventForward: preferStory(1, search.keyEventForward),
+    keyEventBack: preferStory(-1, search.keyEventBack),
     play: () => setPlaying(canPlay()),
     pause: () => setPlaying(false),
     toggle: () => setPlaying(!stores.player.getState().playing && canPlay()),

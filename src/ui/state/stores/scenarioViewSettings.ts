@@ -43,8 +43,7 @@ export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings 
     ...(messages !== 'focus' && { messages }),
     ...(node !== null && { select: node }),
     ...(panel === 'violation' && { explain: explained }),
-    // The explanation chooses the timeline's range itself.
-    ...(windowMs !== null && panel !== 'violation' && { windowMs }),
+    ...(windowMs !== null && { windowMs }),
     ...(Object.keys(positions).length > 0 && { seats: positions }),
   };
   return Object.keys(hints).length === 0 ? null : hints;

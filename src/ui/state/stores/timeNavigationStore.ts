@@ -45,6 +45,8 @@ export interface TimeNavigationState {
    * that it can stop at them.
    */
   readonly gate: Pick<Session, 'advanceTo'> | null;
+  /** While a counterexample's story is shown, the step controls move through its steps with this. */
+  readonly moveByStep: ((by: 1 | -1) => void) | null;
   readonly stopped: BreakpointHit | null;
   readonly sheet: PlaybackDialogId | null;
   /** The timeline's visible range, or null if the timeline is closed or not yet drawn. */
@@ -61,6 +63,7 @@ export function createTimeNavigationStore(): TimeNavigationStore {
   return createStore<TimeNavigationState>(() => ({
     loop: NO_LOOP,
     gate: null,
+    moveByStep: null,
     stopped: null,
     sheet: null,
     timelineWindow: null,

@@ -5,7 +5,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { TimelineMessageKind } from '../../../scene/timeline/messageClassifier';
-import type { NumberedStep } from '../../../scene/timeline/numberedSteps';
 import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
 import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
 
@@ -21,11 +20,6 @@ export interface TimelineState {
   readonly hidden: ReadonlySet<string>;
   /** The selected event, whose causes and effects are highlighted. */
   readonly event: TimelineLaneEvent | null;
-  /** The steps that led to a violation. They apply only while the run has this revision. */
-  readonly explanation: {
-    readonly revision: number;
-    readonly steps: readonly NumberedStep[];
-  } | null;
   /** The position of the keyboard cursor. */
   readonly cursor: TimelineLaneEvent | null;
   readonly pointed: TimelineHit | null;
@@ -53,7 +47,6 @@ export function createTimelineStore(): TimelineStore {
     preset: 'election',
     hidden: new Set<string>(),
     event: null,
-    explanation: null,
     cursor: null,
     pointed: null,
     hasKeyboardFocus: false,

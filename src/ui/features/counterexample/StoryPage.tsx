@@ -1,0 +1,131 @@
+/** The page of a counterexample: the cluster and the step controls in one half, and the steps in the other. */
+import { ArrowLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { Button } from '../../components/Button';
+import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
+import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { getAlgorithmName } from '../../state/context/algorithmName';
+import { useApp } from '../../state/context/appContext';
+import { pageStore } from '../../state/stores/globalUiStore';
+import type { PanelId } from '../../state/stores/runViewSettingsStore';
+import { ActionButton } from '../actions/ActionButton';
+import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
+import { ToastNotices } from '../notices/ToastNotices';
+import { ClusterStage } from '../stage/Stage';
+import { StageTextAlternative } from '../stage/StageTextAlternative';
+import { getBuggyOriginal } from './correctedRun';
+import { ExplanationSteps } from './ExplanationSteps';
+import { ExplanationSummary } from './ExplanationSummary';
+import { StepControls } from './StepControls';
+import { getMoment } from './story';
+import type { RunExplanation } from './useExplanation';
+import { useExplanation } from './useExplanation';
+import { useStoryPlayback } from './useStoryPlayback';
+import { useStoryPosition } from './useStoryPosition';
+import { VersionSwitch } from './VersionSwitch';
+import './storyPage.css';
+
+/** Returns a function that shows the usual layout, by default with its usual panel. */
+function useLeaveStory(): (panel?: PanelId) => void {
+  const { view } = useApp().stores;
+  return (panel) => {
+    view.setState(({ defaultPanel }) => ({ panel: panel ?? defaultPanel }));
+    closeDialogAndFocusCaption();
+  };
+}
+
+function TitleRow(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores, algorithms } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  const leave = useLeaveStory();
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The button that led here is gone.
+  useEffect(() => {
+    if (document.activeElement === document.body) heading.current?.focus();
+  }, []);
+  const bug = session.algorithm.bug ?? getBuggyOriginal(session)?.bug;
+  const name = getAlgorithmName(algorithms, session.scenario.algorithm);
+  return (
+    <div className="story__title">
+      {bug ? (
+        <ActionButton action="whatIf" label={t('story.toSwitches')} icon={ArrowLeft} />
+      ) : (
+        <Button label={t('story.toChecks')} icon={ArrowLeft} onPress={() => leave('checks')} />
+      )}
+      <h2 ref={heading} tabIndex={-1}>
+        {bug?.question ?? t('story.title', { name })}
+      </h2>
+      <ActionButton action="present" showLabel className="button--text" />
+      <ActionButton action="share" showLabel variant="outlined" />
+    </div>
+  );
+}
+
+function StoryParts({ explanation }: { readonly explanation: RunExplanation }): ReactNode {
+  const { t } = useTranslation();
+  const playing = useStore(useApp().stores.player, (state) => state.playing);
+  const leave = useLeaveStory();
+  const position = useStoryPosition(explanation);
+  useStoryPlayback(position);
+  const { current } = position;
+  const count = t('story.position', { number: current + 1, total: explanation.steps.length + 1 });
+  return (
+    <>
+      <div className="story__version">
+        <VersionSwitch violation={explanation.violation} />
+      </div>
+      <div className="story__bar card">
+        <StepControls {...position}>
+          <Button onPress={() => leave()}>{t('story.explore')}</Button>
+        </StepControls>
+      </div>
+      <section className="story__steps" aria-label={t('story.region')}>
+        <ExplanationSummary {...explanation} />
+        <div className="story__scroll">
+          <ExplanationSteps {...position} />
+        </div>
+      </section>
+      <ScreenReaderAnnouncer
+        text={current < 0 ? null : `${count}: ${getMoment(explanation, current).text}`}
+        playing={playing}
+      />
+    </>
+  );
+}
+
+function StoryContent(): ReactNode {
+  const explanation = useExplanation();
+  return explanation && <StoryParts explanation={explanation} />;
+}
+
+export function StoryPage(props: { readonly presentationControls: ReactNode }): ReactNode {
+  const messages = useStore(useApp().stores.view, (state) => state.messages);
+  const present = useStore(pageStore, (state) => state.present);
+  const leave = useLeaveStory();
+  return (
+    <div className="page page--story" data-messages={messages} data-present={present}>
+      <main className="story">
+        <TitleRow />
+        <div className="story__stage">
+          <SectionBoundary name="stage">
+            <ClusterStage />
+            <StageTextAlternative visible={false} />
+          </SectionBoundary>
+          <ErrorBoundary fallback={() => null}>
+            <ToastNotices />
+          </ErrorBoundary>
+        </div>
+        <SectionBoundary name="panel" onClose={() => leave()}>
+          <StoryContent />
+        </SectionBoundary>
+        <GlossaryCardHost />
+      </main>
+      {props.presentationControls}
+    </div>
+  );
+}
