@@ -1,4 +1,4 @@
-/** Tests "Try to break it" and the panel that explains a violation. */
+/** Tests "Try to break it" and the story that explains a violation. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { ExplanationPanel, SearchDialog, WhatIfPage } from '../support/counterexamplePageObject';
@@ -9,6 +9,75 @@ import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 3, seed: '1' };
+const VOTES_TWICE: Scenario = {
+  ...RAFT,
+  bug: 'votes-twice',
+  network: { delayMs: 5 },
+  untilMs: 50,
+  commands: [{ atMs: 1, do: 'timeout', node: ['n1', 'n3'] }],
+  view: { explain: 'R1' },
+};
+
+test('steps through a counterexample, with the bug and with the correct rule', async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const explanation = new ExplanationPanel(conclave);
+  const { position, currentStep } = explanation;
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await conclave.open(await createShareLink(VOTES_TWICE));
+  // A link without a position plays, and stops at the violation.
+  await expect(currentStep).toContainText(/^Violation .* were both elected/, { timeout: 30_000 });
+  const total = await explanation.steps.getByRole('listitem').count();
+  await expect(position).toHaveText(`Step ${total} of ${total}`);
+  await expect(explanation.markers).toHaveCount(total - 1);
+  await expect(explanation.arrows).toHaveCount(4);
+  expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(360);
+
+  // The last step and the violation are the same event.
+  await explanation.back.click();
+  await expect(position).toHaveText(`Step ${total - 1} of ${total}`);
+  await page.keyboard.press('ArrowLeft');
+  await expect(position).toHaveText(`Step ${total - 2} of ${total}`);
+  await explanation.next.click();
+  await expect(currentStep).toContainText('is elected leader');
+  await explanation.step(/has already voted for.* Bug/).click();
+  await expect(currentStep).toContainText('With the correct rule: A server votes once');
+
+  await explanation.withCorrectRule.click();
+  await expect(explanation.heading(/^No violation of property R1/)).toBeVisible();
+  await expect(explanation.step(/rejects .* already voted/).first()).toBeVisible();
+  await expect(explanation.step(/Bug/)).toHaveCount(0);
+  await explanation.withBug.click();
+  await expect(position).toHaveText(`Step ${total} of ${total}`);
+
+  await conclave.chooseFromMenu('Present');
+  await expect(page.getByRole('toolbar')).toBeAttached();
+  await page.keyboard.press('PageUp');
+  await expect(position).toHaveText(`Step ${total - 1} of ${total}`);
+});
+
+test('shows the steps beside a link’s timeline, and on a phone', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const explanation = new ExplanationPanel(conclave);
+  const { timeline } = new ModesPage(conclave);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await conclave.open(
+    await createShareLink({ ...VOTES_TWICE, view: { explain: 'R1', windowMs: [0, 20] } }),
+  );
+  await expect(timeline).toBeVisible();
+  await expect(conclave.details).toContainText('were both elected leader');
+  await explanation.next.click();
+  await expect(explanation.position).toHaveText(/^Step 1 of/);
+
+  await explanation.backToSteps.click();
+  await expect(timeline).toHaveCount(0);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await explanation.next.click();
+  await expect(explanation.position).toHaveText(/^Step 2 of/);
+  await expect(explanation.currentStep).toBeInViewport();
+  expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(300);
+  await explanation.replay.click();
+  await expect(explanation.position).toHaveText(/^Step 1 of/);
+});
 
 test(
   'explains the counterexample of a switch after a reload, and leaves none of it in the editor',
@@ -21,21 +90,25 @@ test(
     await whatIf.findCounterexample('What if a follower can vote twice in one term?');
     const heading = explanation.heading(/were both elected leader in term/);
     await expect(heading).toBeVisible({ timeout: 60_000 });
-    await expect(conclave.details).toContainText('With the correct rule: A server votes once');
+    await expect(explanation.currentStep).toContainText(
+      'With the correct rule: A server votes once',
+    );
     await explanation.showChangedRule('RV3');
     await expect(whatIf.addedLines).toContainText('unless this server is a follower');
-    await conclave.expectPlaying(false);
-    const violationEvent = await conclave.event();
+    const violationEvent = await explanation.readEvent();
 
     const secondVote = explanation.step(/has already voted for/);
     await secondVote.click();
-    await expect.poll(() => conclave.event()).toBeLessThan(violationEvent);
-    await conclave.waitForUrlPosition();
+    const voteEvent = await explanation.readEvent();
+    expect(voteEvent).toBeLessThan(violationEvent);
+    await expect
+      .poll(() => conclave.getLinkInUrl())
+      .toMatchObject({ at: { event: voteEvent }, document: { view: { explain: 'R1' } } });
     await page.reload();
     await expect(heading).toBeVisible();
     await expect(secondVote).toHaveAttribute('aria-current', 'step');
 
-    await whatIf.compareWithCorrect.click();
+    await explanation.sideBySide.click();
     await expect(modes.comparedClusters).toContainText([
       /R1 is violated.* were both elected/,
       'R1 holds',
@@ -47,7 +120,7 @@ test(
     await editor.open();
     await editor.code.press('ControlOrMeta+Enter');
     await expect.poll(() => conclave.getLinkInUrl()?.document['algorithm']).toBe('custom');
-    for (const gone of [conclave.details, whatIf.banner, modes.timeline])
+    for (const gone of [conclave.details, explanation.steps, whatIf.banner, modes.timeline])
       await expect(gone).toHaveCount(0);
     await modes.testsTab.click();
     expect(await modes.readTimeAxis()).toMatch(/\d m?s/);
@@ -68,11 +141,11 @@ test(
     await conclave.open(await createShareLink({ ...RAFT, algorithm: 'bully' }));
     await search.openFromChecks();
     await search.start(/^Two coordinators never coexist/, ['Network partition']);
-    await expect(conclave.details).toContainText('Expected violation', { timeout: 60_000 });
-    await expect(explanation.timelineDrawing).toHaveAttribute('data-steps', /^[1-9]/);
+    await expect(explanation.text).toContainText('Expected violation', { timeout: 60_000 });
+    await expect(explanation.markers.first()).toBeVisible();
 
     await explanation.backToChecks.click();
-    await expect(explanation.timelineDrawing).toHaveAttribute('data-steps', '0');
+    await expect(explanation.markers).toHaveCount(0);
     await explanation.openFromChecks.click();
     await expect(explanation.steps).toBeVisible();
     await page.keyboard.press('Control+z');

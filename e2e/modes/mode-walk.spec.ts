@@ -6,6 +6,7 @@ import type { BrowserContext } from 'playwright/test';
 import { RandomStream } from '../../src/lib/seededRandomStream';
 import { listSeeds } from '../../src/lib/testing/testDepth';
 import { DEFAULT_SCENARIO } from '../../src/ui/state/persistence/defaultScenario';
+import { ExplanationPanel } from '../support/counterexamplePageObject';
 import type { ModePart } from '../support/modesPageObject';
 import { LEFTOVER_NOTICE } from '../support/modesPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
@@ -73,22 +74,24 @@ async function expectOnlyOpenRun(tab: Tab): Promise<void> {
   if (tab.mode !== 'run' && tab.mode !== 'counterexample') return;
   await expect(async () => {
     const run = tab.linkedRun;
-    expect((await conclave.clock.innerText()).includes('delay')).toBe(run?.timing === 'textbook');
-    expect(await modes.whatIf.banner.count()).toBe(run?.bug === undefined ? 0 : 1);
+    // A story has its own times and its own mark for the bug.
+    const { story, steps, withBug } = new ExplanationPanel(conclave);
+    const [times, bugMark] = (await story.isVisible())
+      ? [steps.locator('time').first(), withBug]
+      : [conclave.clock, modes.whatIf.banner];
+    expect((await times.innerText()).includes('delay')).toBe(run?.timing === 'textbook');
+    expect(await bugMark.count()).toBe(run?.bug === undefined ? 0 : 1);
     expect(await modes.readTimeAxis()).not.toContain('min');
     expect(run?.untilMs).not.toBe(SCENE_END_MS);
     if (run !== null) expect(new URL(page.url()).search).toBe('');
   }).toPass({ timeout: 20_000 });
 }
 
-async function expectNoLeftovers(
-  { modes, conclave, mode }: Tab,
-  keepsTimeline: boolean,
-): Promise<void> {
+async function expectNoLeftovers({ modes, conclave }: Tab, keepsTimeline: boolean): Promise<void> {
   // Notifications time out, so waiting for this one to go would prove nothing.
   expect((await conclave.notices.allTextContents()).join()).not.toContain(LEFTOVER_NOTICE);
   await expect(modes.loopMarkers).toHaveCount(0);
-  if (!keepsTimeline && mode !== 'counterexample') await expect(modes.timeline).toHaveCount(0);
+  if (!keepsTimeline) await expect(modes.timeline).toHaveCount(0);
 }
 
 async function expectStoredWork({ modes, work }: Tab): Promise<void> {
@@ -144,6 +147,11 @@ class Walk {
     const from = tab.mode;
     const hasLeftovers = from === 'run' || from === 'counterexample';
     this.log.push(`${from}: ${name}`);
+    // A story has no Timeline button. With the timeline, it shows its steps in a panel.
+    if (await new ExplanationPanel(tab.conclave).story.isVisible()) {
+      await tab.modes.press('TLKEY');
+      await expect(tab.modes.timeline).toBeVisible();
+    }
     if (hasLeftovers) await tab.modes.addLeftovers();
     // The open run may still be waiting to be stored.
     const lastRuns = [

@@ -66,25 +66,55 @@ export class SearchDialog {
   }
 }
 
-/** The "How did this happen?" panel. */
+/** The explanation of a violation, on its own page or in the "How did this happen?" panel. */
 export class ExplanationPanel {
+  /** The page of a counterexample. It is absent while the run is explored. */
+  readonly story: Locator;
+  /** The summary and the steps. */
+  readonly text: Locator;
   readonly steps: Locator;
+  readonly currentStep: Locator;
+  /** "Step 5 of 8" */
+  readonly position: Locator;
+  readonly markers: Locator;
+  readonly arrows: Locator;
   readonly replay: Locator;
+  readonly back: Locator;
+  readonly next: Locator;
+  readonly explore: Locator;
+  readonly backToSteps: Locator;
   readonly backToChecks: Locator;
   readonly openFromChecks: Locator;
-  /** The timeline's drawing. Its `data-steps` is the number of steps that it marks. */
-  readonly timelineDrawing: Locator;
+  readonly withBug: Locator;
+  readonly withCorrectRule: Locator;
+  readonly sideBySide: Locator;
+  readonly cluster: Locator;
 
   constructor(readonly conclave: ConclavePage) {
-    this.steps = conclave.details.locator('.violation__steps');
-    this.replay = conclave.button('Replay from the start');
-    this.backToChecks = conclave.button('Checks');
+    const { page } = conclave;
+    this.story = page.locator('.story');
+    this.text = page.locator('.story__steps, .violation');
+    this.steps = page.getByRole('list', { name: 'Steps', exact: true });
+    this.currentStep = this.steps.locator('li:has([aria-current="step"])');
+    const controls = page.locator('.step-controls');
+    this.position = controls.getByRole('paragraph');
+    this.markers = page.locator('.sequence .sequence__marker');
+    this.arrows = page.locator('.sequence .sequence__arrow');
+    this.replay = controls.getByRole('button', { name: 'Replay' });
+    this.back = controls.getByRole('button', { name: 'Back' });
+    this.next = controls.getByRole('button', { name: 'Next' });
+    this.explore = conclave.button('Explore run');
+    this.backToSteps = conclave.button('Back to the steps');
+    this.backToChecks = conclave.button('Back to Checks');
     this.openFromChecks = conclave.button('How did this happen?').first();
-    this.timelineDrawing = conclave.page.locator('canvas[data-steps]');
+    this.withBug = conclave.button('With the bug');
+    this.withCorrectRule = conclave.button('With the correct rule');
+    this.sideBySide = conclave.button('Side by side');
+    this.cluster = page.locator('.stage-frame');
   }
 
   heading(name: RegExp): Locator {
-    return this.conclave.details.getByRole('heading', { name });
+    return this.text.getByRole('heading', { name });
   }
 
   step(name: RegExp): Locator {
@@ -92,6 +122,15 @@ export class ExplanationPanel {
   }
 
   async showChangedRule(id: string): Promise<void> {
-    await this.conclave.details.getByText(`Pseudocode of the changed rule (${id})`).click();
+    await this.currentStep.getByText(`Pseudocode of rule ${id}`).click();
+  }
+
+  /** Reads the playhead's event in the usual layout, and returns to the story. */
+  async readEvent(): Promise<number> {
+    await this.explore.click();
+    await this.conclave.expectPlaying(false);
+    const event = await this.conclave.event();
+    await this.backToSteps.click();
+    return event;
   }
 }

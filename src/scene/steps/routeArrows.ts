@@ -78,7 +78,7 @@ export function routeArrows(arrows: readonly DiagramArrow[], grid: DiagramGrid):
     const drop = isReply ? Math.min(BETWEEN_STEPS_PX - 2, Math.abs(trackX - fromX)) : 0;
     const turn: Point = [fromX + Math.sign(trackX - fromX) * drop, fromY + drop];
     const side = Math.sign(trackX - toX);
-    const tipX = toX + side * (MARKER_RADIUS_PX + 1);
+    const tipX = toX + side * (MARKER_RADIUS_PX + 2);
     const baseX = tipX + side * HEAD_PX;
     const endX = toX + side * Math.min(Math.abs(baseX - toX), Math.abs(trackX - toX));
     const start: Point = [fromX, fromY];

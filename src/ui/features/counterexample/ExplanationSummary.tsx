@@ -10,6 +10,9 @@ import { Conclusions } from './ProgramSteps';
 import type { RunExplanation } from './useExplanation';
 import './explanation.css';
 
+/** A longer heading gets a smaller font. */
+const LONG_HEADING_LENGTH = 100;
+
 function Verdict({ violation }: { readonly violation: FoundViolation }): ReactNode {
   const { t } = useTranslation();
   const { algorithm } = useApp().session;
@@ -30,9 +33,10 @@ function Verdict({ violation }: { readonly violation: FoundViolation }): ReactNo
 export function ExplanationSummary({ property, violation, cause }: RunExplanation): ReactNode {
   const { t } = useTranslation();
   const isCorrected = getBuggyOriginal(useApp().session) !== undefined;
+  const heading = violation?.explanation ?? t('violation.none', { property });
   return (
     <div className="violation__summary">
-      <h3>{violation?.explanation ?? t('violation.none', { property })}</h3>
+      <h3 data-long={heading.length > LONG_HEADING_LENGTH}>{heading}</h3>
       <p className="violation__aside">
         {violation && <GlossaryText text={t('violation.property', { ...violation })} />}{' '}
         {isCorrected && t('violation.sameFaults')}

@@ -87,7 +87,7 @@ function Marker({ diagram, steps, current, grid, row }: SequenceDiagramProps & {
       data-status={after}
       transform={`translate(${lane < 0 ? width / 2 : getLaneX(grid, lane)} ${grid.rowYs[row]})`}
     >
-      {row === current && renderShape(4, 'sequence__halo')}
+      {row === current && renderShape(3.5, 'sequence__halo')}
       {renderShape(0)}
       {after === 'down' && before !== 'down' ? (
         <path className="sequence__cross" d={CROSS} />

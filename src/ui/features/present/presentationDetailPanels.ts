@@ -21,7 +21,7 @@ export function getOpenPresentationPanel({
   view,
 }: Pick<RunStores, 'view'>): PresentationPanelId | null {
   const { panel, timeline } = view.getState();
-  return panel !== null ? 'why' : timeline ? 'timeline' : null;
+  return panel !== null && panel !== 'violation' ? 'why' : timeline ? 'timeline' : null;
 }
 
 export function togglePresentationPanel(
