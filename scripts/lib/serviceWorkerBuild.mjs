@@ -8,7 +8,7 @@ import { ROOT } from './project.mjs';
 
 /** The editor and the sandbox for users' programs are large and most visitors never need them, so they are cached only on first use. */
 const ON_DEMAND =
-  /^assets\/(ProgramEditor|loadProgram|\w+Interpreter|checkJavaScript|transpileProgram|emscripten-module|ffi-|module-)/;
+  /^assets\/(CodePage|loadProgram|\w+Interpreter|checkJavaScript|transpileProgram|emscripten-module|ffi-|module-)/;
 
 async function buildServiceWorker() {
   const built = await build({

@@ -1,4 +1,4 @@
-/** Texts for the editor in which users write their own algorithm. */
+/** Texts for the Code page, on which users write their own algorithm. */
 export const programEditorTexts = {
   'editor.title': 'Program editor',
   'editor.code': 'Source code. To leave the editor, press Escape and then Tab.',
@@ -11,13 +11,20 @@ export const programEditorTexts = {
   'editor.runTip': 'Run the program with the current nodes, seed and faults',
   'editor.running': 'Starting…',
   'editor.notStarted': 'The program did not start. The editor shows the error.',
-  'editor.close': 'Close the editor',
-  'editor.showCluster': 'Cluster',
+  'editor.runFirst': 'Press Run to see your program on a cluster.',
+  'editor.openInSimulate': 'Open in Simulate',
+  'editor.panes': 'View',
+  'editor.pane.instructions': 'Instructions',
+  'editor.pane.code': 'Code',
+  'editor.pane.run': 'Cluster',
+  'editor.changes': 'State changes',
+  'editor.saved': 'Saved in this browser',
+  'editor.unsaved': 'Not saved',
+  'editor.rename': 'Rename',
   'editor.name': 'File name',
   'editor.language': 'Language',
-  'editor.writeIn': 'Write in {{language}}',
-  'editor.onlyLanguage': 'This assignment allows only {{language}}.',
-  'editor.keptDraft': '{{name}} stays in the File menu.',
+  'editor.onlyLanguage': 'This assignment allows only one language',
+  'editor.keptDraft': '{{name}} stays in the file menu.',
   'editor.recognized.python': 'This code is Python, so the draft is now {{name}}.',
   'editor.recognized.javascript': 'This code is JavaScript, so the draft is now {{name}}.',
   'editor.file': 'File',
@@ -27,7 +34,6 @@ export const programEditorTexts = {
   'editor.example.echo-election': 'Example: Echo election',
   'editor.example.bully': 'Example: Bully',
   'editor.example.raft-election': 'Example: Raft election',
-  'editor.solutions': 'For the assignments that you passed',
   'editor.thisProgram': 'This program',
   'editor.open': 'Open a file…',
   'editor.download': 'Download',
@@ -42,9 +48,9 @@ export const programEditorTexts = {
   'editor.fileFailed': '{{name}} could not be opened. {{why}}',
   'editor.tooLong': 'A program can have at most {{limit}} characters.',
   'editor.forked':
-    'Another tab changed this draft, so your version was saved as {{name}}. Both are in the File menu.',
+    'Another tab changed this draft, so your version was saved as {{name}}. Both are in the file menu.',
   'editor.autosaved':
-    'Drafts are saved in this browser as you type. To get a file, choose File, then Download.',
+    'Drafts are saved in this browser as you type. To get a file, choose Download in the file menu.',
   'editor.notSaved':
     'This browser cannot save your draft, because its storage is full or blocked. Download the program to keep it.',
   'editor.status.current': 'The cluster is running this code.',
@@ -54,7 +60,9 @@ export const programEditorTexts = {
   'editor.dropped_other': 'Removed {{count}} faults that do not apply to this program.',
   'editor.goToLine': 'Go to line {{line}}',
   'editor.goToEvent': 'Go to the event at {{time}}',
-  'editor.tools': 'Output and help',
+  'editor.tab.failedRun': 'Failed run',
+  'editor.tab.state': 'State',
+  'editor.tab.events': 'Events',
   'editor.tab.console': 'Console',
   'editor.tab.api': 'API',
   'editor.console.empty':

@@ -26,14 +26,15 @@ import { TimelineDock, TimelineTab } from './TimelineDock';
 import { LazyBoundary } from '../components/LazyBoundary';
 import {
   LazyBugBanner,
+  LazyCodePage,
   LazyDialogHost,
   LazyExploreBanner,
   LazyPresentationToolbar,
   LazyComparisonPage,
   LazyLearnPage,
-  LazyProgramEditor,
   LazyStoryPage,
   LazyTeachPage,
+  LazyViolationPanel,
 } from './lazyComponents';
 import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
 import { Tooltips } from '../components/Tooltips';
@@ -46,7 +47,7 @@ import type { IndexView } from '../lib/pageUrl';
 import { RunToolbar } from './RunToolbar';
 import { TopBar } from './TopBar';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
-import { closeProgramEditor, openProgramEditor } from '../state/actions/editorActions';
+import { openProgramEditor } from '../state/actions/editorActions';
 
 export function MainPage(): ReactNode {
   const app = useApp();
@@ -55,6 +56,8 @@ export function MainPage(): ReactNode {
   const index = useStore(pageStore, (state) => (loadError === null ? state.index : null));
   const isCompared = comparison !== null && loadError === null && index === null;
   const isStory = useIsStoryShown() && loadError === null;
+  const isPresenting = useStore(pageStore, (state) => state.present);
+  const isCode = useIsEditorOpen() && loadError === null && !isPresenting;
   return (
     <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
       <AppContext value={isCompared ? comparison.combinedApp : app}>
@@ -75,6 +78,8 @@ export function MainPage(): ReactNode {
             <LazyBoundary>
               <LazyStoryPage presentationControls={<PresentationControls />} />
             </LazyBoundary>
+          ) : isCode ? (
+            <CodePageSlot />
           ) : (
             <SingleRunLayout trouble={loadError} />
           )}
@@ -128,7 +133,7 @@ function SingleRunLayout({
           </SectionBoundary>
         )}
       </main>
-      <ProgramEditorSlot />
+      <EditCodeButton />
       {loadError === null && (
         <>
           <LessonPanelSlot />
@@ -137,22 +142,31 @@ function SingleRunLayout({
         </>
       )}
       {loadError === null && (
-        <section className="page__time" aria-label={t('app.time')}>
-          <SectionBoundary name="transport">
-            <PlaybackBar
-              leaderBar={
-                <SectionBoundary name="strip">
-                  <LeaderBar />
-                </SectionBoundary>
-              }
-            >
-              <TimelineTab />
-              <DetailsPanelTab />
-            </PlaybackBar>
-          </SectionBoundary>
-        </section>
+        <Playback>
+          <TimelineTab />
+          <DetailsPanelTab />
+        </Playback>
       )}
     </PageLayout>
+  );
+}
+
+function Playback({ children }: { readonly children?: ReactNode }): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <section className="page__time" aria-label={t('app.time')}>
+      <SectionBoundary name="transport">
+        <PlaybackBar
+          leaderBar={
+            <SectionBoundary name="strip">
+              <LeaderBar />
+            </SectionBoundary>
+          }
+        >
+          {children}
+        </PlaybackBar>
+      </SectionBoundary>
+    </section>
   );
 }
 
@@ -191,29 +205,32 @@ function PresentationControls(): ReactNode {
   );
 }
 
-function ProgramEditorSlot(): ReactNode {
-  const { t } = useTranslation();
-  const app = useApp();
-  const { session, stores } = app;
-  useStore(stores.player, (state) => state.opened);
-  if (!useIsEditorOpen())
-    return (
-      session.scenario.program !== undefined && (
-        <Button
-          variant="outlined"
-          className="page__edit-code"
-          onPress={() => openProgramEditor(app)}
-        >
-          {t('editor.showCode')}
-        </Button>
-      )
-    );
+function CodePageSlot(): ReactNode {
   return (
-    <SectionBoundary name="panel" onClose={() => closeProgramEditor(app)}>
+    <SectionBoundary name="trouble">
       <LazyBoundary>
-        <LazyProgramEditor />
+        <LazyCodePage
+          cluster={<ClusterView />}
+          caption={<CaptionAndActions />}
+          playback={<Playback />}
+          details={<DetailsPanelDock />}
+          timeline={<TimelineDock />}
+          Violation={LazyViolationPanel}
+        />
       </LazyBoundary>
     </SectionBoundary>
+  );
+}
+
+function EditCodeButton(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  useStore(app.stores.player, (state) => state.opened);
+  if (app.session.scenario.program === undefined) return null;
+  return (
+    <Button variant="outlined" className="page__edit-code" onPress={() => openProgramEditor(app)}>
+      {t('editor.showCode')}
+    </Button>
   );
 }
 
@@ -224,18 +241,26 @@ function BannerSlot({ hasBug }: { readonly hasBug: boolean }): ReactNode {
   );
 }
 
+function ClusterView(): ReactNode {
+  const { session, stores } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  return (
+    <div className="page__stage">
+      <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
+        <ClusterStage banner={<BannerSlot hasBug={session.algorithm.bug !== undefined} />} />
+        <SafeTextAlternative />
+      </SectionBoundary>
+    </div>
+  );
+}
+
 /** The cluster view with its caption, panels and timeline. */
 function Cluster(): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
   return (
     <>
-      <div className="page__stage">
-        <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
-          <ClusterStage banner={<BannerSlot hasBug={session.algorithm.bug !== undefined} />} />
-          <SafeTextAlternative />
-        </SectionBoundary>
-      </div>
+      <ClusterView />
       <div className="caption-row">
         <SectionBoundary name="caption">
           <CaptionAndActions />

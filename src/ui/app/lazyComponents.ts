@@ -42,9 +42,7 @@ const loaders = {
 /** The speaker notes window is a separate page. */
 export const loadSpeakerNotesPage = () => import('../features/present/PresenterNotesPage');
 
-export const LazyProgramEditor = createLazyComponent(
-  async () => (await loadProgramEditor()).ProgramEditor,
-);
+export const LazyCodePage = createLazyComponent(async () => (await loadProgramEditor()).CodePage);
 export const LazyLearnPage = createLazyComponent(async () => (await loaders.learn()).LearnPage);
 export const LazyTeachPage = createLazyComponent(async () => (await loaders.teach()).TeachPage);
 export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);

@@ -24,7 +24,7 @@ export const syntaxStore = createStore<SourceCheck & { readonly source: string }
   warnings: [],
 }));
 
-/** By draft ID, so that the undo history and the cursor outlive the panel. */
+/** By draft ID, so that the undo history and the cursor outlive the Code page. */
 const savedStates = new Map<string, EditorState>();
 
 function restoreOrCreateState(label: string): EditorState {

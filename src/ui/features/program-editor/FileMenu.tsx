@@ -1,15 +1,17 @@
-/** The editor's File menu: examples, opening and downloading files, and the saved drafts. */
-import { ChevronDown, Download, FolderOpen, Trash2 } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { useRef, useState } from 'react';
+/** The menu under the draft's name: its language and name, opening and downloading files, and the saved drafts. */
+import { ChevronDown, Download, FolderOpen, Pencil, Trash2 } from 'lucide-react';
+import type { KeyboardEvent, ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { LANGUAGE_NAMES, PROGRAM_LANGUAGES } from '../../../lib/programLanguage';
 import { PYTHON_STUB } from '../../../programs/examples';
-import type { ExampleId } from '../../../programs/examples';
-import { Button } from '../../components/Button';
 import { FileInput } from '../../components/FileInput';
-import { MenuChoices, MenuItem, MenuPopover, MenuSection } from '../../components/Menu';
+import { DropdownButton, MenuChoices, MenuItem, MenuSection } from '../../components/Menu';
 import { downloadText } from '../../lib/download';
 import { useApp } from '../../state/context/appContext';
+import { assignmentStore } from './assignmentStore';
 import {
   deleteDraft,
   draftStore,
@@ -18,28 +20,41 @@ import {
   openExample,
   openSource,
   selectDraft,
+  updateDraft,
 } from './draftStore';
-import { listEarnedSolutions } from './exampleSolutions';
 import { SHARED_NAME, downloadDraft, openProgram } from './programFiles';
-import { useDraftLanguage } from './useDraftLanguage';
+import { switchLanguage } from './switchLanguage';
 
-function ExampleItem({ id }: { readonly id: ExampleId }): ReactNode {
-  const { t } = useTranslation();
-  const language = useDraftLanguage();
-  return <MenuItem label={t(`editor.example.${id}`)} onAction={() => openExample(id, language)} />;
+interface ItemsProps {
+  readonly onOpenFile: () => void;
+  readonly onRename: () => void;
 }
 
-function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): ReactNode {
+function FileMenuItems({ onOpenFile, onRename }: ItemsProps): ReactNode {
   const { t, i18n } = useTranslation();
-  const { program } = useApp().session.scenario;
+  const app = useApp();
+  const { program } = app.session.scenario;
   const { draft: current } = draftStore.getState();
-  const solutions = listEarnedSolutions();
+  const language = getDraftLanguage(current);
+  const only = assignmentStore.getState().choice?.assignment.language;
   const drafts = listDrafts();
   const dates = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
   return (
     <>
+      <MenuChoices
+        label={t(only === undefined ? 'editor.language' : 'editor.onlyLanguage')}
+        choices={(only === undefined ? PROGRAM_LANGUAGES : [only]).map((id) => ({
+          id,
+          label: LANGUAGE_NAMES[id],
+        }))}
+        selected={language}
+        onSelect={(id) => switchLanguage(app, id)}
+      />
       <MenuSection label={t('editor.new')}>
-        <ExampleItem id="template" />
+        <MenuItem
+          label={t('editor.example.template')}
+          onAction={() => openExample('template', language)}
+        />
         <MenuItem label={t('editor.open')} icon={FolderOpen} onAction={onOpenFile} />
         {program !== undefined && program !== current.source && (
           <MenuItem
@@ -49,8 +64,9 @@ function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): Rea
         )}
       </MenuSection>
       <MenuSection label={t('editor.thisProgram')}>
+        <MenuItem label={t('editor.rename')} icon={Pencil} onAction={onRename} />
         <MenuItem label={t('editor.download')} icon={Download} onAction={downloadDraft} />
-        {getDraftLanguage(current) === 'python' && (
+        {language === 'python' && (
           <MenuItem
             label={t('editor.downloadStub')}
             icon={Download}
@@ -70,40 +86,62 @@ function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): Rea
           onSelect={(id) => selectDraft(drafts.find((draft) => draft.id === id) ?? current)}
         />
       )}
-      {solutions.length > 0 && (
-        <MenuSection label={t('editor.solutions')}>
-          {solutions.map((id) => (
-            <ExampleItem key={id} id={id} />
-          ))}
-        </MenuSection>
-      )}
     </>
+  );
+}
+
+/** Enter or leaving the field saves the name, and Escape keeps the old one. */
+function NameField({ name, onDone }: { name: string; onDone: () => void }): ReactNode {
+  const { t } = useTranslation();
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.select(), []);
+  const finishByKey = (event: KeyboardEvent<HTMLInputElement>): void => {
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
+    event.preventDefault();
+    if (event.key === 'Escape') event.currentTarget.value = name;
+    flushSync(() => field.current?.blur());
+    document.querySelector<HTMLElement>('.code-toolbar__file')?.focus();
+  };
+  return (
+    <input
+      ref={field}
+      className="field"
+      aria-label={t('editor.name')}
+      defaultValue={name}
+      maxLength={80}
+      spellCheck={false}
+      onKeyDown={finishByKey}
+      onBlur={({ target: { value } }) => {
+        if (value.trim() !== '' && value !== name) updateDraft({ name: value.trim() });
+        onDone();
+      }}
+    />
   );
 }
 
 export function FileMenu(): ReactNode {
   const { t } = useTranslation();
-  const trigger = useRef<HTMLButtonElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  const [isOpen, setOpen] = useState(false);
+  const name = useStore(draftStore, ({ draft }) => draft.name);
+  const [isRenaming, setRenaming] = useState(false);
+  const label = t('editor.file');
+  if (isRenaming) return <NameField name={name} onDone={() => setRenaming(false)} />;
   return (
     <>
-      <Button
-        ref={trigger}
-        className="editor__file"
-        label={t('editor.file')}
-        opensMenu
-        expanded={isOpen}
-        onPress={() => setOpen(!isOpen)}
+      <DropdownButton
+        className="code-toolbar__file"
+        label={label}
+        aria-label={`${label}: ${name}`}
+        items={
+          <FileMenuItems
+            onOpenFile={() => picker.current?.click()}
+            onRename={() => setRenaming(true)}
+          />
+        }
       >
-        {t('editor.file')}
+        <span>{name}</span>
         <ChevronDown size={16} aria-hidden />
-      </Button>
-      {isOpen && (
-        <MenuPopover label={t('editor.file')} triggerRef={trigger} onClose={() => setOpen(false)}>
-          <FileMenuItems onOpenFile={() => picker.current?.click()} />
-        </MenuPopover>
-      )}
+      </DropdownButton>
       <FileInput
         ref={picker}
         label={t('editor.open')}

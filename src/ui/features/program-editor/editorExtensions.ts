@@ -142,7 +142,7 @@ export function createExtensions({
     EditorView.lineWrapping,
     hangingIndent,
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-    // The panel handles Ctrl+Enter, and the page opens dropped files.
+    // The Code page handles Ctrl+Enter, and the app opens dropped files.
     Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => true, shift: () => true }])),
     EditorView.domEventHandlers({
       drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),

@@ -20,14 +20,14 @@ const theme = EditorView.theme({
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
   '.cm-content': { caretColor: 'var(--ink)' },
   '.cm-gutters': { border: 'none', color: 'var(--muted)', backgroundColor: 'var(--surface)' },
-  '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 0.75em' },
+  '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 1.5em' },
   '.cm-line': {
     borderLeft: '3px solid transparent',
     paddingLeft: 'calc(6px + var(--hang))',
     textIndent: 'calc(-1 * var(--hang))',
   },
-  '.cm-line.cm-handler': { borderColor: 'var(--blue)', backgroundColor: 'var(--ground)' },
-  '.cm-line.cm-warning': { borderColor: 'var(--lead-rim)', backgroundColor: 'var(--lead-soft)' },
+  '.cm-line.cm-handler': { borderColor: 'var(--lead)', backgroundColor: 'var(--lead-soft)' },
+  '.cm-line.cm-warning': { borderLeft: '3px dotted var(--ink)', backgroundColor: 'var(--raised)' },
   '.cm-line.cm-error': { borderColor: 'var(--alarm)', backgroundColor: 'var(--alarm-soft)' },
   // The default underline is a data URL, which the Content Security Policy blocks.
   '.cm-lintRange.cm-lintRange-error': {

@@ -1,6 +1,8 @@
 /** Opens the run of a failed test. */
+import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { TestFailure } from '../../../assignments/types';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
@@ -13,9 +15,17 @@ interface OpenedFailure {
   readonly revision: number;
 }
 
-export const openedFailureStore = createStore<{ readonly opened: OpenedFailure | null }>(() => ({
+const openedFailureStore = createStore<{ readonly opened: OpenedFailure | null }>(() => ({
   opened: null,
 }));
+
+/** Returns the test failure whose run is open. */
+export function useOpenedFailure(): TestFailure | null {
+  const { session } = useApp();
+  useSessionTick();
+  const { opened } = useStore(openedFailureStore);
+  return opened?.revision === session.revision ? opened.failure : null;
+}
 
 /** Resolves to false if the run could not be opened, which a notice then explains. */
 export async function openFailure(
@@ -25,7 +35,6 @@ export async function openFailure(
 ): Promise<boolean> {
   const { session, runAccess } = app;
   if (failure.scenario === null) return false;
-  // Without its view settings, the run does not open the explanation panel, which would hide the tests.
   const { view, ...scenario } = failure.scenario;
   approveProgram(draft.source);
   // Keeps the editor on the tested draft, even if its code has changed since the tests.

@@ -4,15 +4,16 @@ import { showNotice } from '../../state/stores/noticeStore';
 import { CODE_FRAGMENT } from '../../lib/pageUrl';
 import type { App } from '../../state/context/appContext';
 
-export const loadProgramEditor = () => import('./ProgramEditor');
+export const loadProgramEditor = () => import('./CodePage');
 
 /** Shows source text, a program file or an assignment file in the editor, without running it. */
 export function openInProgramEditor(app: App, program: File | string): void {
   loadProgramEditor()
     .then(async ({ openInEditor }) => {
-      // The error page of a program that the user declined to run stays, and so does its link.
-      if (pageStore.getState().loadError !== null) app.mode.send({ type: 'openEditor' });
-      else if (app.mode.getState().kind !== 'program') await app.modes.followLink(CODE_FRAGMENT);
+      // Source text comes from a program that the user declined to run, whose error page must give way.
+      const isCovered = typeof program === 'string' || pageStore.getState().loadError !== null;
+      if (isCovered || app.mode.getState().kind !== 'program')
+        await app.modes.followLink(CODE_FRAGMENT);
       else pageStore.setState({ dialog: null });
       return openInEditor(program);
     })

@@ -12,6 +12,7 @@ import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeS
 import { listAssignments, selectAssignment } from './assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
+import { showPane } from './codeLayoutStore';
 import {
   draftStore,
   getDraftLanguage,
@@ -125,6 +126,12 @@ export async function runDraft(app: App, options: RunDraftOptions = {}): Promise
   } finally {
     runStore.setState({ isStarting: false });
   }
+}
+
+/** What the Run button does. On a phone, an error keeps the code in view. */
+export async function runAndShowDraft(app: App): Promise<void> {
+  const hasStarted = await runDraft(app);
+  showPane(hasStarted && app.session.ended?.programError === undefined ? 'run' : 'code');
 }
 
 /** Returns the ID of the draft from which a program was run, or which has the same source. */

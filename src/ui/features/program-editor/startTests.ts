@@ -1,20 +1,32 @@
 /** What the Run tests button and its shortcut do. */
 import type { App } from '../../state/context/appContext';
 import { assignmentStore } from './assignmentStore';
+import { showInstructions } from './codeLayoutStore';
 import { draftStore } from './draftStore';
-import { selectEditorTab } from './editorTabStore';
+import { openFailure } from './openFailure';
 import { runDraft } from './runDraft';
-import { runTests, stopTests } from './testRunStore';
+import { chooseTest, runTests, stopTests } from './testRunStore';
+import type { TestRun } from './testRunStore';
+
+function showFirstFailure(app: App, run: TestRun): void {
+  for (const [index, result] of run.results.entries()) {
+    if (typeof result === 'string' || result.passed) continue;
+    chooseTest(index);
+    // The user may have gone on to other code in the meantime.
+    if (draftStore.getState().draft.source === run.draft.source) void openFailure(app, result, run);
+    return;
+  }
+}
 
 /** Also applies changed code to the cluster, so that the cluster, its errors and share links match the results. */
 export function startTests(app: App): void {
-  // The inspector takes the place of the tabs.
+  // The inspector takes the place of the instructions.
   app.stores.view.setState({ panel: null });
-  selectEditorTab('tests');
+  showInstructions('tests');
   const { choice } = assignmentStore.getState();
   if (choice === null) return;
   app.controls.pause();
-  runTests(choice);
+  runTests(choice, (run) => showFirstFailure(app, run));
   app.mode.onLeave(stopTests);
   if (app.session.scenario.program !== draftStore.getState().draft.source) void runDraft(app);
 }

@@ -23,7 +23,22 @@ export interface TestRun {
   readonly error: string | null;
 }
 
-export const testRunStore = createStore<{ readonly run: TestRun | null }>(() => ({ run: null }));
+export type TestStatus = 'passed' | 'failed' | 'running' | 'waiting';
+
+interface TestRunState {
+  readonly run: TestRun | null;
+  /** The index of the test whose details are shown. */
+  readonly chosen: number | null;
+}
+
+export const testRunStore = createStore<TestRunState>(() => ({ run: null, chosen: null }));
+
+export const chooseTest = (chosen: number | null): void => testRunStore.setState({ chosen });
+
+export function getTestStatus(run: TestRun | null, index: number): TestStatus {
+  const result = run?.results[index] ?? 'waiting';
+  return typeof result === 'string' ? result : result.passed ? 'passed' : 'failed';
+}
 
 let stopWorkers = (): void => undefined;
 
@@ -40,8 +55,8 @@ export function stopTests(): void {
   }));
 }
 
-/** Calling this is the user's consent to run the draft. */
-export function runTests(choice: AssignmentChoice): void {
+/** Calling this is the user's consent to run the draft. `onEnd` is not called if the tests are canceled. */
+export function runTests(choice: AssignmentChoice, onEnd: (run: TestRun) => void): void {
   stopWorkers();
   const workers = createDedicatedWorkers();
   stopWorkers = () => workers.stop();
@@ -50,7 +65,12 @@ export function runTests(choice: AssignmentChoice): void {
   const results = assignment.tests.map(() => 'waiting' as const);
   testRunStore.setState({
     run: { choice, draft, results, progress: {}, isRunning: true, error: null },
+    chosen: null,
   });
+  const end = (): void => {
+    stopTests();
+    onEnd(testRunStore.getState().run!);
+  };
   const report = (test: number, result: TestResult | 'running'): void =>
     updateRun((run) => ({ results: run.results.with(test, result) }));
 
@@ -92,10 +112,10 @@ export function runTests(choice: AssignmentChoice): void {
         if (error instanceof ProgramError) report(test, failWithoutRun(name, error.details));
         else updateRun(() => ({ error: (error as Error).message }));
         // A program that hangs would keep each remaining test waiting for the watchdog too.
-        return stopTests();
+        return end();
       }
     }
-    if (testRunStore.getState().run?.results.includes('running') === false) stopTests();
+    if (testRunStore.getState().run?.results.includes('running') === false) end();
   };
   for (let worker = 0; worker < Math.min(workers.count, results.length); worker++)
     void work(worker);
@@ -103,5 +123,7 @@ export function runTests(choice: AssignmentChoice): void {
 
 // Without their assignment, running tests would have no Cancel button.
 assignmentStore.subscribe(({ choice }) => {
-  if (choice?.reference !== testRunStore.getState().run?.choice.reference) stopTests();
+  if (choice?.reference === testRunStore.getState().run?.choice.reference) return;
+  stopTests();
+  chooseTest(null);
 });

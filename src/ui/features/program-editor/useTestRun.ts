@@ -8,7 +8,6 @@ import type { TestRun } from './testRunStore';
 
 interface ShownTestRun {
   readonly run: TestRun | null;
-  readonly finished: number;
   readonly isOutdated: boolean;
   readonly summary: string;
 }
@@ -19,7 +18,7 @@ export function useTestRun(): ShownTestRun {
   const { run } = useStore(testRunStore);
   const isOutdated = useStore(draftStore, ({ draft }) => draft.source !== run?.draft.source);
   if (run === null || run.choice.reference !== choice?.reference)
-    return { run: null, finished: 0, isOutdated: false, summary: t('assignment.summary.none') };
+    return { run: null, isOutdated: false, summary: t('assignment.summary.none') };
   const results = run.results.filter((result) => typeof result !== 'string');
   const [finished, total] = [results.length, run.results.length];
   const passed = results.filter((result) => result.passed).length;
@@ -27,5 +26,5 @@ export function useTestRun(): ShownTestRun {
   const counts = { finished, total, passed, failed: finished - passed, left: total - finished };
   const text = t(`assignment.summary.${run.isRunning ? 'running' : ending}`, counts);
   const summary = isOutdated ? t('assignment.summary.outdated', { text }) : text;
-  return { run, finished, isOutdated, summary };
+  return { run, isOutdated, summary };
 }

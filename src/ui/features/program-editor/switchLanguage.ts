@@ -1,16 +1,11 @@
 /** Chooses the language. Code is never translated or overwritten, so this opens the draft in the other language. */
-import type { ReactNode } from 'react';
-import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
-import { LANGUAGE_NAMES, PROGRAM_LANGUAGES, recognizeLanguage } from '../../../lib/programLanguage';
+import { recognizeLanguage } from '../../../lib/programLanguage';
 import type { ProgramLanguage } from '../../../lib/programLanguage';
-import { Segmented } from '../../components/Segmented';
 import { writeLocalStorage } from '../../lib/browserStorage';
-import { useApp } from '../../state/context/appContext';
 import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
 import { assignmentStore, isStarter } from './assignmentStore';
-import { chooseAssignment } from './AssignmentTab';
+import { chooseAssignment } from './chooseAssignment';
 import {
   draftStore,
   findExampleId,
@@ -21,9 +16,8 @@ import {
   selectDraft,
   updateDraft,
 } from './draftStore';
-import { useDraftLanguage } from './useDraftLanguage';
 
-function switchLanguage(app: App, language: ProgramLanguage): void {
+export function switchLanguage(app: App, language: ProgramLanguage): void {
   const { draft } = draftStore.getState();
   const { choice } = assignmentStore.getState();
   // An unedited template is not stored, so it cannot tell the next visit.
@@ -42,26 +36,4 @@ function switchLanguage(app: App, language: ProgramLanguage): void {
   const isOwnWork = example === undefined && (choice === null || !isStarter(choice, draft));
   if (isOwnWork && listDrafts().some(({ id }) => id === draft.id))
     showNotice({ key: 'editor.keptDraft', values: { name: draft.name }, tone: 'info', way: null });
-}
-
-export function LanguageSwitch(): ReactNode {
-  const { t } = useTranslation();
-  const app = useApp();
-  const current = useDraftLanguage();
-  const only = useStore(assignmentStore).choice?.assignment.language;
-  const reason =
-    only === undefined ? null : t('editor.onlyLanguage', { language: LANGUAGE_NAMES[only] });
-  return (
-    <Segmented
-      label={t('editor.language')}
-      segments={PROGRAM_LANGUAGES.map((id) => ({
-        id,
-        label: LANGUAGE_NAMES[id],
-        tip: t('editor.writeIn', { language: LANGUAGE_NAMES[id] }),
-        disabledReason: id === only ? null : reason,
-      }))}
-      selected={current}
-      onSelect={(language) => switchLanguage(app, language)}
-    />
-  );
 }

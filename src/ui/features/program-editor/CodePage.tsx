@@ -1,0 +1,86 @@
+/** The page on which users write their own algorithm: the instructions, the editor and the run, side by side. */
+import type { KeyboardEvent, ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { assignmentTexts } from '../../../i18n/en/assignment';
+import { programEditorTexts } from '../../../i18n/en/programEditor';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { useApp } from '../../state/context/appContext';
+import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
+import { showNotice } from '../../state/stores/noticeStore';
+import { ScenarioHintNotifier } from '../notices/ScenarioHintNotifier';
+import { ToastNotices } from '../notices/ToastNotices';
+import { openAssignmentFile, openLinkedAssignment } from './chooseAssignment';
+import { codeLayoutStore, showPane } from './codeLayoutStore';
+import { CodeToolbar } from './CodeToolbar';
+import { draftStore } from './draftStore';
+import { EditorPane } from './EditorPane';
+import { InstructionsPane } from './InstructionsPane';
+import { downloadDraft, openProgram } from './programFiles';
+import { followProgram, runAndShowDraft } from './runDraft';
+import { RunPane } from './RunPane';
+import type { RunPaneProps } from './RunPane';
+import { startTests } from './startTests';
+import { useRevealRun } from './useRevealRun';
+import './codePage.css';
+
+export { UnappliedCodeWarning } from './UnappliedCodeWarning';
+
+registerUiTranslations({ ...programEditorTexts, ...assignmentTexts });
+
+/** Opens source text, a program file or an assignment file, and runs nothing. */
+export function openInEditor(content: File | string): Promise<void> {
+  if (typeof content !== 'string' && !PROGRAM_EXTENSION.test(content.name))
+    return openAssignmentFile(content);
+  showPane('code');
+  return openProgram(content);
+}
+
+interface Props extends RunPaneProps {
+  /** The inspector and the timeline, which show themselves when a shortcut or Search opens them. */
+  readonly details: ReactNode;
+  readonly timeline: ReactNode;
+}
+
+export function CodePage({ details, timeline, ...runParts }: Props): ReactNode {
+  const app = useApp();
+  const { session, stores } = app;
+  useStore(stores.player, (state) => state.opened);
+  const { program, name, watch } = session.scenario;
+  const pane = useStore(codeLayoutStore, (state) => state.pane);
+  const isExplaining = useStore(stores.view, ({ panel }) => panel === 'violation');
+  const linked = useStore(linkedAssignmentStore);
+  useEffect(() => {
+    if (session.scenario.program !== undefined) showPane('code');
+  }, [session]);
+  useEffect(() => openLinkedAssignment(app), [app, linked]);
+  useEffect(() => followProgram(program, name), [program, name]);
+  useRevealRun();
+
+  const handleKey = (event: KeyboardEvent): void => {
+    if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
+    event.preventDefault();
+    if (event.key === 'Enter' && event.shiftKey) startTests(app);
+    else if (event.key === 'Enter') void runAndShowDraft(app);
+    else if (!draftStore.getState().isSaved) downloadDraft();
+    else showNotice({ key: 'editor.autosaved', values: {}, tone: 'info', way: null });
+  };
+  return (
+    <main className="code-page" data-pane={pane} onKeyDownCapture={handleKey}>
+      <CodeToolbar />
+      <InstructionsPane />
+      <div className="code-page__middle">
+        <EditorPane />
+        {program !== undefined && timeline}
+      </div>
+      <SectionBoundary name="stage">
+        <RunPane {...runParts} />
+      </SectionBoundary>
+      {program !== undefined && !isExplaining && details}
+      {program !== undefined && watch !== undefined && <ScenarioHintNotifier />}
+      <ToastNotices />
+    </main>
+  );
+}

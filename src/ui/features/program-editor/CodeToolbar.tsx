@@ -1,0 +1,87 @@
+/** The toolbar of the Code page. */
+import { ListChecks, Play, Square } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { Button } from '../../components/Button';
+import { Segmented } from '../../components/Segmented';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { ActionButton } from '../actions/ActionButton';
+import { AssignmentMenu } from './AssignmentMenu';
+import { assignmentStore } from './assignmentStore';
+import { codeLayoutStore, showPane } from './codeLayoutStore';
+import type { PaneId } from './codeLayoutStore';
+import { draftStore } from './draftStore';
+import { FileMenu } from './FileMenu';
+import { findDraftId, runAndShowDraft, runStore } from './runDraft';
+import { startTests } from './startTests';
+import { stopTests } from './testRunStore';
+import { useTestRun } from './useTestRun';
+
+const RUN_SHORTCUT = formatShortcut({ keys: ['$mod+Enter'] });
+const TEST_SHORTCUT = formatShortcut({ keys: ['$mod+Shift+Enter'] });
+
+/** Chooses among the panes that share a column. */
+function PaneSwitch({ panes }: { readonly panes: readonly PaneId[] }): ReactNode {
+  const { t } = useTranslation();
+  const { pane } = useStore(codeLayoutStore);
+  return (
+    <div className="code-toolbar__panes" data-count={panes.length}>
+      <Segmented
+        label={t('editor.panes')}
+        segments={panes.map((id) => ({ id, label: t(`editor.pane.${id}`) }))}
+        selected={panes.includes(pane) ? pane : 'run'}
+        onSelect={showPane}
+      />
+    </div>
+  );
+}
+
+export function CodeToolbar(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  useSessionTick();
+  const { program } = app.session.scenario;
+  const { draft, isSaved } = useStore(draftStore);
+  const { isStarting } = useStore(runStore);
+  const hasTests = useStore(assignmentStore).choice !== null;
+  const isTesting = useTestRun().run?.isRunning === true;
+  const isOwnRun = findDraftId(program) === draft.id;
+  const status = program === draft.source ? 'current' : isOwnRun ? 'changed' : 'other';
+  return (
+    <section className="code-toolbar" aria-label={t('title.toolbar')}>
+      <AssignmentMenu />
+      <FileMenu />
+      <p className="code-toolbar__status">
+        <span>{t(isSaved ? 'editor.saved' : 'editor.unsaved')}</span>{' '}
+        <span>{t(isStarting ? 'editor.running' : `editor.status.${status}`)}</span>
+      </p>
+      <PaneSwitch panes={['instructions', 'run']} />
+      <PaneSwitch panes={['instructions', 'code', 'run']} />
+      <div className="code-toolbar__actions">
+        <ActionButton action="share" showLabel className="code-toolbar__share" />
+        <Button
+          variant={hasTests ? 'outlined' : 'primary'}
+          label={t('editor.runTip')}
+          icon={Play}
+          shortcut={RUN_SHORTCUT}
+          onPress={() => void runAndShowDraft(app)}
+        >
+          {t('editor.run')}
+        </Button>
+        {hasTests && (
+          <Button
+            variant="primary"
+            className="code-toolbar__test"
+            icon={isTesting ? Square : ListChecks}
+            {...(!isTesting && { shortcut: TEST_SHORTCUT })}
+            onPress={isTesting ? stopTests : () => startTests(app)}
+          >
+            {t(isTesting ? 'assignment.cancel' : 'assignment.runTests')}
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,23 @@
+/** The variables that the current step changed. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Chip } from '../../components/Chip';
+import { useApp } from '../../state/context/appContext';
+import { useCaptionEventDetails } from '../inspector/useEventDetails';
+import { diffVariables, getChangedVariables } from '../inspector/variableDiff';
+
+export function StateChanges(): ReactNode {
+  const { t } = useTranslation();
+  const { presentation } = useApp().session.algorithm;
+  const step = useCaptionEventDetails();
+  const variables = step?.after ? diffVariables(presentation, step.after, step.before) : [];
+  return (
+    <ul className="state-changes" aria-label={t('editor.changes')}>
+      {getChangedVariables(variables).map(({ name, was, value }) => (
+        <li key={name}>
+          <Chip tone="highlight">{`${name}: ${was} → ${value}`}</Chip>
+        </li>
+      ))}
+    </ul>
+  );
+}

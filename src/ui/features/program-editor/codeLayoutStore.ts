@@ -1,0 +1,26 @@
+/** The selected tabs of the Code page, and the pane that it shows when there is no room for all three. */
+import { createStore } from 'zustand/vanilla';
+
+export type PaneId = 'instructions' | 'code' | 'run';
+export type InstructionsTab = 'task' | 'tests' | 'api' | 'tutorial';
+export type RunTab = 'run' | 'state' | 'events' | 'console';
+
+interface CodeLayout {
+  readonly pane: PaneId;
+  readonly instructionsTab: InstructionsTab;
+  readonly runTab: RunTab;
+}
+
+export const codeLayoutStore = createStore<CodeLayout>(() => ({
+  pane: 'instructions',
+  instructionsTab: 'task',
+  runTab: 'run',
+}));
+
+export const showPane = (pane: PaneId): void => codeLayoutStore.setState({ pane });
+
+export const showInstructions = (instructionsTab: InstructionsTab): void =>
+  codeLayoutStore.setState({ pane: 'instructions', instructionsTab });
+
+export const showRunTab = (runTab: RunTab): void =>
+  codeLayoutStore.setState({ pane: 'run', runTab });
