@@ -226,6 +226,7 @@ test(
       `export default { init: () => ({ leader: null }), onMessage: {}, // A comment
     onStart(state, node) { console.log('start'); if (node.id === 3) throw 'failed'; } };`,
     );
+    await editor.openTab('Console');
     await editor.consoleLine('n1 start').click();
     await expect(editor.error).toContainText('failed');
     await expectNoAxeViolations(page, 'console');
@@ -237,10 +238,11 @@ test(
     await expect(recipient.dialog).toBeVisible();
     await expectNoAxeViolations(recipient.page, 'consent');
     await recipient.page.close();
-    await editor.chooseAssignment('ring');
+    await editor.openTab('Run');
+    await editor.chooseAssignment('Ring election');
     await expectNoAxeViolations(page, 'assignment');
     await editor.runTests.click();
-    await expect(editor.panel).toContainText(/passed, \d failed/, { timeout: 60_000 });
+    await expect(editor.testSummary).toHaveText(/^\d of 7 tests passed/, { timeout: 60_000 });
     await expectNoAxeViolations(page, 'tests');
   },
 );

@@ -1,7 +1,6 @@
 /** The steps of the random walk. Each one acts as a user would, and says which mode it must lead to. */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
-import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
 import { ErrorPage } from '../support/errorPageObject';
@@ -217,11 +216,14 @@ export const STEPS: { readonly [name: string]: Step } = {
     isPossible: (tab) => tab.mode !== 'program',
     run: async (tab) => {
       await setUrlFragment(tab.page, '#assignment=bully');
-      await expect(new ProgramEditorPage(tab.page).panel).toContainText('Bully election');
+      const editor = new ProgramEditorPage(tab.page);
+      await expect(editor.assignmentMenu).toHaveText('Bully election');
       // An unchanged starter runs by itself, once the sandbox has loaded.
       const stored = Object.values(await tab.modes.readStorage());
       if (!stored.some((one) => one.includes('"assignment":"bully"') && one.includes('note-')))
-        await expect(getAlgorithmPicker(tab.page)).toContainText('Program', { timeout: 30_000 });
+        await expect(editor.panel).toContainText('The cluster is running this code.', {
+          timeout: 30_000,
+        });
       await tab.waitForUrlWrites();
       expect(new URL(tab.page.url()).hash).toBe('#assignment=bully');
       return 'program';

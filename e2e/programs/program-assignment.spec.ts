@@ -1,4 +1,4 @@
-/** Solving an assignment in the editor. */
+/** Solving an assignment on the Code page. */
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
@@ -27,36 +27,39 @@ test(
   FULL,
   async ({ page, context }) => {
     const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-    const summary = editor.testSummary('Ring election');
+    const summary = editor.testSummary;
     await editor.openAssignment('ring');
     await expect(editor.panel).toContainText('Every node learns the result');
 
     await editor.replaceCode(createRing('state.leader = id;'));
     await editor.runTests.click();
-    await expect(summary).toContainText(/\d failed/, { timeout: 30_000 });
+    await expect(summary).toHaveText(/^[0-6] of 7 tests passed$/, { timeout: 30_000 });
     const failed = editor.failedTest('Three nodes');
-    await expect(failed).toContainText('before it could have heard from');
     await editor.showFailedRun('Three nodes');
+    await expect(failed).toContainText('before it could have heard from');
     await expect(editor.handlerLines.first()).toContainText('ELECTION(state');
-    await expect(failed).toContainText('How did this happen?');
-    await expect(failed).toContainText(
+    await expect(editor.stateChanges).toHaveText(/^leader: – → \d$/);
+    await editor.runPane.getByText('How did this happen?').click();
+    await expect(editor.runPane).toContainText(
       /receives ELECTION \{id: \d\}.*Changes leader: null → \d \(line 7\)/,
     );
 
     await editor.replaceCode(createRing('state.missing.field;'));
     await editor.runTests.click();
-    await expect(summary).toContainText(/\d failed$/, { timeout: 30_000 });
+    await expect(summary).toHaveText(/^[0-6] of 7 tests passed$/, { timeout: 30_000 });
     await editor.showFailedRun('Three nodes');
     await expect(editor.error).toContainText('Line 7');
-    expect(await editor.listExamples()).toEqual([]);
+    await expect(editor.solutions).toHaveCount(0);
 
     await editor.replaceCode(createRing(''));
     await expect(summary).toContainText('outdated');
     await editor.runTestsByKeyboard();
-    await expect(summary).toContainText(/all \d+ tests passed$/, { timeout: 30_000 });
+    await expect(summary).toContainText(/All \d+ tests passed$/, { timeout: 30_000 });
     await expect(editor.error).toBeHidden();
     await conclave.expectLeader('24');
-    expect(await editor.listExamples()).toEqual(['Example: Chang-Roberts']);
+    await expect(editor.solutions).toHaveText(['Example: Chang-Roberts']);
+    expect(await editor.listExamples()).toEqual([]);
+    await expect(editor.panel.getByRole('navigation').getByRole('link').first()).toBeVisible();
 
     await editor.replaceCode(createRing('/* latest */'));
     const share = new SharePage(conclave);
@@ -71,12 +74,43 @@ test(
     const recipient = new ProgramEditorPage(await context.newPage());
     await recipient.page.goto(url);
     await recipient.consent.run.click();
-    await expect(recipient.panel).toContainText('Ring election: not tested yet');
-    await recipient.chooseAssignment('bully');
+    await expect(recipient.assignmentMenu).toHaveText('Ring election');
+    await recipient.openTab('Tests');
+    await expect(recipient.testSummary).toHaveText('Not tested yet');
+    await recipient.chooseAssignment('Bully election');
     await expect(recipient.panel).toContainText('The editor kept shared-program.js');
     await expect(recipient.code).toContainText('/* latest */');
   },
 );
+
+test('a laptop shows the tests, 30 lines and the failed run side by side', async ({ page }) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await editor.openAssignment('ring');
+  await editor.replaceCode(createRing('state.leader = id;') + '\n// More'.repeat(30));
+  await editor.runTestsByKeyboard();
+  await expect(editor.runPane.getByRole('tab', { name: 'Failed run' })).toBeVisible({
+    timeout: 30_000,
+  });
+  await expect(editor.failedTest('Three nodes')).toContainText('Expected');
+  expect(await editor.countVisibleLines()).toBeGreaterThanOrEqual(30);
+  for (const part of [editor.testSummary, conclave.stage])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  const cluster = (await conclave.stage.boundingBox())!;
+  expect(Math.min(cluster.width, cluster.height)).toBeGreaterThanOrEqual(360);
+
+  await expect(editor.runPane).toContainText(/Step (\d+) of \1/);
+  await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(editor.runPane).not.toContainText(/Step (\d+) of \1/);
+  await expect(editor.handlerLines).toContainText(['init:', 'onStart(state']);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(conclave.stage).toBeHidden();
+  await editor.showFailedRun('Three nodes');
+  await expect(conclave.stage).toBeInViewport({ ratio: 1 });
+  await editor.showPane('Code');
+  await expect(editor.code).toBeVisible();
+});
 
 /** Unlike the example, it keeps a list of the neighbors that it waits for, and floods the result. */
 const ECHO = `function hear(state, node, from) {
@@ -110,7 +144,7 @@ test('the echo election runs on a graph, and passes its tests', FULL, async ({ p
   await editor.openAssignment('echo-election');
   await editor.replaceCode(ECHO);
   await editor.runTestsByKeyboard();
-  await expect(editor.testSummary('Echo election')).toContainText(/all \d+ tests passed$/, {
+  await expect(editor.testSummary).toContainText(/All \d+ tests passed$/, {
     timeout: 60_000,
   });
   await new ConclavePage(page).expectLeader('17');
@@ -122,12 +156,12 @@ test(
   async ({ page }) => {
     const editor = new ProgramEditorPage(page);
     await editor.openAssignment('raft-election');
-    await editor.chooseAssignment('');
+    await editor.chooseAssignment('No assignment');
     expect(await editor.listExamples()).toEqual([]);
 
     await editor.openBugHunt();
     await expect(editor.code).toContainText('with one bug');
-    await expect(editor.testSummary('Raft leader election')).toBeVisible();
+    await expect(editor.assignmentMenu).toHaveText('Raft leader election');
 
     const goal = { expect: { when: 'seated', node: 'n9' }, forMs: 100, text: 'n9 wins.' };
     await editor.openAssignmentFile({

@@ -3,6 +3,7 @@ import type { Page } from 'playwright/test';
 import { ENGINE_VERSION } from '../../src/engine/runSpec';
 import { encodeShareLink } from '../../src/scenario/shareLink';
 import { ConclavePage } from '../support/conclavePageObject';
+import { ModesPage } from '../support/modesPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { fillStorage, reloadWithPrompt } from '../support/storageHelpers';
@@ -29,7 +30,7 @@ function createLink(program: string): string {
 function recordDownloads(page: Page): readonly string[] {
   const urls: string[] = [];
   page.on('request', (request) => {
-    if (/assets\/(ProgramEditor|loadProgram|\w+Interpreter|emscripten)/.test(request.url()))
+    if (/assets\/(CodePage|loadProgram|\w+Interpreter|emscripten)/.test(request.url()))
       urls.push(request.url());
   });
   return urls;
@@ -46,6 +47,7 @@ test(
       createProgram("state.leader = Math.max(...node.all); console.log('I am', node.id);"),
     );
     await conclave.expectLeader('n5');
+    await editor.openTab('Console');
     await editor.consoleLine('I am 5').click();
     await expect(editor.handlerLines.nth(1)).toContainText('state.leader');
     const { event } = await conclave.waitForUrlPosition();
@@ -70,6 +72,35 @@ test(
   },
 );
 
+test('Code shows only a program’s run, answers shortcuts, and hands the run to Simulate', async ({
+  page,
+}) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  const modes = new ModesPage(conclave);
+  await conclave.open();
+  await editor.open();
+  await expect(editor.runPane).toContainText('Press Run');
+  await expect(conclave.stage).toHaveCount(0);
+  await modes.runCommand('Your actions');
+  await expect(conclave.notices).toContainText('Press Run');
+
+  await editor.chooseFromFileMenu('Rename');
+  await expect(editor.panel.getByRole('textbox', { name: 'File name' })).toBeFocused();
+  await page.keyboard.type('mine.js\n');
+  await expect(editor.fileMenu).toHaveText('mine.js');
+  await expect(editor.fileMenu).toBeFocused();
+
+  await editor.run(createProgram('state.leader = 2;'));
+  await conclave.expectLeader('n2');
+  await editor.openTab('State');
+  await expect(editor.runPane.getByRole('tabpanel')).toContainText('leader');
+  await modes.runCommand('Your actions');
+  await expect(conclave.details).toBeVisible();
+  await editor.openInSimulate.click();
+  await conclave.expectPage('Simulate');
+  await conclave.expectLeader('n2');
+});
+
 test('the embed links to the full page, where a program can be declined', async ({ page }) => {
   const editor = new ProgramEditorPage(page);
   const downloads = recordDownloads(page);
@@ -78,6 +109,11 @@ test('the embed links to the full page, where a program can be declined', async 
   await editor.consent.cancel.click();
   await expect(editor.declinedNotice).toBeVisible();
   expect(downloads).toEqual([]);
+
+  await page.reload();
+  await editor.consent.edit.click();
+  await editor.expectSource('for (;;);');
+  await expect(editor.runPane).toContainText('Press Run');
 });
 
 // The sandbox's unit tests cover the other errors. These depend on the browser's stack, memory and threads.
@@ -173,6 +209,8 @@ test(
     await editor.open();
     await editor.replaceCode(source);
     await expect(editor.error).toContainText('cannot save your draft');
+    expect(await reloadWithPrompt(page)).toBe(true);
+    await conclave.goToPage('Simulate');
     expect(await reloadWithPrompt(page)).toBe(true);
     await expect(conclave.stage).toBeVisible();
     await expect(editor.panel).toBeHidden();

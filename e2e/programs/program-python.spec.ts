@@ -18,7 +18,7 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await editor.code.press('ControlOrMeta+End');
   await page.keyboard.insertText('// My note');
 
-  await editor.language('Python').click();
+  await editor.chooseLanguage('Python');
   await expect(editor.code).toContainText('class Ring(Node):');
   await expect(editor.panel).toContainText('self.leader is None until');
   await editor.code.press('ControlOrMeta+End');
@@ -35,12 +35,12 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await page.keyboard.type('\nnext_line');
   await expect(editor.code).toContainText(/self\.id\s+next_line/, { useInnerText: true });
 
-  await editor.language('JavaScript').click();
+  await editor.chooseLanguage('JavaScript');
   await expect(editor.code).toContainText('// My note');
   await editor.run(
     SOLUTION.replace('self.leader = self.id', 'self.leader = self.id; print("I won")'),
   );
-  await expect(editor.language('Python')).toHaveAttribute('aria-pressed', 'true');
+  await expect(editor.fileMenu).toHaveText(/\.py$/);
   await conclave.expectLeader('24');
   await editor.openTab('Console');
   await editor.consoleLine('I won').click();
@@ -48,7 +48,7 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   const { event } = await conclave.waitForUrlPosition();
   const link = page.url();
   await editor.runTests.click();
-  await expect(editor.testSummary('Ring election')).toContainText('all 7 tests passed', {
+  await expect(editor.testSummary).toContainText('All 7 tests passed', {
     timeout: 60_000,
   });
 

@@ -22,7 +22,6 @@ export class ModesPage {
   /** The name and the verdict above each compared cluster. */
   readonly comparedClusters: Locator;
   readonly comparedNames: Locator;
-  readonly closeEditor: Locator;
   readonly closeLessonEditor: Locator;
   readonly overviewTab: Locator;
   readonly testsTab: Locator;
@@ -38,7 +37,6 @@ export class ModesPage {
     this.exitComparison = new ComparisonPage(conclave).exit;
     this.comparedClusters = page.locator('.compare__head');
     this.comparedNames = this.comparedClusters.getByRole('heading', { level: 2 });
-    this.closeEditor = conclave.button('Close the editor');
     this.closeLessonEditor = conclave.button('Close the editor and keep the lesson');
     this.overviewTab = conclave.details.getByRole('tab', { name: 'Overview' });
     const editor = new ProgramEditorPage(page).panel;

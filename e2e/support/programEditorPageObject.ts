@@ -1,12 +1,23 @@
-/** The program editor, as tests use it. */
+/** The Code page, as tests use it. */
 import type { Locator, Page } from 'playwright/test';
 import { expect } from './playwrightFixtures';
-import { chooseAlgorithm } from './algorithmPicker';
+import { CommandPalettePage } from './commandPalettePageObject';
 import { ConclavePage } from './conclavePageObject';
+import { clearFocus } from './keyboardFocus';
+
+type TabName = 'Task' | 'Tests' | 'API' | 'Tutorial' | 'Run' | 'State' | 'Events' | 'Console';
 
 export class ProgramEditorPage {
   readonly panel: Locator;
   readonly code: Locator;
+  readonly assignmentMenu: Locator;
+  readonly fileMenu: Locator;
+  readonly testSummary: Locator;
+  /** The buttons that open the example solutions of a passed assignment. */
+  readonly solutions: Locator;
+  readonly runPane: Locator;
+  readonly stateChanges: Locator;
+  readonly openInSimulate: Locator;
   readonly error: Locator;
   /** The lines of the handler that ran last. */
   readonly handlerLines: Locator;
@@ -20,7 +31,14 @@ export class ProgramEditorPage {
   readonly updateShareLink: Locator;
 
   constructor(readonly page: Page) {
-    this.panel = page.getByRole('complementary', { name: 'Program editor' });
+    this.panel = page.getByRole('main').filter({ has: page.locator('.code-toolbar') });
+    this.assignmentMenu = this.panel.getByRole('button', { name: /^Assignment: / });
+    this.fileMenu = this.panel.getByRole('button', { name: /^File: / });
+    this.testSummary = this.panel.locator('.tests__summary');
+    this.solutions = this.panel.getByRole('button', { name: /^Example: / });
+    this.runPane = this.panel.getByRole('region', { name: 'Cluster', exact: true });
+    this.stateChanges = this.panel.getByRole('list', { name: 'State changes' });
+    this.openInSimulate = this.panel.getByRole('button', { name: 'Open in Simulate' });
     this.code = this.panel.getByRole('textbox', { name: 'Source code' });
     this.error = this.panel.locator('.editor__error');
     this.handlerLines = this.panel.locator('.cm-handler');
@@ -38,7 +56,7 @@ export class ProgramEditorPage {
   }
 
   async open(): Promise<void> {
-    await chooseAlgorithm(this.page, 'Write your own algorithm…');
+    await new ConclavePage(this.page).goToPage('Code');
     await expect(this.code).toBeVisible();
   }
 
@@ -50,26 +68,40 @@ export class ProgramEditorPage {
     });
   }
 
-  language(name: 'JavaScript' | 'Python'): Locator {
-    return this.panel.getByRole('button', { name, exact: true });
+  async chooseLanguage(name: 'JavaScript' | 'Python'): Promise<void> {
+    await this.chooseFromFileMenu(name);
+  }
+
+  /** Switches between the panes of a narrow page. */
+  async showPane(name: 'Instructions' | 'Code' | 'Cluster'): Promise<void> {
+    await this.panel
+      .getByRole('group', { name: 'View', exact: true })
+      .getByRole('button', { name })
+      .click();
+  }
+
+  /** Returns the number of lines that are completely in view. */
+  countVisibleLines(): Promise<number> {
+    return this.panel.locator('.cm-scroller').evaluate((scroller) => {
+      const { top, bottom } = scroller.getBoundingClientRect();
+      const lines = [...scroller.querySelectorAll('.cm-line')];
+      return lines
+        .map((line) => line.getBoundingClientRect())
+        .filter((line) => line.top >= top && line.bottom <= Math.min(bottom, innerHeight)).length;
+    });
   }
 
   completion(name: string): Locator {
     return this.panel.getByRole('option', { name });
   }
 
-  async openTab(name: 'Console' | 'API' | 'Tutorial' | 'Assignment' | 'Tests'): Promise<void> {
+  async openTab(name: TabName): Promise<void> {
     await this.panel.getByRole('tab', { name }).click();
   }
 
-  async chooseAssignment(id: string): Promise<void> {
-    await this.openTab('Assignment');
-    await this.panel.getByRole('combobox', { name: 'Assignment' }).selectOption(id);
-  }
-
-  /** Finds the assignment's title with the number of tests that pass. */
-  testSummary(title: string): Locator {
-    return this.panel.getByRole('button', { name: `${title}:` });
+  async chooseAssignment(title: string): Promise<void> {
+    await this.assignmentMenu.click();
+    await this.page.getByRole('menuitemradio', { name: title }).click();
   }
 
   failedTest(title: string): Locator {
@@ -77,7 +109,10 @@ export class ProgramEditorPage {
   }
 
   async showFailedRun(title: string): Promise<void> {
-    await this.failedTest(title).getByRole('button', { name: 'Show the run' }).click();
+    const test = this.failedTest(title);
+    const name = test.getByRole('button', { name: title });
+    if ((await name.getAttribute('aria-expanded')) === 'false') await name.click();
+    await test.getByRole('button', { name: 'Show the run' }).click();
   }
 
   async runTestsByKeyboard(): Promise<void> {
@@ -91,7 +126,8 @@ export class ProgramEditorPage {
   /** Opens the dialog that runs the program with many seeds, and starts it. */
   async runManyTimes(): Promise<void> {
     const conclave = new ConclavePage(this.page);
-    await conclave.chooseFromMenu('Run many times');
+    await clearFocus(this.page);
+    await new CommandPalettePage(conclave).run('Run many times');
     await conclave.dialog.getByRole('button', { name: /^Run/ }).first().click();
   }
 
@@ -118,9 +154,9 @@ export class ProgramEditorPage {
     await expect(this.code.locator('.cm-line')).toHaveText(source.split('\n'));
   }
 
-  /** Returns the examples that the File menu offers. */
+  /** Returns the examples that the file menu offers. */
   async listExamples(): Promise<readonly string[]> {
-    await this.panel.getByRole('button', { name: 'File', exact: true }).click();
+    await this.fileMenu.click();
     const items = this.page.getByRole('menuitem');
     await expect(items.first()).toBeVisible();
     const examples = await items.filter({ hasText: 'Example' }).allInnerTexts();
@@ -134,10 +170,11 @@ export class ProgramEditorPage {
   }
 
   async openAssignmentFile(document: object): Promise<void> {
-    await this.openTab('Assignment');
-    const file = { name: 'lab.json', mimeType: 'application/json' };
+    const chooser = this.page.waitForEvent('filechooser');
+    await this.assignmentMenu.click();
+    await this.page.getByRole('menuitem', { name: 'Open an assignment file' }).click();
     const buffer = Buffer.from(JSON.stringify(document));
-    await this.panel.locator('.assignment input[type=file]').setInputFiles({ ...file, buffer });
+    await (await chooser).setFiles({ name: 'lab.json', mimeType: 'application/json', buffer });
   }
 
   async openProgramFile(name: string, buffer: Buffer): Promise<void> {
@@ -147,7 +184,7 @@ export class ProgramEditorPage {
   }
 
   async chooseFromFileMenu(name: string): Promise<void> {
-    await this.panel.getByRole('button', { name: 'File', exact: true }).click();
+    await this.fileMenu.click();
     await this.page.getByRole('menu').getByText(name).click();
   }
 }
