@@ -116,7 +116,6 @@ function SingleRunLayout({
 }: {
   readonly trouble: LoadError | null;
 }): ReactNode {
-  const { t } = useTranslation();
   return (
     <PageLayout>
       {loadError === null && (
