@@ -7,7 +7,7 @@ export const PANEL_NAMES = ['Overview', 'Why', 'Node', 'Events', 'Checks'] as co
 export type PanelName = (typeof PANEL_NAMES)[number];
 
 const CONTROLS =
-  'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [role=combobox], [role=switch]';
+  'button, a[href], input, textarea, summary, [role=button], [role=slider], [role=combobox], [role=switch]';
 
 export const getNoticeButton = ({ notices }: ConclavePage, name: string): Locator =>
   notices.getByRole('button', { name, exact: true });

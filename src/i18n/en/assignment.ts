@@ -49,9 +49,5 @@ export const assignmentTexts = {
   'assignment.expected': 'Expected',
   'assignment.showRun': 'Show the run',
   'assignment.replay': 'Replay with the current code',
-  'assignment.back': 'Back',
-  'assignment.next': 'Next',
-  'assignment.step': 'Step {{number}} of {{total}}',
-  'assignment.noStep': 'There are no more steps.',
   'assignment.steps': 'How did this happen?',
 } as const;

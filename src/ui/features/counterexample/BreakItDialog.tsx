@@ -18,6 +18,7 @@ import { counterexampleTexts } from '../../../i18n/en/counterexample';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
+import { ProgressBar } from '../../components/ProgressBar';
 import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
 import type { SearchStatus } from './searchStore';
@@ -196,9 +197,9 @@ function SearchStatusText({ status }: { readonly status: SearchStatus }): ReactN
     <div className="break-it__status">
       <div role="status">{describeOutcome()}</div>
       {status.is === 'running' && (
-        <progress
-          aria-label={t('breakIt.progress')}
-          {...(isCounting && { value: progress.runs, max: progress.maxRuns })}
+        <ProgressBar
+          label={t('breakIt.progress')}
+          value={isCounting ? progress.runs / progress.maxRuns : null}
         />
       )}
       {isCounting && (

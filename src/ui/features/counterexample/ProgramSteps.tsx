@@ -1,6 +1,5 @@
 /** What only a program's explanation has: its conclusions, the state that it ended in, and the code that ran. */
 import type { ReactNode } from 'react';
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   ABRIDGED_NOTE,
@@ -11,11 +10,6 @@ import type { Explanation } from '../../../explanation/types';
 import { programStepsTexts } from '../../../i18n/en/programSteps';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { TextWithCode } from '../../components/TextWithCode';
-import { useApp } from '../../state/context/appContext';
-import { StepList } from './StepList';
-import type { StoryViolation } from './story';
-import { createStory, getViolatingOutcome, listProgramSteps } from './story';
-import { useStoryPosition } from './useStoryPosition';
 import './explanation.css';
 
 registerUiTranslations(programStepsTexts);
@@ -56,30 +50,6 @@ export function ProgramAppendix({ cause }: CauseProps): ReactNode {
           </pre>
         </details>
       )}
-    </>
-  );
-}
-
-/** The steps of a failed test, whose run must be open. */
-export function ProgramSteps(
-  props: CauseProps & { readonly violation: StoryViolation },
-): ReactNode {
-  const { cause, violation } = props;
-  const { event, atMs, explanation } = violation;
-  const { session } = useApp();
-  const story = useMemo(
-    () =>
-      createStory(
-        session,
-        listProgramSteps(cause),
-        getViolatingOutcome({ event, atMs, explanation }),
-      ),
-    [session, cause, event, atMs, explanation],
-  );
-  return (
-    <>
-      <StepList {...useStoryPosition(story)} />
-      <ProgramAppendix cause={cause} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
+import { Select } from '../../components/Select';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
 import { LibraryCards } from './LibraryCards';
@@ -122,32 +123,26 @@ function FilterSelects({ filter, onChange }: FilterProps): ReactNode {
   const { t } = useTranslation();
   return (
     <>
-      <select
-        className="field"
-        aria-label={t('library.owner')}
+      <Select
+        label={t('library.owner')}
+        hideLabel
         value={filter.owner}
-        onChange={(event) => onChange({ owner: event.target.value })}
-      >
-        <option value="">{t('library.anyOwner')}</option>
-        {[...ALGORITHM_AND_WORKLOAD_NAMES].map(([id, name]) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
-      </select>
-      <select
-        className="field"
-        aria-label={t('library.level')}
+        options={[
+          { value: '', label: t('library.anyOwner') },
+          ...[...ALGORITHM_AND_WORKLOAD_NAMES].map(([value, label]) => ({ value, label })),
+        ]}
+        onChange={(owner) => onChange({ owner })}
+      />
+      <Select
+        label={t('library.level')}
+        hideLabel
         value={filter.level}
-        onChange={(event) => onChange({ level: event.target.value })}
-      >
-        <option value="">{t('library.anyLevel')}</option>
-        {DIFFICULTY_LEVELS.map((level) => (
-          <option key={level} value={level}>
-            {t(`library.level.${level}`)}
-          </option>
-        ))}
-      </select>
+        options={['', ...DIFFICULTY_LEVELS].map((value) => ({
+          value,
+          label: t(value === '' ? 'library.anyLevel' : `library.level.${value}`),
+        }))}
+        onChange={(level) => onChange({ level })}
+      />
     </>
   );
 }

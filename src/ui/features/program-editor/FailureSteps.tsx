@@ -1,13 +1,21 @@
 /** Steps through the cause of a failed test. The steps come with the test's result, because most tests check more than the run's properties. */
-import { ArrowLeft, ArrowRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TestFailure } from '../../../assignments/types';
 import type { Explanation } from '../../../explanation/types';
-import { Button } from '../../components/Button';
-import { useApp, useSessionTick } from '../../state/context/appContext';
-import { ProgramSteps } from '../counterexample/ProgramSteps';
+import { useApp } from '../../state/context/appContext';
+import { ProgramAppendix } from '../counterexample/ProgramSteps';
+import { StepControls } from '../counterexample/StepControls';
+import { StepList } from '../counterexample/StepList';
+import {
+  createStory,
+  getMoment,
+  getViolatingOutcome,
+  listProgramSteps,
+} from '../counterexample/story';
+import { useStoryPlayback } from '../counterexample/useStoryPlayback';
+import { useStoryPosition } from '../counterexample/useStoryPosition';
 import { StateChanges } from './StateChanges';
 
 interface Props {
@@ -17,46 +25,35 @@ interface Props {
 
 export function FailureSteps({ failure, cause }: Props): ReactNode {
   const { t } = useTranslation();
-  const { session, controls } = useApp();
-  useSessionTick();
-  const { steps } = cause;
-  const { event, atMs, actual, programError } = failure;
-  const violation = { event: event ?? 0, atMs: atMs ?? 0, explanation: actual.replace(/\.$/, '') };
-  // A run ends before a handler that throws, so the playhead cannot tell that step from the one before.
-  const [isBeforeError, setBeforeError] = useState(false);
-  const isAtError = programError !== null && session.playhead.event >= violation.event;
-  const current =
-    isAtError && !isBeforeError
-      ? steps.length - 1
-      : steps.findLastIndex((step) => step.event < session.playhead.event);
-  const move = (by: number) => ({
-    disabledReason: steps[current + by] ? null : t('assignment.noStep'),
-    onPress: () => {
-      setBeforeError(current + by < steps.length - 1);
-      controls.seekEvent(steps[current + by]!.event + 1);
-    },
-  });
+  const { session } = useApp();
+  const story = useMemo(() => {
+    const outcome = getViolatingOutcome({
+      // A run ends before a handler that throws.
+      event: (failure.event ?? 0) - (failure.programError === null ? 0 : 1),
+      atMs: failure.atMs ?? 0,
+      explanation: failure.actual.replace(/\.$/, ''),
+    });
+    return createStory(session, listProgramSteps(cause), outcome);
+  }, [session, failure, cause]);
+  const position = useStoryPosition(story);
+  useStoryPlayback(position);
+  const { current } = position;
+  const hasRun = story.steps[current]?.event === session.playhead.event - 1;
   return (
     <div className="failure-steps">
-      <p role="status">{steps[current]?.text}</p>
-      {isAtError && !isBeforeError ? <p className="state-changes" /> : <StateChanges />}
+      <p role="status">{current >= 0 && getMoment(story, current).text}</p>
+      {hasRun ? <StateChanges /> : <p className="state-changes" />}
       <details>
         <summary>{t('assignment.steps')}</summary>
         <div className="card run-pane__explanation" data-scrolls>
           <div className="violation">
-            <ProgramSteps cause={cause} violation={violation} />
+            <StepList {...position} />
+            <ProgramAppendix cause={cause} />
           </div>
         </div>
       </details>
       <div className="card failure-steps__controls">
-        <Button variant="outlined" icon={ArrowLeft} {...move(-1)}>
-          {t('assignment.back')}
-        </Button>
-        <b>{t('assignment.step', { number: current + 1, total: steps.length })}</b>
-        <Button variant="outlined" label={t('assignment.next')} {...move(1)}>
-          {t('assignment.next')}
-          <ArrowRight size={18} aria-hidden />
-        </Button>
+        <StepControls {...position} />
       </div>
     </div>
   );

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import type { AssignmentTest, TestFailure } from '../../../assignments/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
+import { ProgressBar } from '../../components/ProgressBar';
 import { TextWithCode } from '../../components/TextWithCode';
 import { useApp } from '../../state/context/appContext';
 import { Conclusions } from '../counterexample/ProgramSteps';
@@ -88,7 +89,7 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
         <span className="visually-hidden">{t(`assignment.status.${status}`)}</span> {test.name}
       </button>
       {status === 'running' && 'search' in test && (
-        <progress aria-label={test.name} value={run?.progress[index] ?? 0} />
+        <ProgressBar label={test.name} value={run?.progress[index] ?? 0} />
       )}
       {isChosen && (
         <div className="tests__details">

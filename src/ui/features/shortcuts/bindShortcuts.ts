@@ -7,28 +7,6 @@ import { getComparison } from '../../state/context/currentMode';
 import { isSidePanelOpen } from '../../state/context/sidePanel';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
-/**
- * Makes keyboard shortcuts work again after the user picks an option in a `<select>`. After a mouse
- * pick, the select loses focus. After a keyboard pick, it keeps focus but handles only Up and Down.
- */
-function releaseSelectsAfterChange(): void {
-  document.addEventListener('change', ({ target }) => {
-    if (!(target instanceof HTMLSelectElement) || target.closest('[role=dialog]')) return;
-    if (target.matches(':focus-visible')) target.dataset['chosen'] = 'true';
-    else target.blur();
-  });
-  document.addEventListener('focusout', ({ target }) => {
-    if (target instanceof HTMLSelectElement) delete target.dataset['chosen'];
-  });
-  // This listener runs after the global shortcuts, and stops other letter keys from changing the
-  // `<select>` by type-ahead.
-  window.addEventListener('keydown', (event) => {
-    const { target, key, ctrlKey, metaKey } = event;
-    const chosen = target instanceof HTMLSelectElement && target.dataset['chosen'] !== undefined;
-    if (chosen && key.length === 1 && !ctrlKey && !metaKey) event.preventDefault();
-  });
-}
-
 /** Returns a function that unbinds the shortcuts. */
 export function bindShortcuts(app: App): () => void {
   const shouldIgnore = (event: KeyboardEvent): boolean => {
@@ -47,7 +25,7 @@ export function bindShortcuts(app: App): () => void {
     });
   };
   const areSingleKeysEnabled = (): boolean => pageStore.getState().singleKeys;
-  const unbind = tinykeys(
+  return tinykeys(
     window,
     createKeyBindingMap(
       pageActionList,
@@ -64,6 +42,4 @@ export function bindShortcuts(app: App): () => void {
       areSingleKeysEnabled,
     ),
   );
-  releaseSelectsAfterChange();
-  return unbind;
 }
