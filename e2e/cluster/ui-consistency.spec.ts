@@ -77,6 +77,8 @@ test.use({
 async function openAll(page: Page): Promise<ConclavePage> {
   await page.clock.install();
   await recordCanvasCalls(page);
+  // In a small cluster view, a message is near several links, and a wrong one would pass.
+  await page.setViewportSize({ width: 1280, height: 960 });
   const conclave = new ConclavePage(page);
   await conclave.open();
   const timeline = new TimelinePage(conclave);

@@ -26,7 +26,7 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
     await tool.startLineAround(LEADER);
     await expect(tool.preview).toContainText('4 links, 2 groups');
     await page.mouse.up();
-    await expect(tool.partition, 'one cut turns the tool off').toBeVisible();
+    await expect(tool.cancel, 'one cut turns the tool off').toBeHidden();
     await conclave.expectNoLeader();
     await expect(conclave.node(LEADER)).toHaveAccessibleName(/claims leadership/);
     await page.keyboard.press('n');

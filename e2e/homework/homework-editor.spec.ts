@@ -10,7 +10,7 @@ import { clearStorage } from '../support/storageHelpers';
 import { chooseOption } from '../support/select';
 
 test(
-  'a lecturer creates three questions with variants and prints 120 sheets in 10 clicks',
+  'a lecturer creates three questions with variants and prints 120 sheets in 9 clicks',
   FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -27,7 +27,7 @@ test(
     await editor.addReadyMadeQuestion('Chang-Roberts', /^ELECTION messages/);
     await editor.addReadyMadeQuestion('Raft votes', /^Votes/);
     await editor.printSheets(120, 'How many OK messages are sent?');
-    expect(await counts.jsonValue()).toEqual({ clicks: 10, prints: 1 });
+    expect(await counts.jsonValue()).toEqual({ clicks: 9, prints: 1 });
   },
 );
 

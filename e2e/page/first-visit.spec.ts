@@ -7,7 +7,6 @@ import { MessageCard } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { FirstScreen } from '../support/firstScreenPageObject';
 import { getBox, getCenter, getPageOverflow } from '../support/geometry';
-import { LessonPage } from '../support/lessonPageObject';
 import { openRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { expect, test } from '../support/playwrightFixtures';

@@ -128,7 +128,7 @@ test(
     await expect(teach.drafts).toHaveText([/will be listed here/]);
     await conclave.notices.getByRole('button').first().click();
     await teach.press('Share', title);
-    await expect(page.getByRole('button', { name: /student link/i })).toBeEnabled();
+    await expect(page.getByRole('button', { name: 'Copy the link for students' })).toBeEnabled();
   },
 );
 

@@ -91,7 +91,6 @@ test('steps through events, and jumps to a typed event or time', async ({ page }
 
 test('moves through a failover by key events and on the leader bar', async ({ page }) => {
   const conclave = await openRaftRun(page, 'crashed');
-  const controls = new PlaybackControls(conclave);
   const bar = new LeaderBar(conclave);
 
   await test.step('key events', async () => {
@@ -187,6 +186,6 @@ test('explains the picture and the automatic speed', FULL, async ({ page }) => {
     await openMoment(conclave, await findMomentInClusterState('election', 'raft', 5));
     await expect(pace).toContainText(/130× slower$/);
     await conclave.play();
-    await expect(pace).toContainText(/slower\s*slow/);
+    await expect(pace.getByRole('button')).toHaveAttribute('data-tip', /^slow/i);
   });
 });

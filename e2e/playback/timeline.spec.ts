@@ -18,7 +18,6 @@ import { LeaderBar } from '../support/leaderBarPageObject';
 import { openRaftRun, openRun } from '../support/openRun';
 import { closeNotices } from '../support/openRunInPlace';
 import { parseFirstDisplayedTimeMs } from '../support/parseDisplayedTime';
-import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 

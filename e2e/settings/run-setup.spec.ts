@@ -65,7 +65,9 @@ test(
     const conclave = await openRun(page);
     const setup = new RunSetup(conclave);
     const { width = 0, height = 0 } = page.viewportSize() ?? {};
+    await setup.nodeCount.click();
     await expect(setup.nodeCountOptions).toHaveCount(25);
+    await page.keyboard.press('Escape');
     for (const nodes of [1, 2, 3, 10, 15, 25]) {
       await setup.chooseNodeCount(nodes);
       await expect(conclave.nodes).toHaveCount(nodes);

@@ -34,7 +34,7 @@ export class HomeworkEditorPage {
   constructor(readonly conclave: ConclavePage) {
     const panel = conclave.page.getByRole('complementary', { name: 'Create a lesson' });
     this.panel = panel;
-    this.pageHeader = conclave.page.locator('header').first();
+    this.pageHeader = conclave.page.locator('.title-row');
     this.error = panel.getByRole('alert');
     this.title = panel.getByRole('textbox', { name: 'Title (shown to students)' });
     this.questionTitle = panel.getByRole('textbox', { name: 'Question title' });

@@ -109,10 +109,6 @@ export function captureStageMarks(): StageMarksSnapshot {
         y: Number(y),
       };
     });
-  const field = (element: Element | null): string =>
-    element instanceof HTMLSelectElement || element instanceof HTMLInputElement
-      ? element.value
-      : '';
   return {
     votes,
     tallies,

@@ -194,5 +194,12 @@ function BreakpointsButton(): ReactNode {
   const isOpen = useStore(stores.time, (state) => state.sheet === 'stops');
   const isSet = useStore(stores.time, ({ gate, loop }) => gate !== null || loop.fromUs !== null);
   if (!isSet) return null;
-  return <ActionButton action="stops" variant="outlined" expanded={isOpen} />;
+  return (
+    <ActionButton
+      action="stops"
+      variant="outlined"
+      className="transport__stops"
+      expanded={isOpen}
+    />
+  );
 }
