@@ -322,9 +322,14 @@ const stateClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(`${N} is the leader[^.]* now that a majority has accepted it`),
-    holds: (context, node) =>
-      context.ids.filter((id) => getNodeSnapshot(context.now, id).leader === node).length >=
-      getMajoritySize(context),
+    // A node may accept the leader and give it up again within the same instant.
+    holds: (context, node) => {
+      const { record, was, events, ids } = context;
+      return record.after
+        .slice(record.after.lastIndexOf(was), events + 1)
+        .map((state) => ids.filter((id) => getNodeSnapshot(state, id).leader === node))
+        .some(({ length }) => length >= getMajoritySize(context));
+    },
   },
   {
     words: globalRegex(`${N} is the leader.*, and all( live)? nodes agree`),
@@ -780,7 +785,10 @@ const commandClaims: readonly CaptionStatementCheck[] = [
     holds: (context, node = '') =>
       isEstablishedLeader(context.was, node) &&
       !isEstablishedLeader(context.now, node) &&
-      countReachableNodes(context, node) < getMajoritySize(context),
+      (getNodeSnapshot(context.now, node).voters ?? [context.ids]).some(
+        (ids) =>
+          countReachableNodes({ ...context, ids }, node) < getMajoritySize({ ...context, ids }),
+      ),
   },
   {
     words: globalRegex(`^${L} restarts?(?! and (?:immediately )?becomes)`),

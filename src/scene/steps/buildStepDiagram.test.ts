@@ -18,7 +18,8 @@ const drawExample = (bug: string, more: object = {}) =>
 
 it.for(Object.keys(BUG_EXAMPLES))('draws only messages that were sent with %s', async (bug) => {
   const { run, steps, lanes, arrows } = await drawExample(bug);
-  const receiving = steps.filter(({ event }) => run.step(event).from !== null);
+  // A message from a node to itself does not cross the network.
+  const receiving = steps.filter(({ event, node }) => ![null, node].includes(run.step(event).from));
   expect(arrows.map(({ toRow }) => steps[toRow])).toEqual(expect.arrayContaining(receiving));
   for (const { sent, fromLane, toLane, fromRow, toRow, isSenderListed, isDropped } of arrows) {
     const { from, to, sentBy, fate } = run.trace.sent(sent);
@@ -51,12 +52,17 @@ it('starts a message that waited for a disk write at the step that sent it', asy
   const run = await runScenarioDocument({ ...setup, commands, untilMs: 20 });
   const events = Array.from({ length: run.trace.length }, (_, event) => run.trace.event(event));
   const steps = [
-    events.find(({ kind }) => kind === 'timer')!,
-    events.find(({ kind }) => kind === 'deliver')!,
+    events.find(({ kind, actor }) => kind === 'deliver' && actor === 'n2')!,
+    events.find(({ message }) => message !== null && run.trace.sent(message).from === 'n2')!,
   ].map(({ number, actor }) => ({ event: number, node: actor }));
-  const [arrow] = buildStepDiagram(run, steps, []).arrows;
+  const [, arrow] = buildStepDiagram(run, steps, []).arrows;
   expect(run.trace.kind(run.trace.sent(arrow!.sent).sentBy)).toBe('written');
-  expect(arrow).toMatchObject({ fromRow: 0, toRow: 1, isSenderListed: true, label: 'RequestVote' });
+  expect(arrow).toMatchObject({
+    fromRow: 0,
+    toRow: 1,
+    isSenderListed: true,
+    label: 'RequestVoteReply',
+  });
 });
 
 it('gives lanes only to the nodes involved, if there are more than five', async () => {

@@ -16,8 +16,12 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['raft lab', ['assignment:raft-election'], /raft|^assignment:/],
   ['practice bully', ['practice:bully'], /bully|^practice:/],
   ['lecture on leases', ['lecture:4'], /lease|^lecture:/],
-  ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
-  ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
+  ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch|lecture:4/],
+  [
+    'thundering herd',
+    ['lesson:course/3-the-herd', 'zookeeper/herd'],
+    /zookeeper|term:watch|lecture:4/,
+  ],
   ['bully', ['lesson:bully'], /^bully\//],
   [
     'liveness',
@@ -27,7 +31,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['Garcia-Molina', [], /^bully\/original-|lesson:bully/],
   ['Ongaro', ['lesson:raft'], /^raft\//],
   ['Lamport', ['lesson:paxos'], /^paxos\//],
-  ['Hirschberg-Sinclair', ['ring/doubling-probes'], /^ring\/|lesson:ring/],
+  ['Hirschberg-Sinclair', ['ring/doubling-probes'], /^ring\/|(lesson|practice):ring/],
   ['ZAB', ['lesson:zookeeper-fle'], /^zookeeper-fle\//],
   ['k8s', ['lesson:kubernetes'], /^kubernetes\//],
   ['split brain', ['term:splitBrain', 'bully/two-leaders', 'ring/partitioned-ring']],
@@ -37,7 +41,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   [
     'raft network split',
     ['raft/old-leader'],
-    /register\/raft-split|^raft\/(?!split-vote)|term:partition/,
+    /register\/raft-split|^raft\/(?!split-vote)|term:partition|practice:raft-quorums/,
   ],
   ['two leaders bully', ['bully/two-leaders'], /bully/],
   [

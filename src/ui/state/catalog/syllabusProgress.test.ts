@@ -1,8 +1,9 @@
 /** Tests that the syllabus has all built-in material, and what it offers next. */
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { formatShortLink, parseShortLink } from '../../../scenario/shortLinks';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
+import { completedInThisTab } from '../stores/completedActivities';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import { builtInLessons, practiceTopics } from './lessons.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
@@ -10,6 +11,7 @@ import { findTopicToContinue, listNextActivities, topics } from './syllabusProgr
 
 installFakeBrowser();
 const before = lessonProgressStore.getState();
+beforeAll(() => completedInThisTab.clear());
 afterAll(() => lessonProgressStore.setState(before));
 
 const activities = topics.flatMap((topic) => topic.activities);

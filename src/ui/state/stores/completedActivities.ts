@@ -13,7 +13,7 @@ export const answeredExerciseStore = createStore<{
 } | null>(() => null);
 
 /** Storage may be full or blocked. */
-const completedInThisTab = new Set<StorageKey>();
+export const completedInThisTab = new Set<StorageKey>();
 
 const getKey = ({ kind, id }: Material): StorageKey =>
   kind === 'assignment' ? `passed.${id}` : `completed.${kind}.${id}`;
