@@ -52,7 +52,7 @@ function createPreviewHeadersPlugin(): Plugin {
 }
 
 /** The fonts that the first frame uses. */
-const PRELOADED_FONTS = /(next|mono)-latin-wght-normal.*\.woff2$/;
+const PRELOADED_FONTS = /(next|mono|figtree)-latin-wght-normal.*\.woff2$/;
 
 /** Fetches the fonts in parallel with the script, instead of after the style sheet. */
 function createFontPreloadPlugin(): Plugin {
@@ -63,7 +63,7 @@ function createFontPreloadPlugin(): Plugin {
       order: 'post',
       handler: (_, { bundle = {} }) => {
         const fonts = Object.keys(bundle).filter((name) => PRELOADED_FONTS.test(name));
-        if (fonts.length !== 2) throw new Error('Expected exactly two fonts to preload.');
+        if (fonts.length !== 3) throw new Error('Expected exactly three fonts to preload.');
         return fonts.map((name) => ({
           tag: 'link',
           attrs: {

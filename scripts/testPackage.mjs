@@ -242,7 +242,10 @@ try {
   await installPackage(folder);
   const installed = join(folder, 'node_modules/conclave');
   const pagePackages = ['react', TEXT_FONT, '@fontsource-variable/atkinson-hyperlegible-mono'];
-  checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), pagePackages);
+  checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), [
+    ...pagePackages,
+    '@fontsource-variable/figtree',
+  ]);
   checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
   checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), [
     'commander',

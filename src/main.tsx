@@ -24,6 +24,7 @@ import { AppContext } from './ui/state/context/appContext';
 import { showStartupError } from './ui/app/startupErrorScreen';
 import { bindShortcuts } from './ui/features/shortcuts/bindShortcuts';
 import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/lazyComponents';
+import { addDigitFont } from './ui/app/digitFont';
 import { initDefaultPanel } from './ui/app/openOverviewByDefault';
 import { MainPage } from './ui/app/MainPage';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
@@ -44,6 +45,7 @@ import './ui/app/enableScenarioHighlights';
 async function boot(): Promise<void> {
   reloadOnStaleChunk();
   initTheme();
+  addDigitFont();
   initPreferences();
   followLessonProgress();
   passSpaceToPageAfterClick();
