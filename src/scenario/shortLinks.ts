@@ -22,7 +22,8 @@ export const formatShortLink = (kind: MaterialKind, id: string): string => `#${K
 
 /** Returns null for any other fragment. Does not check that the material exists. */
 export function parseShortLink(fragment: string): Material | null {
-  const [[key, id] = ['', '']] = new URLSearchParams(fragment.slice(1));
+  // A slash is the only character of an ID that an editor or mail program may escape.
+  const [, key, id = ''] = /^#(\w+)=([^&]*)/.exec(fragment.replaceAll(/%2f/gi, '/')) ?? [];
   const kind = MATERIAL_KINDS.find((one) => KEYS[one] === key);
   return kind === undefined || id === '' ? null : { kind, id };
 }

@@ -29,7 +29,8 @@ it('lists every lesson, practice topic, textbook exercise and assignment once', 
 
 it('gives each activity a short link that leads back to it', () => {
   for (const { kind, id } of activities)
-    expect(parseShortLink(formatShortLink(kind, id))).toEqual({ kind, id });
+    for (const written of [id, `${encodeURIComponent(id)}&from=mail`])
+      expect(parseShortLink(formatShortLink(kind, written))).toEqual({ kind, id });
 });
 
 it('continues with the lesson that was left unfinished, or else the first incomplete one', () => {
