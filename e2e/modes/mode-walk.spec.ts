@@ -68,10 +68,16 @@ async function expectMode(tab: Tab): Promise<void> {
     .toBe(mode);
 }
 
+/** Code shows no run until a program has been started. */
+const showsRun = async ({ mode, conclave }: Tab): Promise<boolean> =>
+  mode === 'run' ||
+  mode === 'counterexample' ||
+  (mode === 'program' && conclave.leaderBar.isVisible());
+
 /** The time unit, the banner, the time axis and the URL must all be those of the open run. */
 async function expectOnlyOpenRun(tab: Tab): Promise<void> {
   const { modes, conclave, page } = tab;
-  if (tab.mode !== 'run' && tab.mode !== 'counterexample') return;
+  if (!(await showsRun(tab))) return;
   await expect(async () => {
     const run = tab.linkedRun;
     // A story has its own times and its own mark for the bug.
@@ -145,13 +151,13 @@ class Walk {
   async takeStep(tab: Tab): Promise<void> {
     const [name, step] = await this.chooseStep(tab);
     const from = tab.mode;
-    const hasLeftovers = from === 'run' || from === 'counterexample';
+    // A story has no timeline. Every other one is left directly, and the rest are explored first.
+    const { story, explore } = new ExplanationPanel(tab.conclave);
+    const isStory = await story.isVisible();
+    const staysInStory = isStory && this.log.length % 2 === 0;
+    if (isStory && !staysInStory) await explore.click();
+    const hasLeftovers = !staysInStory && (await showsRun(tab));
     this.log.push(`${from}: ${name}`);
-    // A story has no Timeline button. With the timeline, it shows its steps in a panel.
-    if (await new ExplanationPanel(tab.conclave).story.isVisible()) {
-      await tab.modes.press('TLKEY');
-      await expect(tab.modes.timeline).toBeVisible();
-    }
     if (hasLeftovers) await tab.modes.addLeftovers();
     // The open run may still be waiting to be stored.
     const lastRuns = [

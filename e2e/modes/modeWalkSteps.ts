@@ -2,6 +2,7 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
+import { ExplanationPanel } from '../support/counterexamplePageObject';
 import { dropFile } from '../support/dropFile';
 import { ErrorPage } from '../support/errorPageObject';
 import { HomeworkPage } from '../support/homeworkPageObject';
@@ -102,7 +103,7 @@ const openLesson = (from: 'link' | 'file' | 'site'): Step => ({
     if (from === 'link') await setUrlFragment(page, createLessonLink(LESSON));
     else if (from === 'file') await dropFile(page, LESSON);
     else await page.goto(`./?lesson=${HOSTED_LESSON}`);
-    if (from === 'site') tab.mode = 'run';
+    if (from === 'site') tab.beforeComparison = 'run';
     const lesson = new LessonPage(tab.conclave);
     await expect(lesson.title).toHaveText(`Scene ${work.lessonScene}`);
     if (work.lessonScene + 1 < LESSON.scenes.length) {
@@ -185,7 +186,10 @@ export const STEPS: { readonly [name: string]: Step } = {
     isPossible: (tab) => tab.mode === 'counterexample',
     changesRun: true,
     run: async (tab) => {
-      await tab.modes.whatIf.compareWithCorrect.click();
+      await new ExplanationPanel(tab.conclave).sideBySide
+        .or(tab.modes.whatIf.compareWithCorrect)
+        .first()
+        .click();
       tab.beforeComparison = 'counterexample';
       return 'comparison';
     },
@@ -285,9 +289,7 @@ export const STEPS: { readonly [name: string]: Step } = {
     restoresView: true,
     run: async (tab) => {
       const url = tab.page.url();
-      await tab.page.evaluate('window.isSamePage = true');
       await tab.page.goBack();
-      if (!(await tab.page.evaluate('window.isSamePage'))) tab.mode = 'run';
       return tab.page.url() === url ? tab.mode : followUrl(tab);
     },
   },
@@ -296,7 +298,6 @@ export const STEPS: { readonly [name: string]: Step } = {
     run: async (tab) => {
       await tab.waitForUrlWrites();
       await tab.page.reload();
-      tab.mode = 'run';
       return followUrl(tab);
     },
   },

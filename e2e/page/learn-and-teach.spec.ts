@@ -31,7 +31,10 @@ test('each page has its URL and title, and keeps what it had open', async ({ pag
   await conclave.goToPage('Code');
   await expect(page).toHaveURL(/#code$/);
   await expect(page).toHaveTitle('Code – Conclave');
+  // Undo on Code must not reach the hidden run.
+  await page.keyboard.press('u');
   await conclave.goToPage('Simulate');
+  await conclave.expectCrashed(leader);
   await conclave.undo.click();
   await conclave.expectCrashed(leader, false);
 
@@ -44,6 +47,11 @@ test('each page has its URL and title, and keeps what it had open', async ({ pag
   await page.goBack();
   await expect(learn.nextCard).toContainText('Unit 3, scene 2 of 4');
   await page.goBack();
+  await conclave.expectCrashed(leader);
+
+  await new TeachPage(conclave).open();
+  await page.reload();
+  await conclave.goToPage('Simulate');
   await conclave.expectCrashed(leader);
 });
 
@@ -61,6 +69,8 @@ test(
     await expect(lesson.nextActivities).toHaveText(['Practice: Bully', /^Next lesson: Omega/]);
     await lesson.nextActivities.first().click();
     await expect(page).toHaveURL(/#practice=bully&instance=/);
+    await page.goBack();
+    await expect(lesson.nextActivities, 'Back leads to the end of the lesson').toHaveCount(2);
     await lesson.exit.click();
 
     await expect(learn.unit('Bully')).toContainText('1 of 6 done');
@@ -96,6 +106,10 @@ test(
   async ({ page }) => {
     const conclave = await openRun(page);
     const [teach, lesson] = [await new TeachPage(conclave).open(), new LessonPage(conclave)];
+    // Going back ends a presentation, so that the next one can start.
+    await teach.press('Present', 'Raft');
+    await expect(conclave.button('Exit presentation mode')).toBeAttached();
+    await page.goBack();
     await teach.press('Present', 'Rings and Bully');
     await expect(conclave.button('Exit presentation mode')).toBeAttached();
     await expect(page).toHaveURL(/#lecture=2$/);
@@ -107,9 +121,11 @@ test(
     await lesson.exit.click();
 
     const title = 'Counting messages';
-    await teach.press('Set up', title);
-    await conclave.expectPage('Simulate');
-    await teach.open();
+    for (let visit = 0; visit < 2; visit++) {
+      await teach.press('Set up', title);
+      await conclave.expectPage('Simulate');
+      await teach.open();
+    }
     await expect(teach.drafts).toHaveText([
       /Counting messages.*Homework, 6 questions.*Edited today/,
     ]);

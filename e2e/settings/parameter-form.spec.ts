@@ -22,6 +22,25 @@ async function openSettings(
   return { conclave, settings: await new SettingsDialog(conclave).open() };
 }
 
+test(
+  'keeps typed values when the seed changes, and follows an undone change of algorithm',
+  FULL,
+  async ({ page }) => {
+    const { conclave, settings } = await openSettings(page);
+    await settings.field(HEARTBEAT).fill('40');
+    await settings.field('Seed').fill('77');
+    await page.keyboard.press('Enter');
+    await conclave.expectSeed('77');
+    await expect(settings.field(HEARTBEAT)).toHaveValue('40');
+    await settings.applyAndRestart();
+    await settings.open();
+    await chooseAlgorithm(conclave, 'Bully');
+    await expect(settings.rangeField(TIMEOUT, 'minimum')).toHaveCount(0);
+    await conclave.undo.click();
+    await expect(settings.field(HEARTBEAT)).toHaveValue('40');
+  },
+);
+
 test('explains a parameter, rejects invalid values and applies valid ones at the playhead', async ({
   page,
 }) => {

@@ -80,7 +80,7 @@ export class ModesPage {
 
   /** Opens the timeline, sets a loop marker and causes a notification. */
   async addLeftovers(): Promise<void> {
-    if (await this.conclave.button('Timeline').isVisible()) await this.conclave.openTimeline();
+    if (!(await this.timeline.isVisible())) await this.conclave.openTimeline();
     await expect(this.timeline).toBeVisible();
     await this.press('[');
     await this.press('h');

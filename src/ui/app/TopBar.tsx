@@ -44,7 +44,7 @@ export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactN
             key={page}
             fragment={page === 'simulate' ? '' : `#${page}`}
             aria-current={page === current ? 'page' : undefined}
-            onFollow={() => modes.showPage(page)}
+            onFollow={() => void modes.showPage(page)}
           >
             <Icon size={20} aria-hidden />
             {t(`page.${page}`)}

@@ -344,6 +344,22 @@ describe('leaving a mode', () => {
     expect(session.scenario.untilMs).toBe(to === 'lesson' ? 20 : undefined);
   });
 
+  it('keeps the run of Simulate through a comparison on Code', async () => {
+    const { app } = await openTab();
+    crash(app);
+    await app.modes.showPage('code');
+    await app.runAccess.openScenario(BULLY, 'start', { cause: 'revise' });
+    await compare(app);
+    app.mode.send({ type: 'closeComparison' });
+    await app.modes.showPage('simulate');
+    await settle();
+    expect(app.mode.getState().kind).toBe('run');
+    expect(app.session.toScenario()).toMatchObject({
+      algorithm: 'raft',
+      commands: [{ node: 'n1' }],
+    });
+  });
+
   it('keeps the layout and the breakpoints when the run is only revised', async () => {
     const { app } = await openTab();
     app.stores.view.setState({ panel: 'events', timeline: true });

@@ -142,7 +142,7 @@ export function composeApp(session: Session): ComposedApp {
     } else {
       const savedFragment = takeUrlFragmentForReload(window.location.hash);
       await autosave.suspendDuring(() => openFromUrl(app, savedFragment));
-      if (pageStore.getState().index !== null) navigation.setPlaysOnReturn(!prefersReducedMotion());
+      navigation.handleStart(!prefersReducedMotion());
     }
     isOpen = pageStore.getState().loadError === null;
     pageStore.subscribe(({ loadError }, before) => {

@@ -21,8 +21,10 @@ interface KeptRun {
   readonly beside: readonly ComparedRun[];
 }
 
-const getSessionUser = (mode: Mode<unknown>): 'lesson' | 'code' | 'simulate' =>
-  isLessonMode(mode) ? 'lesson' : mode.kind === 'program' ? 'code' : 'simulate';
+function getSessionUser(mode: Mode<unknown>): 'lesson' | 'code' | 'simulate' {
+  if (mode.kind === 'comparison') return getSessionUser(mode.previous);
+  return isLessonMode(mode) ? 'lesson' : mode.kind === 'program' ? 'code' : 'simulate';
+}
 
 function captureRun(app: App): KeptRun {
   const { session, stores } = app;
@@ -67,7 +69,7 @@ export function keepSimulateRun(app: App): void {
     if (from === to) return null;
     if (from === 'simulate') kept = captureRun(app);
     const run = kept;
-    const takesRunAlong = type === 'closeEditor' || type === 'compare';
+    const takesRunAlong = type === 'closeEditor';
     if (from === 'simulate' || takesRunAlong || run === null) return null;
     return () => {
       const isRewound = rewind(app, run);

@@ -21,6 +21,7 @@ export function returnToSimulateRun({ mode }: App): void {
 function showIndex(app: App, index: IndexView): void {
   returnToSimulateRun(app);
   clearModeNotices();
+  if (pageStore.getState().present) app.modes.togglePresentation(app.stores);
   (getComparison(app)?.combinedApp ?? app).controls.pause();
   if (index !== 'teach') app.stores.lesson.setState({ resume: null });
   pageStore.setState({ index, dialog: null, loadError: null });

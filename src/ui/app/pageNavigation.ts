@@ -1,4 +1,5 @@
 /** Moves between the four pages, and opens what the URL names when it changes. */
+import { readSessionStorage } from '../lib/browserStorage';
 import { CODE_FRAGMENT, getUrlWithFragment, writePageUrl } from '../lib/pageUrl';
 import type { RunHistoryState } from '../lib/pageUrl';
 import type { App, AppModeHandlers } from '../state/context/appContext';
@@ -13,8 +14,8 @@ import { openFromUrl, returnToSimulateRun } from './openFromUrl';
 export interface PageNavigation extends Pick<AppModeHandlers, 'showPage' | 'followLink'> {
   /** Call when the browser has gone to another URL. */
   readonly handleNavigation: (previousUrl: string) => Promise<void>;
-  /** Says whether the default run should play once it is shown, if the first URL names a list. */
-  readonly setPlaysOnReturn: (plays: boolean) => void;
+  /** Call once the first URL has opened. `plays` says whether a run behind a list should play when it is shown. */
+  readonly handleStart: (plays: boolean) => void;
   /** Puts back the URL of what is open, after another URL has failed to open. */
   readonly restoreUrl: () => void;
 }
@@ -27,10 +28,12 @@ export function createPageNavigation(app: App, autosave: RunAutosave): PageNavig
   let left: { readonly url: string | null; readonly wasPlaying: boolean } | null = null;
   /** The link of the program's run that Code last showed. */
   let codeFragment: string | null = null;
+  /** The link of Simulate's run from before a reload on another page, until Simulate is shown. */
+  let simulateFragment: string | null = null;
 
   const showsSimulateRun = (): boolean =>
     getCurrentPage(app) === 'simulate' && !isLessonMode(mode.getState());
-  const forgetLeaving = (): void => void (showsSimulateRun() && (left = null));
+  const forgetLeaving = (): void => void (showsSimulateRun() && (left = simulateFragment = null));
   mode.subscribe(() => queueMicrotask(forgetLeaving));
   mode.onTransition(({ kind }, next, { type }) => {
     if (kind !== 'program' || next.kind === 'program') return null;
@@ -68,25 +71,32 @@ export function createPageNavigation(app: App, autosave: RunAutosave): PageNavig
     if (url !== previousUrl || state !== undefined) writePageUrl('push', url, state);
     await handleNavigation(previousUrl);
   };
-  const showPage = (page: PageId): void => {
+  const showPage = async (page: PageId): Promise<void> => {
     const isShown = getCurrentPage(app) === page && pageStore.getState().loadError === null;
     const { resume } = stores.lesson.getState();
     if (page === 'simulate') {
       if (isShown) return;
+      // It is tried only once, so that a link that fails does not block the page.
+      const saved = simulateFragment;
+      simulateFragment = null;
+      if (saved !== null) return followLink(saved, { showsCode: false });
       showSimulate();
       autosave.returned();
     } else if (page === 'code') {
       if (isShown) return;
-      if (codeFragment === null) void followLink(CODE_FRAGMENT);
-      else void followLink(codeFragment, { showsCode: true });
-    } else if (page === 'learn' && !isShown && resume !== null) void autosave.flush().then(resume);
-    else void followLink(`#${page}`);
+      if (codeFragment === null) await followLink(CODE_FRAGMENT);
+      else await followLink(codeFragment, { showsCode: true });
+    } else if (page === 'learn' && !isShown && resume !== null) await autosave.flush().then(resume);
+    else await followLink(`#${page}`);
   };
   return {
     showPage,
     followLink: (fragment) => followLink(fragment),
     handleNavigation,
-    setPlaysOnReturn: (wasPlaying) => void (left = { url: null, wasPlaying }),
+    handleStart: (wasPlaying) => {
+      if (!showsSimulateRun()) simulateFragment = readSessionStorage('simulate');
+      if (pageStore.getState().index !== null) left = { url: null, wasPlaying };
+    },
     restoreUrl: () => void (urlToRestore !== null && writePageUrl('replace', urlToRestore)),
   };
 }

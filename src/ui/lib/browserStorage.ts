@@ -30,6 +30,7 @@ type SessionKey =
   | 'leaving'
   | 'presenting'
   | 'reloaded'
+  | 'simulate'
   | 'unsavedDrafts'
   | `unsaved.${string}`;
 

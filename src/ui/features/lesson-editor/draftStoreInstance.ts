@@ -80,4 +80,4 @@ export function updateDraftTitle(typed: string): void {
 }
 
 /** The ID under which lesson progress is stored while the draft is previewed. */
-export const getDraftProgressId = (): string => `file ${draftStore.store.getState().id}`;
+export const getDraftProgressId = (id = draftStore.store.getState().id): string => `file ${id}`;

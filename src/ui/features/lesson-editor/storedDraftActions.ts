@@ -8,6 +8,9 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { openGrading } from '../homework/HomeworkActions';
 import { previewLesson } from '../lesson/openLessonInstance';
 import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLauncher';
+import { browserDraftStorage } from './browserDraftStorage';
+import { loadDraft } from './draftStorage';
+import { listStoredDrafts } from './draftSummaries';
 import { buildPlayableLesson } from './buildLesson';
 import { deleteStoredDraft, draftStore, getDraftProgressId } from './draftStoreInstance';
 import { createHomeworkDraft } from './lessonDraft';
@@ -37,25 +40,26 @@ const editDraft =
     showEditor(app, showsExport);
   };
 
-/** A draft with problems opens in the editor, which lists them. */
+/** The editor keeps its own draft, unless this one has problems for it to list. */
 const withLesson =
-  (use: (lesson: LoadedLesson, app: App) => void | Promise<void>): DraftAction =>
+  (
+    use: (lesson: LoadedLesson, progressId: string, app: App) => void | Promise<void>,
+  ): DraftAction =>
   async (app, id) => {
-    selectDraft(id);
-    const built = await buildPlayableLesson(draftStore.store.getState().draft);
-    if (built.ok) await use(built.value, app);
-    else showEditor(app, true);
+    const draft = loadDraft(browserDraftStorage, id)?.draft;
+    const built = draft && (await buildPlayableLesson(draft));
+    await (built?.ok ? use(built.value, getDraftProgressId(id), app) : editDraft(true)(app, id));
   };
 
 export const STORED_DRAFT_ACTIONS = {
   edit: editDraft(false),
   share: editDraft(true),
-  present: withLesson(async (lesson, app) => {
+  present: withLesson(async (lesson, progressId, app) => {
     const { studentId } = previewStudentStore.getState();
-    await previewLesson(app, lesson, getDraftProgressId(), 0, studentId, 'teach');
+    await previewLesson(app, lesson, progressId, 0, studentId, 'teach');
     if (pageStore.getState().loadError === null) app.modes.togglePresentation(app.stores);
   }),
-  grade: withLesson((lesson) => openGrading(lesson, getDraftProgressId())),
+  grade: withLesson((lesson, progressId) => openGrading(lesson, progressId)),
   print: withLesson(({ lesson }) => openWorksheetDialog(lesson)),
   export: withLesson(({ lesson }) => openQuizExport(lesson)),
   delete: (_app, id) => deleteStoredDraft(id),
@@ -72,6 +76,10 @@ export async function createReadyMadeHomework(
   title: string,
   topicIds: readonly string[],
 ): Promise<void> {
+  // A second copy would have another seed, and could not grade the submissions of the first.
+  const { covers } = listStoredDrafts(browserDraftStorage);
+  const existing = covers.find((one) => one.mode === 'homework' && one.title === title);
+  if (existing !== undefined) return editDraft(false)(app, existing.id);
   let draft = { ...createHomeworkDraft(), title };
   for (const id of topicIds) {
     const { lesson, scenes } = await loadPracticeTemplate(id);

@@ -16,6 +16,10 @@ export function setLessonLocation(lesson: LoadedLesson, location: Partial<Lesson
   locations.set(lesson, location);
 }
 
+/** True after Back or a reload, and false if the user has just followed the lesson's link. */
+export const isReturningTo = ({ lesson }: LoadedLesson): boolean =>
+  (window.history.state as { readonly lesson?: string } | null)?.lesson === lesson.title;
+
 /** After the lesson has been left, Learn calls `resume`. If something replaced it, so does a notice. */
 export function enterLessonMode(
   { mode, stores, runAccess }: App,
@@ -26,7 +30,10 @@ export function enterLessonMode(
   const { page = 'learn', url = null } = locations.get(lesson) ?? {};
   runAccess.cancelOpen();
   mode.send({ type: 'openLesson', kind, page, url });
-  if (url !== null && url !== window.location.href) writePageUrl('push', url);
+  const state = { lesson: lesson.lesson.title };
+  if (url === window.location.href)
+    writePageUrl('replace', url, { ...window.history.state, ...state });
+  else if (url !== null) writePageUrl('push', url, state);
   mode.onLeave(({ type }) => {
     const { active } = stores.lesson.getState();
     stores.lesson.setState({ active: null, isExploring: false });

@@ -10,16 +10,16 @@ import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
-import { setLessonLocation } from './lessonMode';
+import { isReturningTo, setLessonLocation } from './lessonMode';
 import { startLesson } from './openLessonInstance';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 
-/** Opens a lesson at its saved position, or at its start if it is finished or new. */
+/** Opens a lesson at its saved position, or at its start if it is new, or is finished and chosen again. */
 function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void> {
   const progress = lessonProgressStore.getState().places.find((place) => place.id === id);
   // An instance has fewer scenes than its template if the template has pools.
   const sceneCount = progress?.key === undefined ? loaded.scenes.length : progress.of;
-  if (progress === undefined || progress.at >= sceneCount)
+  if (progress === undefined || (progress.at >= sceneCount && !isReturningTo(loaded)))
     return startLesson(app, loaded, { id, at: 0 });
   return startLesson(app, loaded, progress, progress.key);
 }

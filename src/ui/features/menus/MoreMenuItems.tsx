@@ -15,7 +15,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MenuSection, Submenu } from '../../components/Menu';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { useComparison } from '../../state/context/currentMode';
+import { isRunHidden, useComparison } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import { AnalyzeMenuItems, FaultMenuItems } from './RunMenuItems';
@@ -23,10 +23,7 @@ import { SpeedMenuItems } from './SpeedMenuItems';
 
 export function MoreMenuItems(): ReactNode {
   const { t } = useTranslation();
-  const showsRun = useStore(
-    pageStore,
-    ({ index, loadError }) => index === null && loadError === null,
-  );
+  const showsRun = !isRunHidden(useApp()) && pageStore.getState().loadError === null;
   return (
     <>
       {showsRun && <RunItems />}

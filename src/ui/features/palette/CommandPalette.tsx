@@ -12,7 +12,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { formatShortLink } from '../../../scenario/shortLinks';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import type { App } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { isRunHidden } from '../../state/context/currentMode';
 import { openGlossaryAt } from '../glossary/glossaryRequest';
 import type { LibraryItem } from '../library/libraryItems';
 import { buildLibraryItems } from '../library/libraryItems';
@@ -87,9 +87,10 @@ function useMatchingMaterial(query: string): readonly PaletteItem[] {
   }));
 }
 
-/** The lists of Learn and Teach hide the run, so a command for the run shows it first. */
-function showRun({ modes }: App): void {
-  if (pageStore.getState().index !== null) modes.showPage('simulate');
+/** A command for a hidden run shows the run first. */
+function withRunShown(app: App, command: () => void): void {
+  if (isRunHidden(app)) void app.modes.showPage('simulate').then(command);
+  else command();
 }
 
 /** Returns the commands that match, best first. */
@@ -109,8 +110,8 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
         keys: formatShortcut(action).shown,
         keywords: PALETTE_SEARCH_KEYWORDS[action.id],
         go: () => {
-          if (action.needsNoRun !== true) showRun(app);
-          action.go(app, '');
+          if (action.needsNoRun) action.go(app, '');
+          else withRunShown(app, () => action.go(app, ''));
         },
       }));
     const { positions } = app.stores.view.getState();
@@ -127,10 +128,7 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
           choice: only,
           keys: formatShortcutSequence(action),
           keywords: PALETTE_SEARCH_KEYWORDS[action.id],
-          go: () => {
-            showRun(app);
-            runMenuChoice(app, choice, true);
-          },
+          go: () => withRunShown(app, () => runMenuChoice(app, choice, true)),
         };
       },
     );
@@ -145,7 +143,7 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
 
 function useMatchingItems(query: string): readonly PaletteItem[] {
   const [commands, material] = [useMatchingCommands(query), useMatchingMaterial(query)];
-  const showsRun = pageStore.getState().index === null;
+  const showsRun = !isRunHidden(useApp());
   // The commands for a hidden run come last.
   const leading = commands
     .filter(({ id }) => showsRun || id.startsWith('page '))

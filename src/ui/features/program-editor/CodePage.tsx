@@ -39,7 +39,7 @@ export function openInEditor(content: File | string): Promise<void> {
 }
 
 interface Props extends RunPaneProps {
-  /** The inspector and the timeline, which show themselves when a shortcut or Search opens them. */
+  /** The inspector and the timeline, which show themselves when a shortcut or a menu opens them. */
   readonly details: ReactNode;
   readonly timeline: ReactNode;
 }

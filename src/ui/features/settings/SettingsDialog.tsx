@@ -36,7 +36,9 @@ import { WorkloadSection } from './WorkloadSection';
 export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
-  const opened = useStore(stores.player, (state) => state.opened);
+  useStore(stores.player, (state) => state.opened);
+  const { params, workload, timing } = session.scenario;
+  const formKey = JSON.stringify([params, workload, timing]);
   const offered = useSettingsOptions(session.scenario);
   return (
     <>
@@ -50,7 +52,7 @@ export function SettingsDialog(): ReactNode {
       </section>
       {offered === null && <p className="setup__intro">{t('setup.loading')}</p>}
       {offered === 'failed' && <p className="setup__problem">{t('setup.failed')}</p>}
-      {offered !== null && offered !== 'failed' && <SettingsForm key={opened} offered={offered} />}
+      {offered !== null && offered !== 'failed' && <SettingsForm key={formKey} offered={offered} />}
     </>
   );
 }

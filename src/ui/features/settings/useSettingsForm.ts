@@ -73,7 +73,8 @@ export function useSettingsOptions({
       isMounted = false;
     };
   }, [id, language, program, programOptions]);
-  return options;
+  // The algorithm can change while the panel is open.
+  return options === 'failed' || options?.baseAlgorithm.id === id ? options : null;
 }
 
 export interface SettingsFormState {
@@ -89,12 +90,12 @@ export interface SettingsFormState {
 }
 
 /**
- * Captures the values when the form opens, so that a run that keeps playing does not change them.
+ * Captures the values when the form or another run opens, so that a run that keeps playing does not change them.
  */
 function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions) {
   const { session } = useApp();
-  return useState(() => {
-    const { scenario } = session;
+  const { scenario } = session;
+  return useMemo(() => {
     const current = getParamsAtPlayhead(session);
     const variant = typeof current['variant'] === 'string' ? current['variant'] : null;
     const { params } = getSettingsFormSpec(baseAlgorithm, variant, scenario.timing);
@@ -112,7 +113,7 @@ function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions)
       fields: scenarioToRunSetupFields(scenario, session.world.ids),
     };
     return { values, state };
-  })[0];
+  }, [session, scenario, baseAlgorithm, all]);
 }
 
 export interface SettingsFormModel {
@@ -126,12 +127,25 @@ export interface SettingsFormModel {
   readonly plan: SettingsChangePlan;
 }
 
+/** Edits outlast a change of the seed or of the nodes, so the clocks are those of the current nodes. */
+function applyEdits(
+  initial: SettingsFormState,
+  edits: Partial<SettingsFormState>,
+): SettingsFormState {
+  const { fields = initial.fields } = edits;
+  const clocks = Object.entries(initial.fields.clocks).map(
+    ([id, text]) => [id, fields.clocks[id] ?? text] as const,
+  );
+  return { ...initial, ...edits, fields: { ...fields, clocks: Object.fromEntries(clocks) } };
+}
+
 export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const { baseAlgorithm } = options;
   const { session } = useApp();
   const { scenario } = session;
   const before = useInitialFormState(options);
-  const [state, setState] = useState<SettingsFormState>(before.state);
+  const [edits, setEdits] = useState<Partial<SettingsFormState>>({});
+  const state = applyEdits(before.state, edits);
   const { variant, drafts, fields, workloadDrafts } = state;
   const face = useMemo(
     () => getSettingsFormSpec(baseAlgorithm, variant, scenario.timing),
@@ -154,7 +168,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
     bug: session.algorithm.bug,
     setup: isSetupChanged && !('refused' in setup) ? setup : null,
   });
-  const change: SettingsFormModel['change'] = (part) => setState({ ...state, ...part });
+  const change: SettingsFormModel['change'] = (part) => setEdits({ ...edits, ...part });
   const choose = (next: string): void =>
     change({
       variant: next,

@@ -3,7 +3,7 @@ import { tinykeys } from 'tinykeys';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
-import { getComparison } from '../../state/context/currentMode';
+import { getComparison, isRunHidden } from '../../state/context/currentMode';
 import { isSidePanelOpen } from '../../state/context/sidePanel';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
@@ -14,8 +14,7 @@ export function bindShortcuts(app: App): () => void {
     // loaded.
     if (pageStore.getState().dialog !== null && !isSidePanelOpen(app)) return true;
     // Keys scroll a list, so only shortcuts with a letter apply there.
-    if (pageStore.getState().index !== null && /^( |Arrow|Page|Home|End)/.test(event.key))
-      return true;
+    if (isRunHidden(app) && /^( |Arrow|Page|Home|End)/.test(event.key)) return true;
     const { target } = event;
     return shouldIgnoreShortcut({
       key: event.key,
@@ -33,7 +32,7 @@ export function bindShortcuts(app: App): () => void {
         // The error page hides the run, and says that the run has not been changed.
         const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';
         if (actsOnRun && pageStore.getState().loadError !== null) return;
-        if (pageStore.getState().index !== null && action.needsNoRun !== true) return;
+        if (isRunHidden(app) && action.needsNoRun !== true) return;
         if (action.id === 'escape' && isSidePanelOpen(app))
           return pageStore.setState({ dialog: null });
         action.go(getComparison(app)?.getShortcutTarget() ?? app, binding);

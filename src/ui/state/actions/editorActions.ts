@@ -8,7 +8,7 @@ import { pageStore } from '../stores/globalUiStore';
 export function openProgramEditor(app: App): void {
   const { mode, modes, controls, session } = getMainApp(app);
   const isRunShown = pageStore.getState().index === null && !isLessonMode(mode.getState());
-  if (session.scenario.program === undefined || !isRunShown) return modes.showPage('code');
+  if (session.scenario.program === undefined || !isRunShown) return void modes.showPage('code');
   pageStore.setState({ dialog: null, loadError: null });
   if (mode.getState().kind === 'program') return;
   mode.send({ type: 'openEditor' });
@@ -25,6 +25,6 @@ export function closeProgramEditor({ mode, controls }: App): void {
 /** The lesson editor is not a mode, because it stays open while the author opens runs to add as scenes. */
 export function openLessonEditorPanel(app: App): void {
   closeProgramEditor(app);
-  if (pageStore.getState().index !== null) app.modes.showPage('simulate');
+  if (pageStore.getState().index !== null) void app.modes.showPage('simulate');
   app.stores.lesson.setState({ writing: true });
 }

@@ -27,7 +27,7 @@ export interface PageAction extends KeyBindings {
    * already lists it for each node or link.
    */
   readonly unlisted?: true;
-  /** True if the action does not concern the open run, so that it also works on the lists of Learn and Teach. */
+  /** True if the action does not concern the open run, so that it also works while the run is hidden. */
   readonly needsNoRun?: true;
 }
 

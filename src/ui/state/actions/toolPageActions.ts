@@ -244,7 +244,7 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Plan lectures, and see your lessons and homework',
     button: 'Teach',
     keys: [],
-    go: ({ modes }) => modes.showPage('teach'),
+    go: ({ modes }) => void modes.showPage('teach'),
     needsNoRun: true,
   },
   practice: {

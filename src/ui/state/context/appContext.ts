@@ -21,7 +21,7 @@ import type { RunStores } from '../stores/createRunStores';
  */
 export interface AppModeHandlers {
   /** Goes to a page, and to what it last had open. If the page is already shown, goes to its list. */
-  readonly showPage: (page: PageId) => void;
+  readonly showPage: (page: PageId) => Promise<void>;
   /** Goes to a URL of this site, such as `#learn=bully`, with a new history entry. */
   readonly followLink: (fragment: string) => Promise<void>;
   readonly resumeLesson: (app: App) => void;

@@ -18,6 +18,11 @@ export function useCurrentPage(): PageId {
   return useStore(useApp().mode, (mode) => toPage(index, mode));
 }
 
+/** True on the lists, and on Code until a program runs. The session then holds the run of Simulate. */
+export const isRunHidden = ({ mode, session }: App): boolean =>
+  pageStore.getState().index !== null ||
+  (mode.getState().kind === 'program' && session.scenario.program === undefined);
+
 /** Returns the comparison that is shown, on its own or as a lesson's scene. */
 export const getComparison = ({ mode }: App): ActiveComparison | null =>
   getModeComparison(mode.getState());

@@ -1,5 +1,5 @@
 /** Writes the open run to the URL and to storage, unless that would replace something else. */
-import { saveUrlFragmentForReload } from '../../lib/browserStorage';
+import { saveUrlFragmentForReload, writeSessionStorage } from '../../lib/browserStorage';
 import type { RunHistoryState } from '../../lib/pageUrl';
 import { getUrlWithFragment, namesPageOrMaterial, writePageUrl } from '../../lib/pageUrl';
 import type { App } from '../context/appContext';
@@ -38,8 +38,12 @@ export function createRunAutosave(
 
   const isSuspended = (): boolean =>
     pendingOpens > 0 || missingParts !== null || pageStore.getState().loadError !== null;
-  const storeWork = (fragment: string): void =>
+  const storeWork = (fragment: string): void => {
     writeWork(runAccess.content(false), fragment, isChanged);
+    // After a reload on another page, Simulate opens this.
+    if (mode.getState().kind !== 'program' && pageStore.getState().index === null)
+      writeSessionStorage('simulate', fragment);
+  };
   /** Stores a change that is still waiting for its URL write, which may now never happen. */
   const storePendingChange = (): void => {
     const fragment = isChanged && !isSuspended() ? runAccess.getUrlFragmentSync() : null;
