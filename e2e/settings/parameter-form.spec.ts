@@ -34,7 +34,7 @@ test(
     await expect(settings.field(HEARTBEAT)).toHaveValue('40');
     await settings.applyAndRestart();
     await settings.open();
-    await chooseAlgorithm(conclave, 'Bully');
+    await chooseAlgorithm(page, 'Bully');
     await expect(settings.rangeField(TIMEOUT, 'minimum')).toHaveCount(0);
     await conclave.undo.click();
     await expect(settings.field(HEARTBEAT)).toHaveValue('40');

@@ -4,6 +4,7 @@ import type { Micros } from '../engine/protocol';
 import { LeaderBarPatterns } from '../render/leader-bar/LeaderBarPatterns';
 import {
   LeaderBarTimeAxis,
+  LeaderBarTrack,
   SelfDeclaredLeaderLabels,
   LeaderBarEventMarkers,
   LeaderBarBody,
@@ -35,9 +36,7 @@ function buildExtraLegendEntries(
   { gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>,
   { t }: ExportTextFormatter,
 ) {
-  const gap = (
-    <rect className="strip__gap" x={0} y={-6} width={13} height={12} fill="url(#strip-hatch)" />
-  );
+  const gap = <rect className="strip__gap" x={0} y={-6} width={13} height={12} />;
   const line = <rect className="strip__belief" x={0} y={-2} width={13} height={3} />;
   return [
     ...(gaps.length > 0 ? [{ name: 'gap', drawn: gap, text: t('stripKey.gap') }] : []),
@@ -75,14 +74,13 @@ export function drawLeaderBar(
   const all = { picture, rows: TALL_LEADER_BAR_ROWS, words: formatter };
   const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * width;
   const headX = x(run.playhead.us);
-  const baseY = TALL_LEADER_BAR_ROWS.band + TALL_LEADER_BAR_ROWS.bandHeight - 0.5;
-  const foot = baseY + 1.5;
+  const foot = all.rows.band + all.rows.bandHeight + 1;
   const drawn = (
     <g className="strip">
       <clipPath id={`${name}-known`}>
         <rect x={0} y={0} width={x(run.frontier.us)} height={TALL_LEADER_BAR_ROWS.height} />
       </clipPath>
-      <line className="strip__base" x1={0} x2={width} y1={baseY} y2={baseY} />
+      <LeaderBarTrack rows={all.rows} width={width} />
       <g clipPath={`url(#${name}-known)`}>
         <LeaderBarBody {...all} countedUs={getRunMetricsEndUs(run)} />
       </g>
@@ -94,8 +92,7 @@ export function drawLeaderBar(
       <LeaderBarTimeAxis {...all} />
       <SelfDeclaredLeaderLabels {...all} knownX={x(run.frontier.us)} headX={headX} />
       <g className="strip__head" transform={`translate(${headX} 0)`}>
-        <line x1={0} x2={0} y1={3} y2={foot} />
-        <circle cx={0} cy={4} r={4} />
+        <line x1={0} x2={0} y1={all.rows.band - 2} y2={foot} />
       </g>
     </g>
   );

@@ -59,8 +59,8 @@ export interface PageSnapshot {
     readonly headX: number;
     readonly words: string;
     readonly bands: readonly (HorizontalPixelRange & {
-      readonly tint: number;
-      readonly pattern: number;
+      /** The node that the tooltip names. */
+      readonly leader: string;
       readonly label: string;
       /**
        * The verb in a leader's label, `is` or `was`, or an empty string if there is no space for
@@ -184,13 +184,11 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     width: getNumericAttribute(element, 'width'),
   });
   const bands = all('.strip__period', strip ?? document).map((band, index) => {
-    const group = band.parentElement;
-    const filled = group?.querySelector('[fill^="url(#strip-pattern-"]')?.getAttribute('fill');
+    const tip = band.parentElement?.getAttribute('data-tip') ?? '';
     const [label = '', said = ''] = text(strip?.querySelector(`[data-band="${index}"]`)).split(' ');
     return {
       ...span(band),
-      tint: Number(/strip__period--(\d+)/.exec(band.getAttribute('class') ?? '')?.[1] ?? NaN),
-      pattern: Number(/pattern-(\d+)/.exec(filled ?? '')?.[1] ?? 0),
+      leader: /(\S+) (?:is|has been) the leader/.exec(tip)?.[1] ?? '',
       label,
       said,
     };

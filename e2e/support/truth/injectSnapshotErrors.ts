@@ -78,8 +78,7 @@ export function injectGeneralSnapshotErrors(
           {
             x: 0,
             width: strip.box.width,
-            tint: (nodes.indexOf(other) % 6) + 1,
-            pattern: (Math.floor(nodes.indexOf(other) / 6) + nodes.indexOf(other)) % 4,
+            leader: other.id,
             label: '',
             said: '',
           },
@@ -89,7 +88,7 @@ export function injectGeneralSnapshotErrors(
     inject('strip', 'the band of another node', {
       strip: {
         ...strip,
-        bands: strip.bands.map((each) => ({ ...each, label: '', tint: (each.tint % 6) + 1 })),
+        bands: strip.bands.map((each) => ({ ...each, label: '', leader: other.id })),
       },
     }),
     inject('strip in words', 'another leader', {

@@ -10,9 +10,6 @@ import type { HorizontalPixelRange, PageSnapshot } from './capturePageSnapshot';
  * period's edge, the leader cannot be read reliably.
  */
 const EDGE_PX = 3.6;
-/** Each leader gets one of six tints and four patterns, based on its node index. */
-const TINTS = 6;
-const PATTERNS = 4;
 
 export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip';
@@ -23,21 +20,17 @@ export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly Ui
   const sure: string[] = [];
   const maybe: string[] = [];
   for (const band of bands) {
-    const matchingIds = ids.filter((_, index) => hasBandStyle(index, band.tint, band.pattern));
-    const [leader] = matchingIds;
-    const isNamed = band.label === '' || matchingIds.includes(band.label);
-    if (leader === undefined || !isNamed) {
-      claims.push({ by, on: 'unreadable', text: `a band of tint ${band.tint}, ${band.label}` });
-    } else if (covers(band, headX)) sure.push(band.label || leader);
-    else if (touches(band, headX)) maybe.push(band.label || leader);
+    const { leader, label } = band;
+    if (!ids.includes(leader) || (label !== '' && label !== leader)) {
+      claims.push({ by, on: 'unreadable', text: `a band of ${leader}, labeled ${label}` });
+    } else if (covers(band, headX)) sure.push(leader);
+    else if (touches(band, headX)) maybe.push(leader);
   }
   claims.push({ by, on: 'leaders', sure: unique(sure), maybe: unique(maybe) });
   // When a second leader appears, the leader bar keeps drawing the first leader at half height and
   // without a label.
-  const continuesToPlayhead = ({ tint, pattern }: (typeof bands)[number]): boolean =>
-    bands.some(
-      (one) => one.tint === tint && one.pattern === pattern && one.x + one.width > headX - EDGE_PX,
-    );
+  const continuesToPlayhead = ({ leader }: (typeof bands)[number]): boolean =>
+    bands.some((one) => one.leader === leader && one.x + one.width > headX - EDGE_PX);
   for (const { said, ...box } of bands.filter((band) => !continuesToPlayhead(band))) {
     const isOver = box.x + box.width <= headX - EDGE_PX;
     const isWrong = isOver ? said === 'is' : covers(box, headX) && said === 'was';
@@ -73,10 +66,6 @@ export function readLeaderBarTextClaims({ strip }: PageSnapshot): readonly UiCla
   const leaders = /^(.*) (?:is the leader|are leaders)$/.exec(seated)?.[1];
   if (leaders === undefined) return [instant, { by, on: 'unreadable', text: strip.words }];
   return [instant, { by, on: 'leaders', sure: leaders.split(', '), maybe: [] }];
-}
-
-function hasBandStyle(index: number, tint: number, pattern: number): boolean {
-  return (index % TINTS) + 1 === tint && (Math.floor(index / TINTS) + index) % PATTERNS === pattern;
 }
 
 function covers({ x, width }: HorizontalPixelRange, at: number): boolean {

@@ -45,6 +45,8 @@ export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = {
   height: 60,
 };
 
+export const BAND_RADIUS = 4;
+
 /** Translation and time formatting functions for the leader bar's text. */
 export interface LeaderBarFormatters {
   readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
@@ -101,19 +103,17 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
             y={band}
             width={width}
             height={bandHeight}
-            fill="url(#strip-hatch)"
+            rx={BAND_RADIUS}
           />
         </g>
       ))}
       {picture.bands.map((leaderBand) => {
-        const { node, attempt, x, width, row, rows: shared, tint, pattern } = leaderBand;
+        const { node, attempt, x, width, row, rows: shared } = leaderBand;
         const height = bandHeight / shared;
         const box = { x, y: band + row * height, width, height };
         return (
           <g key={`${node} ${attempt} ${x} ${row}`} data-tip={formatLeadershipTooltip(leaderBand)}>
-            <rect {...box} className={`strip__period strip__period--${tint}`} />
-            {pattern > 0 && <rect {...box} fill={`url(#strip-pattern-${pattern})`} />}
-            <rect {...box} className="strip__rim" />
+            <rect {...box} className="strip__period" rx={BAND_RADIUS} />
           </g>
         );
       })}
@@ -136,6 +136,18 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
       ))}
     </>
   );
+}
+
+/** The line that stands for the time that has not been simulated yet. */
+export function LeaderBarTrack({
+  rows,
+  width,
+}: {
+  readonly rows: LeaderBarRowLayout;
+  readonly width: number;
+}): ReactNode {
+  const y = rows.band + rows.bandHeight / 2;
+  return <line className="strip__base" x1={0} x2={width} y1={y} y2={y} />;
 }
 
 const BAND_LABEL_FONT_PX = 15;
@@ -207,7 +219,7 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
           ),
       )}
       {picture.shared.map(({ x, ...shared }) => (
-        <text key={`shared ${x}`} className="strip__nobody strip__shared" x={x + 8} y={y}>
+        <text key={`shared ${x}`} className="strip__name strip__shared" x={x + 8} y={y}>
           {formatOverlapLabel(shared)}
         </text>
       ))}

@@ -150,15 +150,6 @@ describe('leadership periods', () => {
       true,
     );
   });
-
-  it('gives each of five nodes a distinct color and pattern', () => {
-    const { bands } = buildLayout({
-      leadershipPeriods: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, k) =>
-        createPeriod(node, k * 0.5, k * 0.5 + 0.5),
-      ),
-    });
-    expect(new Set(bands.map(({ tint, pattern }) => `${tint}/${pattern}`)).size).toBe(5);
-  });
 });
 
 describe('leader churn regions', () => {

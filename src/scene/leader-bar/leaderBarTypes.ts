@@ -33,7 +33,7 @@ export interface LeaderBarInput {
    * omitted.
    */
   readonly canBothLead?: (leadershipPeriods: readonly LeadershipPeriod[]) => boolean;
-  /** Node IDs in list order, which determines each leader's color and pattern. */
+  /** The nodes whose claims to leadership are drawn. */
   readonly nodes: readonly NodeId[];
 }
 
@@ -48,10 +48,6 @@ export interface LeadershipBand {
   readonly width: number;
   readonly row: number;
   readonly rows: number;
-  /** Color index, from 1 to 6. */
-  readonly tint: number;
-  /** Fill pattern index, from 0 (none) to 3. */
-  readonly pattern: number;
   /** Start time of the whole leadership period, which may be drawn in several pieces. */
   readonly fromUs: Micros;
   readonly toUs: Micros | null;

@@ -21,13 +21,6 @@ import { isNumericNodeId } from '../../lib/numericNodeId';
 export const MIN_LEADERSHIP_BAND_PX = 3;
 const MIN_PERIODS_FOR_CHURN = 3;
 
-/**
- * Number of colors for distinguishing leaders. Combined with the fill patterns, they give 24
- * styles.
- */
-export const LEADER_COLOR_COUNT = 6;
-export const LEADER_PATTERN_COUNT = 4;
-
 /** Estimates the width that a node name needs in a band at a 13 px font size. */
 const estimateLabelWidth = (name: string): number => 8 + name.length * 8;
 /** The width of the word "node", which a sentence puts before a numeric ID. */
@@ -131,7 +124,6 @@ export function buildLeadershipBands(
     [];
   /** Maps each leadership period to the index of the last rectangle built for it. */
   const lastBandIndexes = new Map<LeadershipPeriod, number>();
-  const indices = new Map(input.nodes.map((id, index) => [id, index]));
   for (const interval of intervals) {
     interval.leadershipPeriods.forEach((period, row) => {
       const rows = interval.leadershipPeriods.length;
@@ -139,7 +131,6 @@ export function buildLeadershipBands(
       const last = bands[place];
       const continues = last?.row === row && last.rows === rows && last.endUs === interval.fromUs;
       const from = continues ? last.x : x(interval.fromUs);
-      const index = indices.get(period.leader) ?? 0;
       const band = {
         period,
         endUs: interval.toUs,
@@ -151,8 +142,6 @@ export function buildLeadershipBands(
         width: Math.max(MIN_LEADERSHIP_BAND_PX, x(interval.toUs) - from),
         row,
         rows,
-        tint: (index % LEADER_COLOR_COUNT) + 1,
-        pattern: (Math.floor(index / LEADER_COLOR_COUNT) + index) % LEADER_PATTERN_COUNT,
         label: null,
         said: false,
       };

@@ -9,18 +9,26 @@ import { useApp } from '../state/context/appContext';
 import { openDialog } from '../features/settings/RunSetupPickers';
 import { getAlgorithmName } from '../state/context/algorithmName';
 import { useDocumentTitle } from '../lib/useDocumentTitle';
-import { useIsEditorOpen } from '../state/context/currentMode';
+import { isRunHidden, useIsEditorOpen, useIsStoryShown } from '../state/context/currentMode';
 import { getPageTitles } from './pageTitles';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
-  const { session, stores, algorithms } = useApp();
+  const app = useApp();
+  const { session, stores, algorithms } = app;
   useStore(stores.player, (state) => state.opened);
   const lesson = useStore(stores.lesson, ({ active }) => active);
   const { heading: name, tab } = getPageTitles(session.scenario, lesson);
   const algorithmName = getAlgorithmName(algorithms, session.scenario.algorithm);
   const isCode = useIsEditorOpen();
   useDocumentTitle(isCode ? t('page.code') : (tab ?? algorithmName));
+  // These pages have a title in their toolbar.
+  if (useIsStoryShown() || isCode)
+    return (
+      <h1 className="visually-hidden">
+        {isRunHidden(app) ? t('page.code') : (name ?? algorithmName)}
+      </h1>
+    );
   if (name === undefined) {
     return (
       <h1 className="top-bar__subject">

@@ -18,6 +18,12 @@ const LONG_TEXT_LENGTH = 80;
 /** Longer sentences may not fit two lines at full size, even on a laptop. */
 const VERY_LONG_TEXT_LENGTH = 130;
 
+/** Only names such as n3 are certain: a node named "2" or "a" reads like a count or a word. */
+const emphasizeNodeNames = (text: string, ids: readonly string[]): ReactNode =>
+  text
+    .split(/\b([a-z]\d+)\b/i)
+    .map((part, at) => (at % 2 === 1 && ids.includes(part) ? <b key={at}>{part}</b> : part));
+
 export interface CaptionProps {
   readonly content: CaptionContent;
   /** The cluster's name in a comparison. Only screen readers announce it. */
@@ -25,7 +31,7 @@ export interface CaptionProps {
 }
 
 export function Caption({ content, speaker }: CaptionProps): ReactNode {
-  const { stores } = useApp();
+  const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const { text, when, aloud } = content;
   useHighlightCaptionNodes(content);
@@ -47,7 +53,11 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
           </span>
         )}
         {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
-        <GlossaryText key={text} text={text} />
+        <GlossaryText
+          key={text}
+          text={text}
+          renderPlain={(part) => emphasizeNodeNames(part, session.world.ids)}
+        />
       </p>
       {waitMs > 0 && (
         <span key={text} className="caption__wait" style={{ animationDuration: `${waitMs}ms` }} />

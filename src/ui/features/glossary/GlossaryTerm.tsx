@@ -1,5 +1,5 @@
 /**
- * An underlined, focusable term that opens its glossary entry on hover, focus, key press, click or
+ * A focusable term that opens its glossary entry on hover, focus, key press, click or
  * tap. If it unmounts while focused, focus moves to the surrounding text.
  */
 import type { KeyboardEvent, ReactNode } from 'react';

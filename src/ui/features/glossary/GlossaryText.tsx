@@ -1,4 +1,4 @@
-/** Renders text with its technical terms underlined and linked to the glossary. */
+/** Renders text with its technical terms linked to the glossary. */
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
@@ -8,13 +8,19 @@ import './glossary.css';
 
 const findTerms = createGlossaryTermFinder(parseGlossaryTermForms(glossaryPhrases));
 
+interface Props {
+  readonly text: string;
+  /** Renders the parts between the terms. */
+  readonly renderPlain?: (text: string) => ReactNode;
+}
+
 /** Renders text with the first occurrence of each glossary term linked to its definition. */
-export function GlossaryText({ text }: { readonly text: string }): ReactNode {
+export function GlossaryText({ text, renderPlain = String }: Props): ReactNode {
   // Keying by term ID keeps the element, and its focus, when consecutive texts contain the same
   // term.
   return findTerms(text).map(({ text: segment, id }, index) =>
     id === null ? (
-      <Fragment key={`text ${index}`}>{segment}</Fragment>
+      <Fragment key={`text ${index}`}>{renderPlain(segment)}</Fragment>
     ) : (
       <GlossaryTerm key={id} id={id}>
         {segment}

@@ -1,5 +1,5 @@
 /** The Overview's first section: the leader, a split brain, and any stale leaders. */
-import { CircleDashed, Crown, TriangleAlert } from 'lucide-react';
+import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
@@ -9,8 +9,6 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { NodeClaimingLeadership } from './leaderStatus';
 import { getLeaderStatus } from './leaderStatus';
 import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
-
-const ICONS = { none: CircleDashed, one: Crown, split: TriangleAlert } as const;
 
 export function OverviewLeader(props: {
   /** Show the section only if several nodes claim leadership. */
@@ -42,10 +40,9 @@ export function OverviewLeader(props: {
   const known = candidates.filter(
     ({ up, belief }) => up && belief.leader === leaders[0]?.node,
   ).length;
-  const Icon = ICONS[state];
   return (
     <div className="overview__leader" data-state={state}>
-      <Icon size={22} aria-hidden />
+      {state === 'split' && <TriangleAlert size={22} aria-hidden />}
       <div>
         <h3>{t(`overview.leader.${state}`, describe(leaders, state === 'split'))}</h3>
         {/* This second line is always reserved in the usual states, so that the sections below do not move. */}

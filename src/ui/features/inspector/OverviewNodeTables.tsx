@@ -9,6 +9,7 @@ import { useStore } from 'zustand';
 import type { NodeId, NodeView } from '../../../engine/protocol';
 import { hasRounds } from '../../../narration/rounds';
 import { listStarters } from '../../../scenario/exercise/exerciseScenario';
+import { CrownIcon } from '../../components/CrownIcon';
 import { toggleNodeSelection } from '../../state/actions/clusterShortcutHandlers';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
@@ -16,6 +17,7 @@ import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndL
 import { getLeaderStatus } from './leaderStatus';
 import type { NodeTable } from './buildOverviewNodeTables';
 import { buildNodeTables } from './buildOverviewNodeTables';
+import '../../components/table.css';
 
 export function OverviewNodes(): ReactNode {
   const { t } = useTranslation();
@@ -97,7 +99,7 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
   const tabStop = (rows.find(({ node }) => node.id === selected) ?? rows[0])?.node.id;
   return (
     <table
-      className="overview__nodes"
+      className="table overview__nodes"
       role="grid"
       aria-label={
         kindName === null ? t('overview.nodes') : t('overview.nodesOfKind', { kind: kindName })
@@ -123,7 +125,10 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
             onKeyDown={(event) => handleKey(event, node.id)}
           >
             <th scope="row">{node.id}</th>
-            <td>{describeRole(node)}</td>
+            <td>
+              {describeRole(node)}
+              {node.up && isLeader(node.id) && <CrownIcon />}
+            </td>
             {cells.map((cell, column) => (
               <td key={column}>{cell}</td>
             ))}

@@ -47,8 +47,9 @@ export function OverviewPanel(): ReactNode {
       <Fragment key={opened}>
         <OverviewLeader onlyIfDisputed={isExercise} />
         <OverviewLogs>
-          {isExercise ? <OverviewFormulas /> : <OverviewElection />}
+          {isExercise && <OverviewFormulas />}
           <OverviewNodes />
+          {!isExercise && <OverviewElection />}
           {!isExercise && <OverviewFormulas />}
         </OverviewLogs>
       </Fragment>

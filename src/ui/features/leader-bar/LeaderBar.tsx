@@ -11,6 +11,7 @@ import { LeaderBarPatterns } from '../../../render/leader-bar/LeaderBarPatterns'
 import type { LeaderBarFormatters } from '../../../render/leader-bar/LeaderBarBody';
 import {
   LeaderBarTimeAxis,
+  LeaderBarTrack,
   SelfDeclaredLeaderLabels,
   COMPACT_LEADER_BAR_ROWS,
   LeaderBarEventMarkers,
@@ -109,13 +110,7 @@ export function LeaderBar(): ReactNode {
         <clipPath id={knownId}>
           <rect ref={known} x={0} y={0} width={0} height={rows.height} />
         </clipPath>
-        <line
-          className="strip__base"
-          x1={0}
-          x2={widthPx}
-          y1={rows.band + rows.bandHeight - 0.5}
-          y2={rows.band + rows.bandHeight - 0.5}
-        />
+        <LeaderBarTrack rows={rows} width={widthPx} />
         <g clipPath={`url(#${knownId})`}>
           <LeaderBarBody {...drawn} countedUs={getRunMetricsEndUs(session)} />
         </g>
@@ -133,8 +128,7 @@ export function LeaderBar(): ReactNode {
           labelY={rows.axis - 4}
         />
         <g ref={head} className="strip__head">
-          <line x1={0} x2={0} y1={3} y2={bandBottom} />
-          <circle cx={0} cy={4} r={4} />
+          <line x1={0} x2={0} y1={rows.band - 2} y2={bandBottom} />
         </g>
       </svg>
       <ScrubPrecisionHint now={scrub.now} />

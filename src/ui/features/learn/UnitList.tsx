@@ -57,7 +57,7 @@ function UnitRow({ unit: { title, summary, topics }, number, next }: UnitRowProp
           </span>{' '}
           <span className="unit__title">{title}</span>{' '}
           <span className="unit__summary">{summary}</span>{' '}
-          <span className="unit__progress">
+          <span className="unit__progress" data-started={done > 0}>
             {state === 'complete' ? t('learn.complete') : progress}
           </span>
           <ChevronDown size={16} aria-hidden />
@@ -84,7 +84,8 @@ function TopicRow({
   const { t } = useTranslation();
   const { lesson, summary, activities } = topic;
   const [showsAll, setShowsAll] = useState(false);
-  const counted = { count: activities.length, title: lesson.title };
+  const count = activities.length - listMainActivities(topic).length;
+  const more = t(count === 0 ? 'learn.details' : 'learn.more', { count });
   return (
     <li className="topic" data-next={isNext}>
       <Thumbnail kind="lesson" id={lesson.id} />
@@ -110,13 +111,13 @@ function TopicRow({
         <CopyLinkButton {...lesson} />
         {activities.length > 1 && (
           <Button
-            aria-label={t('learn.allOf', counted)}
+            aria-label={t('learn.activity', { kind: more, title: lesson.title })}
             icon={ChevronDown}
             iconSize={14}
             expanded={showsAll}
             onPress={() => setShowsAll(!showsAll)}
           >
-            {t('learn.all', counted)}
+            {more}
           </Button>
         )}
       </div>

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/keyEvent';
 import { KeyEventIcon } from '../../../render/leader-bar/KeyEventIcon';
+import { BAND_RADIUS } from '../../../render/leader-bar/LeaderBarBody';
 import { LEADER_BAR_SYMBOLS } from '../../../scene/leader-bar/leaderBarLayout';
 import { timeNavigationTexts } from '../../../i18n/en/timeNavigation';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -15,24 +16,17 @@ registerUiTranslations(timeNavigationTexts);
 const WIDTH = 44;
 
 const BANDS: readonly (readonly [string, ReactNode])[] = [
-  ['period', <LeadershipSample key="period" y={2} height={16} tint={3} name="n3" />],
+  ['period', <LeadershipSample key="period" y={2} height={16} name="n3" />],
   [
     'two',
     <g key="two">
-      <LeadershipSample y={2} height={8} tint={1} name="" />
-      <LeadershipSample y={10} height={8} tint={2} name="" />
+      <LeadershipSample y={2} height={8} name="" />
+      <LeadershipSample y={10} height={8} name="" />
     </g>,
   ],
   [
     'gap',
-    <rect
-      key="gap"
-      className="strip__gap"
-      y={2}
-      width={WIDTH}
-      height={16}
-      fill="url(#strip-hatch)"
-    />,
+    <rect key="gap" className="strip__gap" y={2} width={WIDTH} height={16} rx={BAND_RADIUS} />,
   ],
   [
     'crowd',
@@ -44,7 +38,7 @@ const BANDS: readonly (readonly [string, ReactNode])[] = [
   [
     'pale',
     <g key="pale">
-      <LeadershipSample y={2} height={16} tint={3} name="" />
+      <LeadershipSample y={2} height={16} name="" />
       <rect className="strip__pale" x={WIDTH / 2} width={WIDTH / 2} height={20} />
       <line className="strip-key__head" x1={WIDTH / 2} x2={WIDTH / 2} y2={20} />
     </g>,
@@ -67,14 +61,12 @@ const LINES: readonly (readonly [string, ReactNode])[] = [
 function LeadershipSample(props: {
   readonly y: number;
   readonly height: number;
-  readonly tint: number;
   readonly name: string;
 }): ReactNode {
   const box = { x: 1, y: props.y, width: WIDTH - 2, height: props.height };
   return (
     <>
-      <rect {...box} className={`strip__period strip__period--${props.tint}`} />
-      <rect {...box} className="strip__rim" />
+      <rect {...box} className="strip__period" rx={BAND_RADIUS} />
       <text className="strip__name" x={6} y={props.y + 12.5}>
         {props.name}
       </text>

@@ -37,16 +37,20 @@ function FailureDetails({ failure, run }: { failure: TestFailure; run: TestRun }
   return (
     <>
       <p>
-        <TextWithCode text={failure.actual} /> {failure.shrinking}
+        <TextWithCode text={failure.actual} />
       </p>
-      <h4>{t('assignment.expected')}</h4>
-      <Markdown text={failure.expected} />
-      {cause !== undefined && cause.conclusions.length > 0 && (
-        <>
-          <h4>{t('violation.cause')}</h4>
-          <Conclusions cause={cause} />
-        </>
-      )}
+      <details>
+        <summary>{t('assignment.why')}</summary>
+        <h4>{t('assignment.expected')}</h4>
+        <Markdown text={failure.expected} />
+        {cause !== undefined && cause.conclusions.length > 0 && (
+          <>
+            <h4>{t('violation.cause')}</h4>
+            <Conclusions cause={cause} />
+          </>
+        )}
+        {failure.shrinking && <p className="tests__about">{failure.shrinking}</p>}
+      </details>
       {failure.scenario !== null && (
         <>
           {renderButton(t('assignment.showRun'), () => openFailure(app, failure, run))}
