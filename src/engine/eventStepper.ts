@@ -305,7 +305,10 @@ export class EventStepper {
     const { message, type } = flying;
     const runtime = actor.parts[flying.part] as ProtocolLayerInstance;
     const handler = runtime.part === type.part ? type.handler : runtime.part.on[type.name];
-    if (handler === undefined) throw new Error(`${actor.id} has no handler for ${message.type}`);
+    if (handler === undefined)
+      throw new Error(
+        `${actor.id} has no handler for ${message.type} from ${this.senderOf(flying)}`,
+      );
     const ctx = this.effects.contextOf(actor, flying.part);
     ctx.from = this.senderOf(flying);
     const before = this.open(actor);

@@ -392,7 +392,7 @@ export class EffectExecutor implements KernelHandlerApi {
     const { world } = this;
     if (!Number.isSafeInteger(duration) || duration < 0) {
       throw new Error(
-        `${actor.id} set timer ${name} to ${duration}, which is not a valid duration`,
+        `${actor.id} set timer ${name} to ${duration}, which is not a valid duration in whole microseconds`,
       );
     }
     const { backgroundTimers, actors } = world.spec;

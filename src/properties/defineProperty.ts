@@ -34,7 +34,7 @@ export interface PropertyDefinition<Memory> extends Omit<Property, 'kind' | 'ass
     faultStats: FaultStats,
     us?: Micros,
   ) => Violation | null;
-  /** Like `unless`, for an assumption that depends on the memory. */
+  /** Replaces `unless` if an assumption depends on the memory. It is evaluated for the report, and needs a kind other than `MUST`. */
   readonly findUnmetAssumption?: (
     memory: Memory,
     faultStats: FaultStats,
@@ -72,6 +72,10 @@ export function defineProperty<Memory extends object = Record<never, never>>(
     remark,
     ...facts
   } = definition;
+  if (findUnmetAssumption && (facts.unless || (facts.kind ?? 'MUST') === 'MUST'))
+    throw new Error(
+      `Property ${facts.id} would ignore findUnmetAssumption. Use either unless, or findUnmetAssumption with kind: 'IF'.`,
+    );
   const start = (run: CheckerRunInfo): Checker => {
     if (appliesTo?.(run) === false) return NO_OP_CHECKER;
     const memory = remember?.(run) ?? ({} as Memory);

@@ -16,7 +16,7 @@ import { supportsWorkloads } from '../scenario/topologyValidation';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { listMessageTypeNames } from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { addWorkloadToAlgorithm } from './withWorkload';
+import { addWorkloadToAlgorithm, fillWorkloadDefaults } from './withWorkload';
 import { loadWorkload, workloadKinds } from './registry';
 
 const COMMANDS = [
@@ -109,6 +109,14 @@ describe.each(workloadKinds)('%s', (kind) => {
       expect(watched.ended?.reason).toBe('until');
     },
   );
+
+  it('refuses an algorithm that has a node with the same ID', async () => {
+    const workload = await loadWorkload(kind);
+    const { algorithm } = await algorithmRegistry[0]!.load();
+    const otherNodes = () => workload.otherNodes(fillWorkloadDefaults(workload, undefined));
+    const combined = addWorkloadToAlgorithm({ ...algorithm, otherNodes }, workload);
+    expect(() => combined.otherNodes!({})).toThrow(`both have a node ${otherNodes()[0]!.id}.`);
+  });
 
   it.each(algorithmRegistry.map(({ id }) => id))('has no name collisions with %s', async (id) => {
     const workload = await loadWorkload(kind);

@@ -121,10 +121,15 @@ function buildVariantOverrides(algorithm: Algorithm, workload: Workload): Varian
   };
   return {
     kinds: { ...kinds, [candidates]: host, ...workload.kinds },
-    otherNodes: (given) => [
-      ...(otherNodes?.(given) ?? []),
-      ...workload.otherNodes(fillWorkloadDefaults(workload, given['workload'])),
-    ],
+    otherNodes: (given) => {
+      const own = otherNodes?.(given) ?? [];
+      const added = workload.otherNodes(fillWorkloadDefaults(workload, given['workload']));
+      const shared = own.find(({ id }) => added.some((node) => node.id === id));
+      if (shared === undefined) return [...own, ...added];
+      throw new Error(
+        `${algorithm.id} and the ${workload.id} workload both have a node ${shared.id}. Give the algorithm's nodes another prefix.`,
+      );
+    },
     resolveParams: (given) => ({
       ...algorithm.resolveParams(given),
       workload: workload.resolveParams(fillWorkloadDefaults(workload, given['workload']), {

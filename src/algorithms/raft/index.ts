@@ -31,7 +31,7 @@ export const algorithm = defineAlgorithm({
     params: {},
     backgroundTimers: ['election', 'heartbeat', 'quorum', 'lease'],
     timerParams: {
-      // Without heartbeats, the followers would depose every leader.
+      // Without heartbeats, the followers would depose every leader. The interval is in message delays.
       electionTimeoutMs: { starts: ['election', 'quorum', 'lease'], implies: { heartbeatMs: 2 } },
       heartbeatMs: { starts: ['heartbeat'] },
       tickMs: { needs: 'electionTimeoutMs' },

@@ -107,6 +107,7 @@ function onCoordinator(state: State, message: Messages['COORDINATOR'], ctx: Mess
 /** The node that replied OK announced no leader, so it is assumed to have crashed. */
 function onCoordinatorTimeout(state: State, ctx: Context): void {
   if (!ctx.when('CW1', state.status === 'waiting', { status: state.status })) return;
+  // Only a node that is not in an election starts one.
   state.status = 'normal';
   startElection(state, 'noAnnouncement', ctx);
 }

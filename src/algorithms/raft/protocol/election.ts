@@ -86,6 +86,7 @@ function describeCandidate({ stable: { log } }: RaftState, term: number, ctx: Ct
 
 export function onRequestVote(s: RaftState, m: RequestVote, ctx: MessageCtx): void {
   if (shouldIgnoreVoteRequest(s, m.term, m.transfer === true, ctx)) return;
+  // This depends on the role, which adopting the term changes.
   const resetsOnNewTerm = doesHigherTermResetTimer(s, ctx.params);
   const termIsNew = adoptHigherTerm(s, m.term, null, ctx);
   const { currentTerm, votedFor } = s.stable;

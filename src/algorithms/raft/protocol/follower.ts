@@ -3,7 +3,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { appendToList, truncateList } from '../../../lib/persistentList';
 import { updateMembersFromLog } from './configuration';
 import { countMatchingEntries, getEntry, getLastIndex, getTermAt } from './log';
-import { adoptHigherTerm, becomeFollower, setKnownLeader } from './roles';
+import { adoptHigherTerm, revertToFollower, setKnownLeader } from './roles';
 import { compactLogIfNeeded, installSnapshot, trimToSnapshot } from './snapshots';
 import { commitAndApplyUpTo } from './stateMachine';
 import { resetElectionTimer } from './timers';
@@ -69,7 +69,7 @@ function followLeader(s: RaftState, leader: NodeId, termIsNew: boolean, ctx: Ctx
     return false;
   }
   if (ctx.when('AE2', role !== 'follower', { role }))
-    becomeFollower(s, s.stable.currentTerm, 'concedes', ctx);
+    revertToFollower(s, s.stable.currentTerm, 'concedes', ctx);
 
   ctx.rule('AE3', { isNews: termIsNew || s.leaderHint !== leader });
   if (s.leaderHint !== leader) setKnownLeader(s, leader, ctx);

@@ -1,6 +1,7 @@
 /**
  * What a leader knows about each peer, and how that changes when servers join or leave. See Raft
- * thesis 4.2.1, and `tracker/progress.go` and `confchange/confchange.go` in etcd-io/raft.
+ * thesis 4.2.1, and `tracker/progress.go` and `confchange/confchange.go` in etcd-io/raft. Unlike
+ * there, a peer has no probe or replicate state.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';

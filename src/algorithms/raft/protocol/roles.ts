@@ -26,7 +26,7 @@ export function adoptHigherTerm(
   const resetsTimer = leader === null && doesHigherTermResetTimer(s, ctx.params);
   s.stable.currentTerm = term;
   s.stable.votedFor = null;
-  becomeFollower(s, currentTerm, 'newerTerm', ctx);
+  revertToFollower(s, currentTerm, 'newerTerm', ctx);
   if (leader !== null || s.leaderHint !== null) setKnownLeader(s, leader, ctx);
   if (resetsTimer) resetElectionTimer(s, ctx);
   return true;
@@ -67,7 +67,7 @@ export function becomeCandidate(s: RaftState, why: string, ctx: Ctx): void {
 }
 
 /** Reverts a candidate or a leader to follower. `previousTerm` is the term in which it had that role. */
-export function becomeFollower(s: RaftState, previousTerm: number, why: string, ctx: Ctx): void {
+export function revertToFollower(s: RaftState, previousTerm: number, why: string, ctx: Ctx): void {
   if (s.role === 'follower') return;
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
@@ -85,13 +85,13 @@ export function becomeFollower(s: RaftState, previousTerm: number, why: string, 
 
 /** Reverts a candidate or pre-candidate that can no longer win to follower, in the same term. */
 export function abandonElection(s: RaftState, ctx: Ctx): void {
-  becomeFollower(s, s.stable.currentTerm, 'refused', ctx);
+  revertToFollower(s, s.stable.currentTerm, 'refused', ctx);
   if (ctx.params.electionTimerReset === 'etcd') resetElectionTimer(s, ctx);
 }
 
 /** Steps down without changing the term. The server does not know of another leader. */
 export function stepDown(s: RaftState, why: string, ctx: Ctx): void {
-  becomeFollower(s, s.stable.currentTerm, why, ctx);
+  revertToFollower(s, s.stable.currentTerm, why, ctx);
   setKnownLeader(s, null, ctx);
 }
 
