@@ -102,6 +102,8 @@ test('a laptop shows the tests, 30 lines and the failed run side by side', async
   await expect(editor.runPane).toContainText(/Step (\d+) of \1/);
   await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
   await expect(editor.runPane).not.toContainText(/Step (\d+) of \1/);
+  await expect(editor.handlerLines).toContainText(['ELECTION(state']);
+  await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
   await expect(editor.handlerLines).toContainText(['init:', 'onStart(state']);
 
   await page.setViewportSize({ width: 390, height: 844 });

@@ -91,9 +91,11 @@ export function createRunAutosave(
       isChanged = true;
       sync.opened();
     },
-    flush: () => {
+    flush: async () => {
       sync.flush();
-      return lastWrite;
+      await lastWrite;
+      // During playback, the URL has no position.
+      if (stores.player.getState().playing) await write('replace', true);
     },
     returned: () => {
       hasReturned = true;
