@@ -1,4 +1,4 @@
-/** The units of the syllabus. The unit that Continue leads to starts open. */
+/** The units of the syllabus. The unit that Continue leads to starts open, except on a phone. */
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { createStore, useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { CrownIcon } from '../../components/CrownIcon';
+import { isSmallPage } from '../../lib/pageWidth';
 import type { Topic, Unit } from '../../state/catalog/syllabus.precomputed';
 import { units } from '../../state/catalog/syllabus.precomputed';
 import { listMainActivities } from '../../state/catalog/syllabusProgress';
@@ -37,7 +38,10 @@ interface UnitRowProps {
 function UnitRow({ unit: { title, summary, topics }, number, next }: UnitRowProps): ReactNode {
   const { t } = useTranslation();
   const isCurrent = next !== undefined && topics.includes(next);
-  const isOpen = useStore(toggledStore, (toggled) => toggled[title] ?? isCurrent);
+  const isOpen = useStore(
+    toggledStore,
+    (toggled) => toggled[title] ?? (isCurrent && !isSmallPage()),
+  );
   const activities = topics.flatMap(listMainActivities);
   const [done, all] = [activities.filter(isCompleted).length, activities.length];
   const state = done === all ? 'complete' : isCurrent ? 'current' : 'other';
