@@ -52,7 +52,7 @@ export function GuaranteesDialog(): ReactNode {
     return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes }];
   });
   return (
-    <div className="promises">
+    <div className="stack promises">
       <p className="dialog__intro">{t('promises.intro')}</p>
       <table>
         <thead>
@@ -82,7 +82,7 @@ export function GuaranteesDialog(): ReactNode {
           ))}
         </tbody>
       </table>
-      <p className="promises__key">{t('promises.key')}</p>
+      <p className="note">{t('promises.key')}</p>
       {sides.map((side) => (
         <PropertyList key={side.name} side={side} />
       ))}
@@ -167,21 +167,18 @@ function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
     getLoadedProperties(session.algorithm),
   );
   return (
-    <details>
+    <details className="disclosure">
       <summary>{t('promises.claims', { name: side.name })}</summary>
       <p>{session.algorithm.idea}</p>
       {groups.map(({ category, findings }) => (
         <Fragment key={category}>
           <h4>{t(`category.${category}`)}</h4>
-          <ul>
+          <ul className="stack bullets">
             {findings.map(({ id, claim, assumes }) => (
               <li key={id}>
                 {t(claim, { defaultValue: claim })}
                 {assumes !== '' && (
-                  <span className="promises__assumes">
-                    {' '}
-                    {t('promises.assumes', { what: assumes })}
-                  </span>
+                  <span className="muted"> {t('promises.assumes', { what: assumes })}</span>
                 )}
               </li>
             ))}

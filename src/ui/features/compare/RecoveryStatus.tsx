@@ -180,7 +180,7 @@ export function ClusterRecoveryStatus({ index }: { readonly index: number }): Re
   return (
     <>
       {Icon && (
-        <p className="compare__verdict" data-how={how}>
+        <p className="row row--nowrap row--tight strong compare__verdict" data-how={how}>
           <Icon size={18} aria-hidden />
           {text}
         </p>

@@ -17,7 +17,7 @@ import type { SearchTarget } from '../../../fuzz/search/types';
 import { counterexampleTexts } from '../../../i18n/en/counterexample';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox, Radio } from '../../components/Checkbox';
 import { ProgressBar } from '../../components/ProgressBar';
 import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
@@ -91,7 +91,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
         <PropertyChoice properties={properties} value={property} onChange={setProperty} />
         <FaultChoice value={faults} onChange={setFaults} />
       </fieldset>
-      <div className="break-it__footer">
+      <div className="row row--loose break-it__footer">
         <SearchStatusText status={status} />
         <Button ref={button} variant={isRunning ? 'outlined' : 'primary'} {...action}>
           {action.label}
@@ -113,12 +113,17 @@ function PropertyChoice(
   const { t } = useTranslation();
   const name = useId();
   const renderOption = ({ id, claim }: SearchableProperty): ReactNode => (
-    <label key={id} className="export__check">
-      <input type="radio" name={name} checked={id === value} onChange={() => onChange(id)} />
-      <span>
-        {claim} {id !== ANY_PROPERTY && <span className="break-it__id">{id}</span>}
-      </span>
-    </label>
+    <Radio
+      key={id}
+      name={name}
+      label={
+        <span>
+          {claim} {id !== ANY_PROPERTY && <span className="mono muted">{id}</span>}
+        </span>
+      }
+      checked={id === value}
+      onChange={() => onChange(id)}
+    />
   );
   const internal = properties.filter(({ isInternal }) => isInternal === true);
   const [startsInternal] = useState(internal.some(({ id }) => id === value));
@@ -128,7 +133,7 @@ function PropertyChoice(
       {renderOption({ id: ANY_PROPERTY, claim: t('breakIt.any') })}
       {properties.filter(({ isInternal }) => isInternal !== true).map(renderOption)}
       {internal.length > 0 && (
-        <details open={startsInternal}>
+        <details className="disclosure" open={startsInternal}>
           <summary>{t('breakIt.internal', { count: internal.length })}</summary>
           {internal.map(renderOption)}
         </details>

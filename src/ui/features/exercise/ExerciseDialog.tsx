@@ -149,8 +149,8 @@ export function ExerciseDialog(): ReactNode {
         void submit('answer');
       }}
     >
-      <p className="exercise__hint">{t('exercise.intro')}</p>
-      {isRunUnsupported && <p className="exercise__hint">{t('exercise.unsupported')}</p>}
+      <p className="note exercise__hint">{t('exercise.intro')}</p>
+      {isRunUnsupported && <p className="note exercise__hint">{t('exercise.unsupported')}</p>}
       {replaced !== null && (
         <Button variant="outlined" className="exercise__restore" onPress={restoreReplacedDraft}>
           {t('exercise.restore')}
@@ -179,9 +179,9 @@ export function ExerciseDialog(): ReactNode {
       />
       <FieldProblem field="timing" problems={problems} />
       <ConventionFields {...field} />
-      <div className="exercise__actions">
+      <div className="row exercise__actions">
         {hasLoadFailed && (
-          <p className="exercise__problem" role="alert">
+          <p className="error-text exercise__problem" role="alert">
             {t('exercise.loadFailed')}
           </p>
         )}
@@ -245,7 +245,7 @@ function ConventionFields({ draft, definition }: FieldProps): ReactNode {
   if (conventions.length === 0) return null;
   const count = conventions.filter(({ selected }) => selected > 0).length;
   return (
-    <details className="exercise__conventions">
+    <details className="disclosure exercise__conventions">
       <summary>
         {count === 0 ? t('exercise.conventions') : t('exercise.conventionsChanged', { count })}
       </summary>

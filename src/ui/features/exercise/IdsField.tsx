@@ -43,14 +43,14 @@ export function IdsField(props: Props): ReactNode {
       <label htmlFor={id} className="exercise__label">
         {t('exercise.ids')}
       </label>
-      <div className="exercise__stack">
+      <div className="stack stack--tight">
         <input
           {...getInputProps('ids', problems, `${id}-hint ${id}-preview`)}
           id={id}
           value={values.ids}
           onChange={({ target }) => setIds(target.value)}
         />
-        <p id={`${id}-hint`} className="exercise__hint">
+        <p id={`${id}-hint`} className="note exercise__hint">
           {t('exercise.idsHint')}
         </p>
         <FieldProblem field="ids" problems={problems} />
@@ -86,7 +86,11 @@ function IdGenerator(props: {
   const reorder = (order: (typeof ORDERS)[number]): readonly ExerciseNode[] =>
     order === 'reversed' ? nodes.toReversed() : orderNodes(nodes, order, generateSeed());
   return (
-    <div className="exercise__chips exercise__order" role="group" aria-label={t('exercise.order')}>
+    <div
+      className="row row--tight exercise__chips exercise__order"
+      role="group"
+      aria-label={t('exercise.order')}
+    >
       <Select
         label={t('exercise.count')}
         hideLabel

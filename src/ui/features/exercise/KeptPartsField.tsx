@@ -10,6 +10,7 @@ import { describePlannedCommand } from '../../../session/describeExercise';
 import { draftStore, editDraft } from './draftStore';
 import type { FieldProps } from './fieldParts';
 import { FieldProblem, getProblemId } from './fieldParts';
+import { Checkbox } from '../../components/Checkbox';
 
 function describePart(
   path: string,
@@ -36,25 +37,23 @@ export function KeptPartsField({ draft, problems }: FieldProps): ReactNode {
       <span id={id} className="exercise__label">
         {t('exercise.kept')}
       </span>
-      <div className="exercise__stack">
+      <div className="stack stack--tight">
         {exercise.hiddenParts.map((path) => {
           const field = `kept.${path}`;
           const isInvalid = field in problems;
           return (
             <div key={path}>
-              <label className="exercise__kept">
-                <input
-                  type="checkbox"
-                  checked={!dropped.includes(path)}
-                  aria-invalid={isInvalid}
-                  aria-describedby={isInvalid ? getProblemId(field) : undefined}
-                  onChange={({ target }) => {
-                    const others = dropped.filter((one) => one !== path);
-                    editDraft({ ...draft, dropped: target.checked ? others : [...others, path] });
-                  }}
-                />
-                {describePart(path, exercise, t)}
-              </label>
+              <Checkbox
+                className="exercise__kept"
+                label={describePart(path, exercise, t)}
+                checked={!dropped.includes(path)}
+                aria-invalid={isInvalid}
+                aria-describedby={isInvalid ? getProblemId(field) : undefined}
+                onChange={(isKept) => {
+                  const others = dropped.filter((one) => one !== path);
+                  editDraft({ ...draft, dropped: isKept ? others : [...others, path] });
+                }}
+              />
               <FieldProblem field={field} problems={problems} prefix={t('exercise.kept.problem')} />
             </div>
           );

@@ -48,7 +48,10 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
         onChange={({ target }) => setText(target.value)}
       />
       {ids.length <= MAX_NODE_BUTTONS && (
-        <Toolbar label={t('exercise.choose', { field: label })} className="exercise__chips">
+        <Toolbar
+          label={t('exercise.choose', { field: label })}
+          className="row row--tight exercise__chips"
+        >
           {ids.map((node) => (
             <Button
               key={node}

@@ -131,8 +131,8 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
       <span id={id} className="exercise__label">
         {t(`exercise.grid.${kind}`)}
       </span>
-      <div className="exercise__stack">
-        <p id={`${id}-hint`} className="exercise__hint">
+      <div className="stack stack--tight">
+        <p id={`${id}-hint`} className="note exercise__hint">
           {t(`exercise.gridHint.${kind}`, { unit })}{' '}
           {others.includes('terms') && t('exercise.gridHint.auto')}
         </p>
@@ -163,7 +163,7 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
           </table>
         </div>
         {rejectedLines > 0 && (
-          <p className="exercise__problem" role="alert">
+          <p className="error-text exercise__problem" role="alert">
             {t('exercise.tooManyRows', { count: rejectedLines })}
           </p>
         )}

@@ -60,7 +60,7 @@ export function TopologyFields(props: FieldProps & { readonly algorithm: Algorit
         <label htmlFor={id} className="exercise__label">
           {t('exercise.edges')}
         </label>
-        <div className="exercise__stack">
+        <div className="stack stack--tight">
           <textarea
             {...getInputProps(
               isEdgeList && problems['ids'] ? 'ids' : 'edges',
@@ -72,7 +72,7 @@ export function TopologyFields(props: FieldProps & { readonly algorithm: Algorit
             value={edges}
             onChange={({ target }) => editDraft(setDraftEdges(draft, target.value))}
           />
-          <p id={`${id}-hint`} className="exercise__hint">
+          <p id={`${id}-hint`} className="note exercise__hint">
             {t('exercise.edgesHint')}
           </p>
           <FieldProblem field="edges" problems={problems} />

@@ -36,7 +36,7 @@ export function FieldProblem(props: {
   const found = problems[field];
   if (found === undefined) return null;
   return (
-    <p id={getProblemId(field)} className="exercise__problem" role="alert">
+    <p id={getProblemId(field)} className="error-text exercise__problem" role="alert">
       {prefix}
       {found.problem} {found.hint}
     </p>
@@ -77,7 +77,7 @@ export function ChoiceField<Value extends string>(props: {
         {props.label}
       </span>
       <div
-        className="exercise__chips"
+        className="row row--tight exercise__chips"
         role="radiogroup"
         aria-labelledby={id}
         aria-describedby={props.hint && `${id}-hint`}
@@ -86,8 +86,13 @@ export function ChoiceField<Value extends string>(props: {
           group === undefined ? (
             renderOptions(group)
           ) : (
-            <div key={group} className="exercise__group" role="group" aria-label={group}>
-              <span className="exercise__hint" aria-hidden>
+            <div
+              key={group}
+              className="row row--tight exercise__group"
+              role="group"
+              aria-label={group}
+            >
+              <span className="note exercise__hint" aria-hidden>
                 {group}
               </span>
               {renderOptions(group)}
@@ -95,7 +100,7 @@ export function ChoiceField<Value extends string>(props: {
           ),
         )}
         {props.hint !== undefined && (
-          <span id={`${id}-hint`} className="exercise__hint">
+          <span id={`${id}-hint`} className="note exercise__hint">
             {props.hint}
           </span>
         )}

@@ -73,7 +73,7 @@ export function BatchRunDialog(): ReactNode {
     )
     .map(({ name }) => name);
   return (
-    <div className="batch">
+    <div className="stack stack--loose stack--start batch">
       <p className="dialog__intro">
         {t(isExercise ? 'batch.intro.exercise' : 'batch.intro')}
         {names.length > 0 && (
@@ -135,7 +135,11 @@ function ExperimentResults(): ReactNode {
   const notes = listNotes(t, state, metric);
   const faults = describeFaults(t, first.report.scenario);
   return (
-    <section ref={outcome} className="batch__outcome" aria-busy={progress !== null}>
+    <section
+      ref={outcome}
+      className="stack stack--loose stack--start"
+      aria-busy={progress !== null}
+    >
       <Select
         label={t('batch.figure')}
         layout="row"
@@ -149,7 +153,7 @@ function ExperimentResults(): ReactNode {
       <ResultChart state={state} metric={metric} metrics={metrics} />
       <Notes state={state} notes={notes} />
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
-      <div className="batch__saves">
+      <div className="row">
         <Button
           variant="outlined"
           icon={Download}

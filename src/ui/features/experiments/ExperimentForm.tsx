@@ -91,7 +91,7 @@ export function ExperimentForm(): ReactNode {
   });
   return (
     <form
-      className="batch__form"
+      className="form-grid batch__form"
       onSubmit={(event) => {
         event.preventDefault();
         if (reason === null && progress === null) begin();

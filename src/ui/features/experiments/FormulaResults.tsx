@@ -102,7 +102,7 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
   const method = describeMethod(t, series);
   const headings = [...new Set(series.map((one) => formatHeading(t, one)))];
   return (
-    <div ref={outcome} className="batch__outcome">
+    <div ref={outcome} className="stack stack--loose stack--start">
       <p role="status">
         <strong>{title}.</strong> {method}
       </p>
@@ -117,7 +117,7 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
                 {describeSeries(t, one)}
               </p>
             ))}
-            <details className="batch__numbers">
+            <details className="disclosure batch__numbers">
               <summary>{t('batch.formulas.table')}</summary>
               {shown.map((one) => (
                 <FormulaTable key={one.case} series={one} />
@@ -126,7 +126,7 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
           </section>
         );
       })}
-      <div className="batch__saves">
+      <div className="row">
         <Button
           variant="outlined"
           icon={Download}

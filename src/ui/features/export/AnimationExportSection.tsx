@@ -58,7 +58,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
   if (making !== null) {
     const percent = Math.floor(making.fraction * 100);
     return (
-      <div className="export__making">
+      <div className="row">
         <ProgressBar value={making.fraction} label={t('export.making', { percent })} />
         <Button variant="outlined" onPress={cancelAnimationExport}>
           {t('export.cancel')}
@@ -86,7 +86,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
   };
   return (
     <>
-      <div className="export__form">
+      <div className="form-grid">
         <Select
           label={t('export.kind')}
           layout="cells"

@@ -37,7 +37,7 @@ export function EventExportSection({ range }: { readonly range: ExportTimeRange 
   };
   return (
     <>
-      <div className="export__buttons">
+      <div className="row">
         {(Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[]).map((format) => (
           <Button
             key={format}

@@ -34,8 +34,8 @@ export function ExportDialog(): ReactNode {
   useEffect(() => app.controls.pause(), [app]);
   const [look, setLook] = useState(useCurrentTheme());
   return (
-    <div className="export">
-      <div className="dialog__intro export__buttons">
+    <div className="stack stack--loose stack--start export">
+      <div className="row dialog__intro">
         <p>{t('export.intro')}</p>
         <Button
           variant="outlined"
@@ -60,7 +60,7 @@ function TimeRangeSection({ look }: { readonly look: ExportTheme }): ReactNode {
     to: formatTime(range.toUs, i18n.language),
   };
   return (
-    <section className="export__part">
+    <section className="stack stack--loose stack--start divided export__part">
       <h3>{t('export.part')}</h3>
       <p>{t(range.isLoop ? 'export.loop' : 'export.election', labels)}</p>
       <h4>{t('export.animation')}</h4>

@@ -66,9 +66,9 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
   const saveSvg = (): void => downloadText(`${name}.svg`, svg, 'image/svg+xml');
   const savePng = async (): Promise<void> => downloadBlob(`${name}.png`, await svgToPng(svg));
   return (
-    <section className="export__part">
+    <section className="stack stack--loose stack--start divided export__part">
       <h3>{t('export.picture')}</h3>
-      <div className="export__form">
+      <div className="form-grid">
         <Select
           label={t('export.subject')}
           layout="cells"
@@ -92,7 +92,7 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
         <Checkbox label={t('export.transparent')} checked={transparent} onChange={setTransparent} />
       </div>
       <Preview svg={svg} />
-      <div className="export__buttons">
+      <div className="row">
         <Button
           variant="outlined"
           tip={t('export.svgTip')}

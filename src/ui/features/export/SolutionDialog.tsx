@@ -56,9 +56,9 @@ export function SolutionDialog(): ReactNode {
   useEffect(() => app.controls.pause(), [app]);
   if (hasRounds(app.session)) return <Solution />;
   return (
-    <div className="solution-dialog">
+    <div className="column">
       <p>{t('solution.needsTiming')}</p>
-      <div className="export__buttons">
+      <div className="row">
         <Action
           label={t('solution.newExercise')}
           run={() => pageStore.setState({ dialog: 'exercise' })}
@@ -130,9 +130,9 @@ function Solution(): ReactNode {
   const download = (solution: WorkedSolution): void =>
     downloadText(`${name}-solution.html`, renderSolutionHtml(solution), 'text/html');
   return (
-    <div className="solution-dialog">
+    <div className="column">
       {!result.ok && <p>{result.reason}</p>}
-      <div className="export__buttons">
+      <div className="row">
         {result.ok && (
           <>
             <Action

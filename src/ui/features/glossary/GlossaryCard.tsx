@@ -52,7 +52,7 @@ export function GlossaryCard({ open }: { readonly open: OpenGlossaryTerm }): Rea
   return createPortal(
     <div
       ref={box}
-      className="term-card"
+      className="floating term-card"
       role="dialog"
       aria-labelledby="term-name"
       aria-describedby="term-text"
@@ -62,8 +62,10 @@ export function GlossaryCard({ open }: { readonly open: OpenGlossaryTerm }): Rea
         {name}
       </p>
       <p id="term-text">{t(`term.${id}.text`)}</p>
-      {source !== null && <p className="term-card__source">{t('glossary.source', { source })}</p>}
-      <div className="term-card__ways">
+      {source !== null && (
+        <p className="note term-card__source">{t('glossary.source', { source })}</p>
+      )}
+      <div className="row row--spread term-card__ways">
         <Button variant="outlined" onPress={openGlossary}>
           {t('glossary.all')}
         </Button>

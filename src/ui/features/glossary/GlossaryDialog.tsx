@@ -32,7 +32,7 @@ export function GlossaryDialog(): ReactNode {
       return named || a.name.localeCompare(b.name, i18n.language);
     });
   return (
-    <div className="glossary">
+    <div className="column">
       <TextField
         label={t('glossary.find')}
         hideLabel
@@ -56,7 +56,7 @@ export function GlossaryDialog(): ReactNode {
               <dd>
                 {text}
                 {source !== null && (
-                  <span className="term-card__source">{t('glossary.source', { source })}</span>
+                  <span className="note term-card__source">{t('glossary.source', { source })}</span>
                 )}
               </dd>
             </div>

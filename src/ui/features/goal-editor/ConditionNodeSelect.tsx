@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
 import { Select } from '../../components/Select';
+import { Checkbox } from '../../components/Checkbox';
 
 type NodeSelection = NodeId | readonly NodeId[] | undefined;
 
@@ -46,21 +47,17 @@ export function ConditionNodeSelect({ who, anyone, onChange }: Props): ReactNode
         onChange={pick}
       />
       {isList && (
-        <span className="goal__nodes" role="group" aria-label={t('goal.who.of')}>
+        <span className="row" role="group" aria-label={t('goal.who.of')}>
           {all.map((id) => (
-            <label key={id}>
-              <input
-                type="checkbox"
-                checked={named.includes(id)}
-                onChange={(event) => {
-                  const next = event.target.checked
-                    ? [...named, id]
-                    : named.filter((one) => one !== id);
-                  onChange(next.length === 0 ? undefined : next);
-                }}
-              />
-              {getLabel(id)}
-            </label>
+            <Checkbox
+              key={id}
+              label={getLabel(id)}
+              checked={named.includes(id)}
+              onChange={(isOn) => {
+                const next = isOn ? [...named, id] : named.filter((one) => one !== id);
+                onChange(next.length === 0 ? undefined : next);
+              }}
+            />
           ))}
         </span>
       )}

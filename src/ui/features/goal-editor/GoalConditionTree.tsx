@@ -50,7 +50,7 @@ export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
   const { t } = useTranslation();
   if ('not' in goal) {
     return (
-      <div className="goal__turned">
+      <div className="stack stack--tight goal__turned">
         <strong>{t('goal.not')}</strong>
         <GoalConditionTree
           {...props}
@@ -66,9 +66,9 @@ export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
   const negate = onNegate ?? ((): void => onChange({ not: goal }));
   if (getGoalOperator(goal) !== null) {
     return (
-      <div className="goal__joined">
+      <div className="stack goal__joined">
         <GoalLines {...props} />
-        <div className="goal__tail">
+        <div className="row goal__tail">
           {isNegated && <NegateButton isNegated reason={null} onNegate={negate} />}
           {level > 0 && (
             <Button variant="outlined" onPress={() => onChange(null)}>
@@ -119,10 +119,10 @@ function ConditionRow(props: ConditionRowProps): ReactNode {
   const tooDeep = useGoalDepthLimitMessage(level, goal);
   return (
     <div className="goal__line">
-      <div className="goal__sentence">
+      <div className="row row--tight">
         <ConditionSentence goal={goal} isNew={goal === newLine} onChange={onChange} />
       </div>
-      <div className="goal__ways">
+      <div className="row muted goal__ways">
         <Button
           label={t('goal.more')}
           icon={Ellipsis}
@@ -133,7 +133,7 @@ function ConditionRow(props: ConditionRowProps): ReactNode {
         <Button label={t('goal.remove')} icon={X} iconSize={18} onPress={() => onChange(null)} />
       </div>
       {isOpen && (
-        <div className="goal__tail">
+        <div className="row goal__tail">
           <NegateButton
             isNegated={isNegated}
             reason={isNegated ? null : tooDeep}
@@ -169,7 +169,7 @@ interface AddProps {
 export function AddConditionButtons({ label, reasons, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
   return (
-    <div className="goal__add" role="group" aria-label={label}>
+    <div className="row row--tight muted goal__add" role="group" aria-label={label}>
       <span aria-hidden>{label}</span>
       {GOAL_OPERATORS.map((operator) => (
         <Button
@@ -196,9 +196,13 @@ function GoalLines(props: GoalConditionTreeProps): ReactNode {
   const operator = getGoalOperator(goal) ?? 'all';
   const lines = getSubgoals(goal);
   return (
-    <ol className="goal__lines">
+    <ol className="stack goal__lines">
       {lines.map((line, at) => (
-        <li key={`${removed} ${at}`} aria-label={t('goal.line', { number: at + 1 })}>
+        <li
+          className="stack stack--start"
+          key={`${removed} ${at}`}
+          aria-label={t('goal.line', { number: at + 1 })}
+        >
           {at === 1 && (
             <Select
               label={t('goal.joint')}

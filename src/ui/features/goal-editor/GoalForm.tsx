@@ -56,8 +56,8 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
     onChange(next);
   };
   return (
-    <div ref={form} className="goal" role="group" aria-labelledby={id} tabIndex={-1}>
-      <span id={id} className="goal__label">
+    <div ref={form} className="stack goal" role="group" aria-labelledby={id} tabIndex={-1}>
+      <span id={id} className="strong">
         {label}
       </span>
       {goal === null ? (

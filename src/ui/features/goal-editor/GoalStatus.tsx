@@ -69,7 +69,7 @@ export function GoalStatus({ goal, from }: Props): ReactNode {
   const { frontier } = session;
   const isEarly = frontier.event < from.event || frontier.us < from.us;
   return (
-    <div className="goal__verdict" role="status">
+    <div className="row goal__verdict" role="status">
       {isEarly ? t('goal.early') : <GoalResultText goal={goal} from={from} />}
     </div>
   );

@@ -1,7 +1,6 @@
 /** The grading results, with one row per answer that opens its run, and CSV export. */
 import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   formatGradedAnswersCsv,
@@ -14,9 +13,9 @@ import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
-import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
+import { CopyField, useCopyField } from '../../components/CopyField';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
@@ -75,7 +74,7 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
         ) : (
           <button
             type="button"
-            className="answers__open"
+            className="bare-button answers__open"
             dir="auto"
             aria-label={t('answers.open', { who: author })}
             onClick={() => void openAnswer(app, answer, author)}
@@ -84,21 +83,21 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
           </button>
         )}
         {by !== '' && note !== '' && note !== by && (
-          <span className="answers__more" dir="auto">
+          <span className="note answers__more" dir="auto">
             {note}
           </span>
         )}
         {details.length > 0 && (
-          <span className="answers__more" dir="auto">
+          <span className="note answers__more" dir="auto">
             {truncateWithEllipsis(details.join(' · '), 120)}
           </span>
         )}
         {task !== null && (
-          <span className="answers__more" dir="auto">
+          <span className="note answers__more" dir="auto">
             {task}
           </span>
         )}
-        {why !== undefined && <span className="answers__more">{why}</span>}
+        {why !== undefined && <span className="note answers__more">{why}</span>}
       </th>
       <td>
         <Result answer={answer} />
@@ -106,7 +105,7 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
       <td>
         {atMs !== null && formatTime(Math.round(atMs) * 1000, getRunLanguage({}, i18n.language))}
         {event !== null && (
-          <span className="answers__more">
+          <span className="note answers__more">
             {t('answers.event', { event: formatNumber(event, 0, i18n.language) })}
           </span>
         )}
@@ -134,20 +133,17 @@ function Result({ answer: { solved, task, link } }: { readonly answer: GradedAns
 
 function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] }): ReactNode {
   const { t } = useTranslation();
-  const field = useRef<HTMLTextAreaElement>(null);
-  const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
   const rows = makeAnswerLinksAbsolute(answers, getUrlWithFragment(''));
-  const copy = async (): Promise<void> =>
-    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
+  const { field, copy, isCopied, isBlocked } = useCopyField(formatGradedAnswersCsv(rows));
   return (
-    <div className="answers__ways">
+    <div className="row">
       <Button
         variant="outlined"
         label={t('answers.copy')}
-        icon={state === 'copied' ? Check : Copy}
-        onPress={() => void copy()}
+        icon={isCopied ? Check : Copy}
+        onPress={copy}
       >
-        {t(state === 'copied' ? 'answers.copied' : 'answers.copy')}
+        {t(isCopied ? 'answers.copied' : 'answers.copy')}
       </Button>
       <Button
         variant="outlined"
@@ -160,16 +156,8 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
       >
         {t('answers.save')}
       </Button>
-      <textarea
-        ref={field}
-        className={state === 'refused' ? 'field answers__text' : 'visually-hidden'}
-        aria-label={t('answers.table')}
-        tabIndex={state === 'refused' ? 0 : -1}
-        aria-hidden={state !== 'refused'}
-        readOnly
-        value={formatGradedAnswersCsv(rows)}
-      />
-      {state === 'refused' && <p role="alert">{t('answer.byHand')}</p>}
+      <CopyField {...field} label={t('answers.table')} rows={5} isHidden={!isBlocked} />
+      {isBlocked && <p role="alert">{t('answer.byHand')}</p>}
     </div>
   );
 }

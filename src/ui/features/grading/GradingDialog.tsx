@@ -105,13 +105,13 @@ export function GradingDialog(): ReactNode {
     return null;
   };
   return (
-    <div className="answers">
+    <div className="stack answers">
       {homework === null && (
         <p className="dialog__intro">
           {t(hasSubmission ? 'answers.needsHomework' : 'answers.intro')}
         </p>
       )}
-      <div className="answers__ways answers__lesson">
+      <div className="row answers__lesson">
         <Select
           label={t(homework === null ? 'answers.lesson' : 'answers.homework')}
           layout="cells"

@@ -28,14 +28,14 @@ export function HomeworkGradesTable({ grades, students }: Props): ReactNode {
             {grades.columns.map(({ title, maxPoints }, x) => (
               <th key={x} scope="col" className="homework-grading__question">
                 <bdi>{title}</bdi>
-                <span className="answers__more">
+                <span className="note answers__more">
                   {t('answers.maxPoints', { count: maxPoints })}
                 </span>
               </th>
             ))}
             <th scope="col">
               {t('answers.total')}
-              <span className="answers__more">
+              <span className="note answers__more">
                 {t('answers.maxPoints', { count: grades.maxTotal })}
               </span>
             </th>
@@ -77,24 +77,24 @@ function Row({
         <th scope="row">
           <button
             type="button"
-            className="answers__open"
+            className="bare-button answers__open"
             aria-expanded={isOpen}
             onClick={() => setOpen(!isOpen)}
           >
             <Chevron size={16} aria-hidden />
             <bdi>{name || id || t('answers.nobody')}</bdi>
           </button>
-          {name !== '' && name !== id && <bdi className="homework-grading__id">{id}</bdi>}
+          {name !== '' && name !== id && <bdi className="note homework-grading__id">{id}</bdi>}
         </th>
         {grades.columns.map((_, x) => (
           <td key={x} className="homework-grading__question">
             {scores[x]?.points ?? '–'}
           </td>
         ))}
-        <td className="homework-grading__total">{total ?? '–'}</td>
+        <td className="strong homework-grading__total">{total ?? '–'}</td>
         <td>
           {labels.map((label) => (
-            <span key={label} className="homework-grading__flag">
+            <span key={label} className="row row--nowrap homework-grading__flag">
               <TriangleAlert size={16} aria-hidden />
               {t(`answers.flag.${label}`)}
             </span>

@@ -59,12 +59,12 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
   };
 
   return (
-    <div className="answers homework-grading" onDrop={drop}>
+    <div className="stack answers homework-grading" onDrop={drop}>
       <div className="homework-grading__inputs">
-        <fieldset className="answers">
+        <fieldset className="stack answers">
           <legend>{t('answers.submissions')}</legend>
-          <p className="answers__more">{t('answers.submissionsHelp')}</p>
-          <div className="answers__ways">
+          <p className="note answers__more">{t('answers.submissionsHelp')}</p>
+          <div className="row">
             <FileButton
               label={t('answers.addFiles')}
               icon={FilePlus}
@@ -73,7 +73,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
             />
             <FileButton label={t('answers.addFolder')} picks="folder" onChoose={chooseFiles} />
             {files.length > 0 && (
-              <p className="homework-grading__file">
+              <p className="row row--nowrap homework-grading__file">
                 {files.length > MAX_FILES_NAMED
                   ? t('answers.fileCount', { count: files.length })
                   : files.map(({ path }) => path).join(', ')}
@@ -85,7 +85,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
               </p>
             )}
           </div>
-          <div className="homework-grading__paste">
+          <div className="row row--nowrap homework-grading__paste">
             <TextField
               label={t('answers.paste')}
               hideLabel
@@ -106,10 +106,10 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
             </Button>
           </div>
         </fieldset>
-        <fieldset className="answers">
+        <fieldset className="stack answers">
           <legend>{t('answers.roster')}</legend>
-          <p className="answers__more">{t('answers.rosterHelp')}</p>
-          <div className="answers__ways">
+          <p className="note answers__more">{t('answers.rosterHelp')}</p>
+          <div className="row">
             <FileButton
               label={t('answers.openRoster')}
               icon={Users}
@@ -118,7 +118,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
               }
             />
             {roster !== null && (
-              <p className="homework-grading__file">
+              <p className="row row--nowrap homework-grading__file">
                 {roster.read.ok
                   ? t('answers.rosterCount', {
                       name: roster.file.path,
@@ -153,7 +153,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
           value={progress.all === null ? null : progress.done / Math.max(1, progress.all)}
         />
       )}
-      <p role="status" className="homework-grading__summary">
+      <p role="status" className="strong">
         {result &&
           (result.ok ? formatGradesSummary(t, result.value) : formatProblems(result.problems))}
       </p>

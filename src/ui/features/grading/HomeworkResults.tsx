@@ -47,7 +47,7 @@ function CollapsedList({
 }): ReactNode {
   if (items.length === 0) return null;
   return (
-    <details>
+    <details className="disclosure">
       <summary>{`${title} (${items.length})`}</summary>
       <p className="answers__skipped">{items.join('\n')}</p>
     </details>
@@ -90,19 +90,19 @@ export function HomeworkResults({ grades }: { readonly grades: HomeworkGrades })
   return (
     <>
       {warnings.map((warning) => (
-        <p key={warning} role="alert" className="homework-grading__flag">
+        <p key={warning} role="alert" className="row row--nowrap homework-grading__flag">
           <TriangleAlert size={18} aria-hidden />
           {warning}
         </p>
       ))}
       {students.some(({ status }) => status === 'graded') && (
-        <div className="answers__ways">
+        <div className="row">
           <DownloadButton grades={grades} />
           {GRADEBOOKS.map((gradebook) => (
             <DownloadButton key={gradebook} grades={grades} gradebook={gradebook} />
           ))}
           {leftOut > 0 && (
-            <p className="answers__more">{t('answers.leftOut', { count: leftOut })}</p>
+            <p className="note answers__more">{t('answers.leftOut', { count: leftOut })}</p>
           )}
         </div>
       )}

@@ -68,7 +68,7 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
     void openFile(file);
   };
   return (
-    <div className="answers" onDrop={dropFile}>
+    <div className="stack answers" onDrop={dropFile}>
       <TextField
         label={t('answers.text')}
         layout="cells"
@@ -82,7 +82,7 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
           setPastedAnswersText(next);
         }}
       />
-      <div className="answers__ways">
+      <div className="row">
         {progress === null ? (
           <Button
             variant="primary"
@@ -104,7 +104,7 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
       {isFailed && <p role="alert">{t('answers.failed')}</p>}
       {checked !== null && checked.answers.length > 0 && <GradedAnswersTable checked={checked} />}
       {checked !== null && checked.skippedLines.length > 0 && (
-        <details>
+        <details className="disclosure">
           <summary>{t('answers.skipped')}</summary>
           <p className="answers__skipped">{checked.skippedLines.join('\n')}</p>
         </details>

@@ -45,7 +45,7 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
   return (
     <section aria-labelledby={id}>
       <h3 id={id}>{t('done.add')}</h3>
-      <form className="done__add" noValidate onSubmit={submit}>
+      <form className="row done__add" noValidate onSubmit={submit}>
         <Select
           label={t('done.what')}
           hideLabel
@@ -82,7 +82,7 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
           {t('done.addIt')}
         </Button>
       </form>
-      <p className="done__help">{t('done.addHelp')}</p>
+      <p className="note done__help">{t('done.addHelp')}</p>
     </section>
   );
 }

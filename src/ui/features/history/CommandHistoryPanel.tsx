@@ -84,10 +84,10 @@ export function CommandHistoryPanel(): ReactNode {
   const skippedCount = manual.filter(({ outcome }) => outcome?.effect === 'missed').length;
   const hasScript = manual.length < session.commands.length;
   return (
-    <div className="done">
-      <p className="done__help">{t(manual.length === 0 ? 'done.none' : 'done.help')}</p>
+    <div className="stack stack--loose">
+      <p className="note done__help">{t(manual.length === 0 ? 'done.none' : 'done.help')}</p>
       {session.dropped.length > 0 && (
-        <div className="done__said">
+        <div className="row row--spread done__said">
           <p>{t('done.dropped', { count: session.dropped.length })}</p>
           <Button
             variant="outlined"
@@ -112,13 +112,13 @@ export function CommandHistoryPanel(): ReactNode {
           ))}
         </ol>
       )}
-      <div className="done__said">
+      <div className="row row--spread done__said">
         <p role="status">
           {status} {status !== '' && skippedCount > 0 && t('done.idle', { count: skippedCount })}
         </p>
         <ActionButton action="undo" showLabel variant="outlined" />
       </div>
-      {hasScript && <p className="done__help">{t('done.scenarioHelp')}</p>}
+      {hasScript && <p className="note done__help">{t('done.scenarioHelp')}</p>}
       <AddCommandForm
         onAdd={(command, us) => {
           setMoved(null);

@@ -41,11 +41,11 @@ export function CommandHistoryRow(props: Props): ReactNode {
       {isManual ? (
         <TimeEditor {...props} what={what} />
       ) : (
-        <span className="done__fixed">{time}</span>
+        <span className="muted done__fixed">{time}</span>
       )}
       <button
         type="button"
-        className="done__what"
+        className="bare-button done__what"
         aria-label={t('done.go', { time, what })}
         onClick={go}
       >
@@ -54,7 +54,7 @@ export function CommandHistoryRow(props: Props): ReactNode {
       {isManual ? (
         <Button label={t('done.remove', { what })} icon={X} iconSize={18} onPress={onRemove} />
       ) : (
-        <span className="done__tag">{t('done.scenario')}</span>
+        <span className="note done__tag">{t('done.scenario')}</span>
       )}
       <CommandOutcomeText record={record} />
     </li>
@@ -122,13 +122,13 @@ function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
     void revision;
     return event === null ? null : describeEvent(session, event);
   }, [session, revision, event]);
-  if (phrase !== null) return <p className="done__came">{say(phrase)}</p>;
+  if (phrase !== null) return <p className="note done__came">{say(phrase)}</p>;
   if (outcome === null) {
     const time = formatTime(session.frontier.us, i18n.language);
-    return <p className="done__came">{t('done.notYet', { time })}</p>;
+    return <p className="note done__came">{t('done.notYet', { time })}</p>;
   }
   return (
-    <p className="done__came done__came--missed">
+    <p className="note done__came done__came--missed">
       <Ban size={16} aria-hidden />
       <span>{t('done.missed', { why: describeCommandSkipReason(outcome) })}</span>
     </p>

@@ -123,7 +123,7 @@ function StudentStatus({
 function StorageWarning(): ReactNode {
   const { t } = useTranslation();
   const isUnsaved = useStore(homeworkStore, (state) => state.isUnsaved);
-  return isUnsaved && <p className="homework__warning">{t('student.unsaved')}</p>;
+  return isUnsaved && <p className="callout strong">{t('student.unsaved')}</p>;
 }
 
 function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode {
@@ -144,7 +144,7 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
     >
       <p dir="auto" className="lesson__ask" id="lesson-ask">
         <LessonText text={run.fill(ask.text)} />{' '}
-        <span className="homework__points">
+        <span className="muted homework__points">
           ({t('student.points', { count: ask.points ?? 1 })})
         </span>
       </p>

@@ -31,7 +31,7 @@ export function InstructorTools({ activeLesson, asksForId }: Props): ReactNode {
   const { template } = instance;
   if (isKeyWithheld(activeLesson)) return asksForId && <FileRequest lesson={template.lesson} />;
   return (
-    <div className="instructor-tools" role="group" aria-label={t('instructor.title')}>
+    <div className="row instructor-tools" role="group" aria-label={t('instructor.title')}>
       <p>{t('instructor.own')}</p>
       <HomeworkActions isCompact id={id} load={async () => template} reason={null} />
     </div>
@@ -49,7 +49,7 @@ function FileRequest({ lesson }: { readonly lesson: Lesson }): ReactNode {
     else setError(t('instructor.otherFile', { name: file.name }));
   };
   return (
-    <details className="instructor-request">
+    <details className="disclosure note instructor-request">
       <summary>{t('instructor.title')}</summary>
       <p>{t('instructor.needsFile')}</p>
       <FileButton

@@ -55,7 +55,7 @@ export function ReceiptDialog(): ReactNode {
       .filter(Boolean)
       .join('. ') || t('student.unanswered');
   return (
-    <div className="receipt">
+    <div className="stack stack--loose stack--start receipt">
       <dl>
         {details.map(([label, value]) => (
           <div key={label}>

@@ -13,6 +13,8 @@ import {
   getSubmissionFileName,
 } from '../../../lessons/homework/submission';
 import { Button } from '../../components/Button';
+import type { CopyFieldElement } from '../../components/CopyField';
+import { CopyField } from '../../components/CopyField';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { downloadText } from '../../lib/download';
 import { useApp } from '../../state/context/appContext';
@@ -74,7 +76,7 @@ export function SubmissionScreen({
   return (
     <div className="exercise-sheet">
       <div>
-        <p className={count === 0 ? 'lesson__ask' : 'homework__warning'}>
+        <p className={count === 0 ? 'lesson__ask' : 'callout strong'}>
           {count === 0
             ? t('student.allAnswered')
             : t('student.open', { count, all: graded.length })}
@@ -139,7 +141,7 @@ function AnswerRow({
 
 function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): ReactNode {
   const { t } = useTranslation();
-  const field = useRef<HTMLInputElement>(null);
+  const field = useRef<CopyFieldElement>(null);
   const [status, setStatus] = useState('');
   const [hasLink, setHasLink] = useState(false);
   const copy = async (): Promise<void> => {
@@ -170,15 +172,7 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
         </Button>
       </div>
       <p role="status">{status}</p>
-      <input
-        ref={field}
-        className={hasLink ? 'field homework__link' : 'visually-hidden'}
-        aria-label={t('student.link')}
-        aria-hidden={!hasLink}
-        tabIndex={hasLink ? 0 : -1}
-        readOnly
-        onFocus={({ target }) => target.select()}
-      />
+      <CopyField ref={field} label={t('student.link')} isHidden={!hasLink} />
     </>
   );
 }

@@ -35,7 +35,7 @@ export function EventCause({ step }: { readonly step: Step }): ReactNode {
   };
   const time = origin === null ? '' : formatTime(origin.us, i18n.language);
   return (
-    <p className="why__cause">
+    <p className="note why__cause">
       {t(CAUSE_TEXT_KEYS[cause.by], values)}
       {origin === null && '.'}
       {origin !== null && (

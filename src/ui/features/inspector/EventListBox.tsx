@@ -35,13 +35,13 @@ export function EventListBox({ filter }: { readonly filter: EventFilter }): Reac
   const isEmpty = list.count === 0;
   return (
     <>
-      <div className="events__counts">
+      <div className="row row--spread note events__counts">
         <EventCounts filtered={filtered} />
         {!isFollowing && current >= 0 && (
           <Button onPress={cursor.follow}>{t('events.back')}</Button>
         )}
       </div>
-      {isEmpty && filtered.done && <p className="events__none">{t('events.none')}</p>}
+      {isEmpty && filtered.done && <p className="muted events__none">{t('events.none')}</p>}
       <div
         ref={cursor.scroller}
         className="events__lines"
@@ -116,7 +116,7 @@ function EventRow(props: EventRowProps): ReactNode {
       style={{ transform: `translateY(${topPx}px)` }}
       onClick={() => onSelect(line)}
     >
-      <span className="event__when">{formatTime(trace.timeUs(event), i18n.language)}</span>
+      <span className="note event__when">{formatTime(trace.timeUs(event), i18n.language)}</span>
       <span className="event__what">{words.getLabel(event)}</span>
     </div>
   );

@@ -3,7 +3,7 @@
  * gives the answer away. It then uses the initial logs, which the winner has overwritten by that time.
  */
 import type { ReactNode } from 'react';
-import { useId, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createSession } from '../../../session/createSession';
 import type { LogGrid } from '../../../session/logGrid';
@@ -14,6 +14,7 @@ import { useApp } from '../../state/context/appContext';
 import { seekToStart } from '../../state/player/seekToStart';
 import { LogGridTable } from './LogGridTable';
 import { useVotePredictor, VotePredictionTable } from './VotePredictionTable';
+import { RadioGroup } from '../../components/Checkbox';
 
 const LOG_TIMES = ['start', 'end'] as const;
 
@@ -55,7 +56,6 @@ export function ExerciseLogsAndVotes({ grid }: { readonly grid: LogGrid }): Reac
   const { t } = useTranslation();
   const { session } = useApp();
   const start = useRunAtStart();
-  const group = useId();
   const [chosen, setChosen] = useState<(typeof LOG_TIMES)[number] | null>(null);
   const { rows } = grid;
   const hasVotes =
@@ -65,7 +65,7 @@ export function ExerciseLogsAndVotes({ grid }: { readonly grid: LogGrid }): Reac
       <>
         <LogGridTable grid={grid} run={session} />
         {hasVotes && (
-          <details>
+          <details className="disclosure">
             <summary>{t('exerciseAnswer.predict')}</summary>
             <VotePredictionTable rows={rows} />
           </details>
@@ -81,19 +81,12 @@ export function ExerciseLogsAndVotes({ grid }: { readonly grid: LogGrid }): Reac
   const premise = t(`exerciseAnswer.initialLogs.${time}`);
   return (
     <>
-      <div className="logs__times" role="radiogroup" aria-label={t('exerciseAnswer.logTime')}>
-        {LOG_TIMES.map((one) => (
-          <label key={one}>
-            <input
-              type="radio"
-              name={group}
-              checked={one === time}
-              onChange={() => setChosen(one)}
-            />
-            {t(`exerciseAnswer.logTime.${one}`)}
-          </label>
-        ))}
-      </div>
+      <RadioGroup
+        label={t('exerciseAnswer.logTime')}
+        options={LOG_TIMES.map((value) => ({ value, label: t(`exerciseAnswer.logTime.${value}`) }))}
+        value={time}
+        onChange={setChosen}
+      />
       <LogGridTable grid={readLogGrid(run) ?? grid} run={run} />
       {hasVotes && (
         <VotePredictionTable rows={rows} earlier={{ world: start.world, candidate, premise }} />

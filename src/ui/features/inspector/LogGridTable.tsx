@@ -136,7 +136,7 @@ export function LogGridTable({
           </span>
         ))}
       </p>
-      <p className="logs__note">{t(`logs.note.${unit}`)}</p>
+      <p className="muted">{t(`logs.note.${unit}`)}</p>
     </>
   );
 }
@@ -187,7 +187,7 @@ function CellContent(props: {
   }
   if (!isAlone) return <span className="visually-hidden">{t(`logs.${cell.kind}`)}</span>;
   return (
-    <span className="logs__note">
+    <span className="muted">
       {t(row.lastIndex === 0 ? 'logs.isEmpty' : 'logs.endsAt', { index: row.lastIndex })}
     </span>
   );

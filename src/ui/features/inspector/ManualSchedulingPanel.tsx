@@ -28,7 +28,7 @@ export function ManualSchedulingHeader(): ReactNode {
   const { t } = useTranslation();
   return (
     <>
-      <h2 className="choosing__title">{t('choosing.title')}</h2>
+      <h2 className="done__title">{t('choosing.title')}</h2>
       <Button label={t('choosing.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
         {t('panel.why')}
       </Button>
@@ -44,7 +44,7 @@ export function ManualSchedulingPanel(): ReactNode {
   const all = session.pending();
   if (holding.length === 0) {
     return (
-      <div className="choosing">
+      <div className="column choosing">
         <p>{t('choosing.off')}</p>
         <Button variant="primary" onPress={() => controls.hold()}>
           {t('button.hold')}
@@ -53,19 +53,21 @@ export function ManualSchedulingPanel(): ReactNode {
     );
   }
   return (
-    <div className="choosing">
+    <div className="column choosing">
       <p className="choosing__held" role="status">
         <Hourglass size={16} aria-hidden />
         <span>{t('choosing.held', { time: formatTime(session.playhead.us, i18n.language) })}</span>
       </p>
       <HeldKindToggles held={holding} />
       {all.length === 0 ? (
-        <p className="choosing__more">{t('choosing.nothing')}</p>
+        <p className="muted choosing__more">{t('choosing.nothing')}</p>
       ) : (
         <PendingList all={all} />
       )}
       {all.length > MAX_ROWS && (
-        <p className="choosing__more">{t('choosing.more', { count: all.length - MAX_ROWS })}</p>
+        <p className="muted choosing__more">
+          {t('choosing.more', { count: all.length - MAX_ROWS })}
+        </p>
       )}
       <div className="choosing__foot">
         <Button variant="outlined" shortcut={getActionShortcut('hold')} onPress={controls.unhold}>
@@ -86,7 +88,7 @@ function HeldKindToggles({ held }: { readonly held: readonly HeldEventKind[] }):
     else controls.hold(next);
   };
   return (
-    <div className="choosing__kinds" role="group" aria-label={t('choosing.kinds')}>
+    <div className="row row--tight" role="group" aria-label={t('choosing.kinds')}>
       {KINDS.map((kind) => (
         <Button
           key={kind}
@@ -167,7 +169,9 @@ function PendingList({ all }: { readonly all: readonly PendingEvent[] }): ReactN
         <li key={getPendingKey(pending)}>
           <button
             type="button"
-            className={pending.held ? 'choosing__line' : 'choosing__line is-free'}
+            className={
+              pending.held ? 'bare-button choosing__line' : 'bare-button choosing__line is-free'
+            }
             tabIndex={index === current ? 0 : -1}
             onFocus={() => {
               setAt(index);
@@ -176,7 +180,7 @@ function PendingList({ all }: { readonly all: readonly PendingEvent[] }): ReactN
             onPointerEnter={() => highlightPending(app.stores, pending)}
             onClick={() => choose(index)}
           >
-            <span className="choosing__digit" aria-hidden>
+            <span className="mono muted choosing__digit" aria-hidden>
               {index < 9 ? index + 1 : ''}
             </span>
             <PendingLabel pending={pending} />
@@ -198,7 +202,7 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
     const { from, to, message } = pending.flight;
     return (
       <span className="choosing__what">
-        <span className="choosing__name">
+        <span className="strong choosing__name">
           {formatMessageLabel(getMessageAppearance(session, message))}
         </span>
         <span className="choosing__who">{t('choosing.way', { from, to })}</span>
@@ -216,7 +220,7 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
   }
   return (
     <span className="choosing__what">
-      <span className="choosing__name">{name}</span>
+      <span className="strong choosing__name">{name}</span>
       <span className="choosing__who">{t('choosing.at', { node: pending.node })}</span>
     </span>
   );
@@ -230,7 +234,7 @@ function DueTime({ pending }: { readonly pending: PendingEvent }): ReactNode {
   const ms = formatNumber(Math.abs(leftUs) / 1000, 1, i18n.language);
   const overdue = leftUs < 0;
   return (
-    <span className={overdue ? 'choosing__when is-overdue' : 'choosing__when'}>
+    <span className={overdue ? 'note choosing__when is-overdue' : 'note choosing__when'}>
       {overdue ? t('choosing.overdue', { ms }) : t('choosing.due', { ms })}
       {!pending.held && <span className="choosing__free">{t('choosing.free')}</span>}
     </span>

@@ -48,7 +48,7 @@ export function NodeDetailsPanel(): ReactNode {
   const neighbors = describeNeighbors(session, id, t);
   return (
     <div className="node">
-      <div className="node__head">
+      <div className="row row--nowrap node__head">
         <Select
           label={t('node.which')}
           hideLabel
@@ -63,7 +63,7 @@ export function NodeDetailsPanel(): ReactNode {
           <GlossaryText text={describeNodeForScreenReader(session, id).map(say).join(', ')} />
         </p>
       </div>
-      {neighbors.length > 0 && <p className="node__aside">{neighbors.join(' ')}</p>}
+      {neighbors.length > 0 && <p className="muted node__aside">{neighbors.join(' ')}</p>}
       <OverridesSection node={node} />
       <NodeLeaseSection node={node} />
       <VariablesSection key={id} node={node} />
@@ -81,7 +81,7 @@ function OverridesSection({ node }: { readonly node: NodeView }): ReactNode {
   if (node.paramOverrides === null) return null;
   const values = formatParamAssignments({ params: node.paramOverrides });
   return (
-    <p className="node__aside">
+    <p className="muted node__aside">
       {formatPhrase({ key: 'node.overrides', values: { node: node.id, values } }, t)}
     </p>
   );
@@ -134,13 +134,13 @@ function ChangeSummary(props: {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
-  if (!node.up) return <p className="node__aside">{t('node.isDown')}</p>;
-  if (event < 0) return <p className="node__aside">{t('node.noEvent')}</p>;
+  if (!node.up) return <p className="muted node__aside">{t('node.isDown')}</p>;
+  if (event < 0) return <p className="muted node__aside">{t('node.noEvent')}</p>;
   const isCurrentEvent = event === session.playhead.event - 1;
   const names = changes.map(({ name }) => name).join(', ');
   const announcements = changes.map(({ name, was, value }) => t('node.from', { name, was, value }));
   return (
-    <p className="node__aside">
+    <p className="muted node__aside">
       {isCurrentEvent && changes.length > 0 && t('node.changedNow', { names })}
       {isCurrentEvent && changes.length === 0 && t('node.unchangedNow')}
       {!isCurrentEvent && (

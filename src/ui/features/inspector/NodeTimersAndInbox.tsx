@@ -31,7 +31,7 @@ export function NodeTimersSection({ node }: NodeProps): ReactNode {
   return (
     <section>
       <h3>{t(ppm === 0 ? 'node.timers' : 'node.timersOwn')}</h3>
-      {node.timers.length === 0 && <p className="node__aside">{t('node.noTimers')}</p>}
+      {node.timers.length === 0 && <p className="muted node__aside">{t('node.noTimers')}</p>}
       <dl className="timers">
         {node.timers.map(({ name, key, setUs, dueUs }) => {
           const values = { left: time(Math.abs(dueUs - us)), whole: time(dueUs - setUs) };
@@ -59,10 +59,10 @@ export function NodeInboxSection({ node }: NodeProps): ReactNode {
   return (
     <section>
       <h3>{t('node.inbox')}</h3>
-      {node.inbox === 0 && <p className="node__aside">{t('node.inboxEmpty')}</p>}
+      {node.inbox === 0 && <p className="muted node__aside">{t('node.inboxEmpty')}</p>}
       {node.inbox > 0 && (
         <>
-          <p className="node__aside">{t('node.inboxCount', { count: node.inbox })}</p>
+          <p className="muted node__aside">{t('node.inboxCount', { count: node.inbox })}</p>
           <ol className="node__inbox">
             {waiting.slice(0, MAX_LISTED_MESSAGES).map(({ sent, from, message }) => (
               <li key={sent}>{t('node.inboxOne', { message: names.message(message), from })}</li>
@@ -87,7 +87,7 @@ export function NodeClockSection({ node }: NodeProps): ReactNode {
   const rateKey = ppm > 0 ? 'node.clock.fast' : 'node.clock.slow';
   const percent = formatNumber(Math.abs(ppm) / 10_000, 4, i18n.language);
   return (
-    <p className="node__aside">
+    <p className="muted node__aside">
       {t('node.clock', {
         time: time(wallUs),
         off: offsetUs === 0 ? '' : t(offsetKey, { time: time(Math.abs(offsetUs)) }),

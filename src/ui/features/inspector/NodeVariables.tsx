@@ -58,7 +58,7 @@ function VariableRow({ variable }: { readonly variable: VariableDiff }): ReactNo
           ) : (
             <button
               type="button"
-              className="variables__name"
+              className="bare-button variables__name"
               aria-expanded={open}
               onClick={() => setOpen(!open)}
             >

@@ -69,7 +69,7 @@ export function PropertyChecksPanel(): ReactNode {
       </Button>
       <Deviations />
       {sections.filter((section) => !hasViolations(section)).map(renderSection)}
-      <p className="checks__aside checks__end">{t('checks.upTo', { time })}</p>
+      <p className="muted checks__aside checks__end">{t('checks.upTo', { time })}</p>
     </div>
   );
 }
@@ -111,7 +111,7 @@ function Deviations(): ReactNode {
         {t('checks.deviations')}
       </h3>
       {deviations.map(({ key, text, us }) => (
-        <p key={key} className="checks__aside">
+        <p key={key} className="muted checks__aside">
           <GlossaryText
             text={t('checks.deviation', { time: formatTime(us, i18n.language), text })}
           />
@@ -137,7 +137,7 @@ function Section({ section }: { readonly section: PropertyResultSection }): Reac
           ? t(`category.${category}`)
           : t(`checks.${status}`, { category: t(`category.${category}`), count })}
       </h3>
-      <p className="checks__aside">{t(`checks.means.${meaning}`)}</p>
+      <p className="muted checks__aside">{t(`checks.means.${meaning}`)}</p>
       {groups.map((group) => (
         <Group key={`${group.assumed} ${group.assumes}`} group={group} />
       ))}
@@ -149,14 +149,14 @@ function Group({ group }: { readonly group: PropertyResultGroup }): ReactNode {
   const { t } = useTranslation();
   const { assumes, assumed, findings: results } = group;
   return (
-    <div className="checks__group">
+    <div className="indented checks__group">
       <ul>
         {results.map((result) => (
           <CheckLine key={result.id} finding={result} />
         ))}
       </ul>
       {(assumed || assumes !== '') && (
-        <p className="checks__aside">
+        <p className="muted checks__aside">
           {assumes === '' ? t('checks.noAssumptions') : t('checks.assumes', { what: assumes })}
         </p>
       )}
@@ -170,7 +170,7 @@ function CheckLine({ finding: result }: { readonly finding: PropertyResult }): R
   const statement = t(result.claim, { defaultValue: result.claim });
   const Icon = inconclusive ? CircleDashed : Check;
   return (
-    <li className="check">
+    <li className="stack stack--tight stack--start check">
       <p>
         {violation === null && (
           <Icon
@@ -183,7 +183,7 @@ function CheckLine({ finding: result }: { readonly finding: PropertyResult }): R
         <GlossaryText
           text={violation === null ? statement : t('checks.happened', { what: violation.why })}
         />{' '}
-        <span className="check__id">{id}</span>
+        <span className="mono muted">{id}</span>
       </p>
       {violation !== null && (
         <ViolationDetails finding={result} breach={violation} claim={statement} />
@@ -213,7 +213,7 @@ function ViolationDetails(props: {
   const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
   return (
     <>
-      <p className="check__why checks__aside">
+      <p className="muted check__why checks__aside">
         {t('checks.rule', { claim: statement })}
         {result.unmet !== '' && ` ${t('checks.unmet', { why: result.unmet })}`}
       </p>

@@ -62,7 +62,7 @@ export function PseudocodeRule({
           ))}
         </ul>
       )}
-      {isShown && <p className="rule__source">{rule.source}</p>}
+      {isShown && <p className="note rule__source">{rule.source}</p>}
     </div>
   );
 }

@@ -13,11 +13,11 @@ export function RuleChange({ correctLines, lines }: RuleChangeProps): ReactNode 
   const { t } = useTranslation();
   return (
     <div className="rule__change">
-      <p className="rule__change-label">{t('why.correctRule')}</p>
+      <p className="note error-text strong">{t('why.correctRule')}</p>
       <del>
         <PseudocodeLines lines={correctLines} />
       </del>
-      <p className="rule__change-label">{t('why.buggyRule')}</p>
+      <p className="note error-text strong">{t('why.buggyRule')}</p>
       <ins>
         <PseudocodeLines lines={lines} />
       </ins>

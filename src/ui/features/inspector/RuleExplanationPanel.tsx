@@ -41,7 +41,7 @@ export function RuleExplanationPanel(): ReactNode {
   const groups = useMemo(() => [...new Set(rules.map(({ group }) => group))], [rules]);
   return (
     <div className="why">
-      <div className="why__now">
+      <div className="stack stack--tight why__now">
         <RuleStepper applied={applied} place={place} step={step} onChoose={setChosen} />
         {step === null ? <p>{t('why.start')}</p> : <EventSummary step={step} />}
       </div>
@@ -136,7 +136,7 @@ function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): Reac
       />
       <div className="why__step">
         {step !== null && (
-          <p className="why__aside">
+          <p className="note">
             {t('why.event', { event: event + 1, time: formatTime(step.event.us, i18n.language) })}
           </p>
         )}
@@ -166,7 +166,7 @@ function AlgorithmAssumptions(): ReactNode {
       {lists.map(({ title, keys }) => (
         <section key={title} className="why__group">
           <h3>{title}</h3>
-          <ul className="why__about">
+          <ul className="bullets why__about">
             {keys.map((key) => (
               <li key={key}>
                 <GlossaryText text={t(key, { ns })} />

@@ -74,7 +74,7 @@ export function VotePredictionTable({ rows, earlier }: Props): ReactNode {
   const format = ({ key, values }: TranslatablePhrase): string => t(key, { replace: values });
   return (
     <div className="votes">
-      <div className="votes__question">
+      <div className="row row--nowrap votes__question">
         <Select
           label={t('votes.question')}
           layout="cells"
@@ -85,7 +85,7 @@ export function VotePredictionTable({ rows, earlier }: Props): ReactNode {
         <span aria-hidden>?</span>
       </div>
       {session.scenario.bug !== undefined && <p>{t('votes.ignoresBug')}</p>}
-      <p className="logs__note">{earlier?.premise ?? format(premise)}</p>
+      <p className="muted">{earlier?.premise ?? format(premise)}</p>
       <p className="votes__total" data-wins={canWin || undefined}>
         {t('votes.total', { count: granted, needed })} <b>{format(outcome)}</b>
       </p>

@@ -29,7 +29,7 @@ export function AnswerSpreadTable({ scene }: { readonly scene: LoadedLessonScene
     [signature],
   );
   const spread = useAsyncValue(sample);
-  if (spread === null) return <p className="writing__said">{t('writing.sampling')}</p>;
+  if (spread === null) return <p className="note">{t('writing.sampling')}</p>;
   if (!spread.ok) return <ProblemList problems={spread.problems} />;
   const { instances, distinctInstances } = spread.value;
   const { options = [] } = scene.scene.ask ?? {};
@@ -78,7 +78,7 @@ export function AnswerSpreadTable({ scene }: { readonly scene: LoadedLessonScene
         </tbody>
       </table>
       {top !== undefined && hasDominantAnswer(spread.value) && (
-        <p className="writing__wrong">
+        <p className="note error-text strong writing__wrong">
           {t('writing.dominant', { answer: top.answer, percent: toPercent(top.count) })}
         </p>
       )}

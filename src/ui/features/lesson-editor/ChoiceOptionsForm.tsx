@@ -10,7 +10,7 @@ import type { AnswerOption, ChoiceQuestion } from '../../../lessons';
 import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
 import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox, Radio } from '../../components/Checkbox';
 import { getNewLeaderCondition } from './suggestExercises';
 import { updateDraftScene } from './draftStoreInstance';
 import { LessonTextField } from './LessonTextField';
@@ -59,7 +59,7 @@ export function ChoiceOptionsForm({ scene, ask, preview, hasRun = true }: Props)
   const statusKey = { 0: 'writing.noneRight', 1: 'writing.oneRight' }[count] ?? 'writing.manyRight';
   return (
     <>
-      <ol className="writing__answers">
+      <ol className="stack">
         {options.map((option, at) => (
           <AnswerSection
             key={at}
@@ -74,7 +74,7 @@ export function ChoiceOptionsForm({ scene, ask, preview, hasRun = true }: Props)
           />
         ))}
       </ol>
-      <p className={count === 1 ? 'writing__said' : 'writing__wrong'} role="status">
+      <p className={count === 1 ? 'note' : 'note error-text strong writing__wrong'} role="status">
         {t(isManual ? 'writing.tickHint' : statusKey, { count })}
       </p>
       {options.length < MAX_ANSWER_OPTIONS && (
@@ -126,16 +126,14 @@ function AnswerSection({
     <li>
       <div className="writing__answer">
         {onTick !== null ? (
-          <label className="writing__mark writing__mark--tick" data-right={option.right === true}>
-            <input
-              type="radio"
-              name={`${scene}-correct`}
-              aria-label={t('writing.tick', { number })}
-              checked={option.right === true}
-              onChange={onTick}
-            />
-            {option.right === true && t('writing.right')}
-          </label>
+          <Radio
+            className="writing__mark"
+            label={option.right === true && t('writing.right')}
+            name={`${scene}-correct`}
+            aria-label={t('writing.tick', { number })}
+            checked={option.right === true}
+            onChange={onTick}
+          />
         ) : (
           <span className="writing__mark" data-right={isRight === true}>
             {isRight !== null && (
@@ -164,7 +162,7 @@ function AnswerSection({
         />
       </div>
       {isOpen && (
-        <div className="writing__details">
+        <div className="stack stack--loose writing__details">
           {typeof option.right !== 'boolean' && (
             <SceneGoalField
               scene={scene}

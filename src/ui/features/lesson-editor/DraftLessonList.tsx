@@ -14,12 +14,12 @@ export function DraftLessonList({ onOpened }: { readonly onOpened: () => void })
   const open = useStore(draftStore.store, (state) => state.id);
   return (
     <>
-      <ul className="writing__kept">
+      <ul className="stack writing__kept">
         {covers.map((cover) => {
           const { id, mode, scenes, hasFile } = cover;
           const title = getLessonDisplayTitle(cover);
           return (
-            <li key={id}>
+            <li className="row row--nowrap row--tight" key={id}>
               <button
                 type="button"
                 className="entry"

@@ -32,7 +32,7 @@ export function DraftSceneList(): ReactNode {
     if (open !== null) scrollToOpenScene(list.current, open);
   }, [open]);
   return (
-    <div className="writing__body">
+    <div className="column writing__body">
       {isEmpty && <p>{t('writing.begin')}</p>}
       <ol ref={list} className="writing__scenes" aria-label={t('writing.scenes')}>
         {scenes.map((scene, at) => (
@@ -87,7 +87,7 @@ export function DraftSceneList(): ReactNode {
           }
         />
       )}
-      {!isEmpty && isSaved && !hasFile && <p className="writing__said">{t('writing.noFile')}</p>}
+      {!isEmpty && isSaved && !hasFile && <p className="note">{t('writing.noFile')}</p>}
     </div>
   );
 }

@@ -55,8 +55,8 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
     draftStore.change(addSceneExercise(scene, change));
   return (
     <>
-      <div className="writing__ready" role="group" aria-labelledby={`${scene}-ask`}>
-        <p className="writing__label" id={`${scene}-ask`}>
+      <div className="stack writing__ready" role="group" aria-labelledby={`${scene}-ask`}>
+        <p className="note" id={`${scene}-ask`}>
           {t(prefersComputed ? 'writing.chooseQuestion' : 'writing.ask')}
         </p>
         {questions.map(({ id, ask, until }) => (
@@ -73,8 +73,8 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
           </Button>
         )}
       </div>
-      <div className="writing__ready" role="group" aria-labelledby={`${scene}-task`}>
-        <p className="writing__label" id={`${scene}-task`}>
+      <div className="stack writing__ready" role="group" aria-labelledby={`${scene}-task`}>
+        <p className="note" id={`${scene}-task`}>
           {t('writing.task')}
         </p>
         {tasks.map(({ id, task }) => (

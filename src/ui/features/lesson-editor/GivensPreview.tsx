@@ -26,7 +26,7 @@ export function GivensPreview({ scene, preview: { scenario, run } }: Props): Rea
     [scenario, run, from, until, ask?.answer, hasQuestion, hasTask],
   );
   return (
-    <p className="writing__said">
+    <p className="note">
       <b>{t('lesson.givens')}:</b> <bdi>{givens}</bdi>
     </p>
   );

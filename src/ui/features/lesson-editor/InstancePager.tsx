@@ -68,7 +68,7 @@ export function InstancePager({ scene, source, check, instance }: Props): ReactN
   const ask = played?.scene.scene.ask;
   const other = check.problems.find(({ key }) => key !== scene.key);
   return (
-    <div className="writing__instance">
+    <div className="stack">
       <div className="writing__pager">
         <LessonTextField
           singleLine
@@ -93,7 +93,7 @@ export function InstancePager({ scene, source, check, instance }: Props): ReactN
       </div>
       {instance?.ok === false && <ProblemList problems={instance.problems} />}
       {check.loaded === null && other !== undefined && (
-        <p className="writing__said">{t('writing.fixOtherScene')}</p>
+        <p className="note">{t('writing.fixOtherScene')}</p>
       )}
       {played !== null && ask !== undefined && assigned === own && (
         <p className="writing__correct" role="status">

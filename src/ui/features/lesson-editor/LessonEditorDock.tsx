@@ -181,7 +181,7 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
   const isHomework = useStore(draftStore.store, ({ draft }) => draft.mode === 'homework');
   const isEmpty = count === 0;
   return (
-    <footer className="writing__ways">
+    <footer className="row writing__ways">
       {onEdit !== null ? (
         <Button variant="outlined" icon={Pencil} onPress={onEdit}>
           {t('writing.editChosen', { count })}
@@ -211,7 +211,7 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
         {t('writing.handOn')}
       </Button>
       {isHomework && !isEmpty && (
-        <span className="writing__shortcuts">
+        <span className="row row--nowrap writing__shortcuts">
           <DraftHomeworkActions isCompact reason={null} onProblems={onExport} />
         </span>
       )}

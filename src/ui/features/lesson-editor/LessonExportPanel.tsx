@@ -62,7 +62,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
   const emptyReason = draft.scenes.length === 0 ? t('writing.empty') : null;
   const reason = emptyReason ?? (problems.length > 0 ? t('writing.fixProblems') : null);
   return (
-    <div className="writing__body">
+    <div className="column writing__body">
       <Button className="writing__quiet" icon={ArrowLeft} autoFocus onPress={onBack}>
         {t('writing.back')}
       </Button>
@@ -82,7 +82,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
           checked={isHomework}
           onChange={setHomeworkMode}
         />
-        <p className="writing__said">{t(isHomework ? 'writing.homeworkHint' : 'writing.opened')}</p>
+        <p className="note">{t(isHomework ? 'writing.homeworkHint' : 'writing.opened')}</p>
       </div>
       <Button
         variant="outlined"
@@ -109,18 +109,18 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
       </div>
       <DraftHomeworkActions reason={reason} />
       {isHomework && check !== null && (
-        <p className="writing__said">
+        <p className="note">
           {t('writing.totalPoints', { count: sumPoints(scenes) })}{' '}
           {ungraded.length > 0 && t('writing.ungradedScenes', { titles: ungraded.join(', ') })}
         </p>
       )}
       {hasVariants({ v: 1, ...draft }) && (
-        <p className="writing__caution">{t('writing.changeWarning')}</p>
+        <p className="callout writing__caution">{t('writing.changeWarning')}</p>
       )}
-      <section className="writing__others">
-        <h2>{t('writing.others')}</h2>
+      <section className="stack stack--loose writing__others">
+        <h2 className="writing__heading">{t('writing.others')}</h2>
         <DraftLessonList onOpened={onBack} />
-        <div className="writing__row">
+        <div className="row">
           <Button
             variant="outlined"
             icon={Plus}

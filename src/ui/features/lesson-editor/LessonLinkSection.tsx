@@ -12,6 +12,8 @@ import type { Result } from '../../../scenario/types';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
+import type { CopyFieldElement } from '../../components/CopyField';
+import { CopyField } from '../../components/CopyField';
 
 interface Props {
   readonly label: string;
@@ -24,13 +26,13 @@ export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
   const { t } = useTranslation();
   const [link, setLink] = useState<Result<string> | null>(null);
   const [isCopied, setCopied] = useState<boolean | null>(null);
-  const field = useRef<HTMLInputElement>(null);
+  const field = useRef<CopyFieldElement>(null);
   useEffect(() => {
     if (link?.ok === true) void copyFieldToClipboard(field.current).then(setCopied);
   }, [link]);
   const problems = link === null ? [] : link.ok ? (link.notes ?? []) : link.problems;
   return (
-    <div className="writing__link">
+    <div className="row writing__link">
       <Button
         variant="outlined"
         icon={isCopied === true ? Check : Link}
@@ -41,13 +43,10 @@ export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
         {label}
       </Button>
       {link?.ok === true && (
-        <input
+        <CopyField
           ref={field}
-          className="field mono"
-          aria-label={t('writing.address')}
-          readOnly
+          label={t('writing.address')}
           value={getUrlWithFragment(link.value)}
-          onFocus={({ target }) => target.select()}
         />
       )}
       <div role="status">

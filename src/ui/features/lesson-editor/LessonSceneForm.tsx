@@ -89,7 +89,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
   );
   const range = <SceneRangeSection scene={scene} preview={preview} />;
   return (
-    <div className="scene__form">
+    <div className="stack stack--loose scene__form">
       {!isHomework && texts}
       {ask !== undefined && (
         <QuestionForm
@@ -129,9 +129,9 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         />
       )}
       {isHomework ? (
-        <details className="writing__topic">
+        <details className="disclosure writing__topic">
           <summary>{t('writing.textAndRange')}</summary>
-          <div className="scene__form">
+          <div className="stack stack--loose scene__form">
             {texts}
             {range}
           </div>

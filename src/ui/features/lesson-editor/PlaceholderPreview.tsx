@@ -23,7 +23,7 @@ export function PlaceholderPreview({ text, preview, instance }: Props): ReactNod
     instance?.fill(text) ??
     fillPlaceholders(text, preview.run, preview.from, preview.until ?? preview.run.frontier);
   return (
-    <p className="writing__said">
+    <p className="note">
       {t('writing.reads')} <bdi>{filled}</bdi>
     </p>
   );

@@ -8,7 +8,7 @@ export function ProblemList({
   readonly problems: readonly Omit<Problem, 'path'>[];
 }): ReactNode {
   return problems.map(({ problem, hint }, at) => (
-    <p key={at} className="writing__wrong" role="alert">
+    <p key={at} className="note error-text strong writing__wrong" role="alert">
       {problem} {hint}
     </p>
   ));

@@ -66,7 +66,7 @@ export function QuestionForm(props: Props): ReactNode {
     (one) => one === 'choice' || one === type || specs.some(({ spec }) => spec.type === one),
   );
   return (
-    <section className="writing__ask">
+    <section className="stack indented">
       <LessonTextField
         label={t('writing.question')}
         value={ask.text}
@@ -93,8 +93,8 @@ export function QuestionForm(props: Props): ReactNode {
       ) : (
         <ComputedAnswerForm {...props} ask={ask} onChooseSpec={chooseSpec} />
       )}
-      {!isQuestionComplete(ask) && <p className="writing__said">{t('writing.incomplete')}</p>}
-      <div className="writing__row writing__row--spread">
+      {!isQuestionComplete(ask) && <p className="note">{t('writing.incomplete')}</p>}
+      <div className="row writing__most">
         <PointsField scene={scene} kind="ask" points={ask.points} />
         <Button
           className="writing__quiet"
@@ -153,7 +153,11 @@ function ComputedAnswerForm({
         }}
       />
       {correct !== undefined && (
-        <p className={correct === null ? 'writing__wrong' : 'writing__correct'}>
+        <p
+          className={
+            correct === null ? 'note error-text strong writing__wrong' : 'writing__correct'
+          }
+        >
           {t(varies ? 'writing.correctInInstance' : 'writing.correct', {
             answer: formatCorrectAnswer(correct, ask),
           })}

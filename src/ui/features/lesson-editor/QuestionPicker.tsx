@@ -7,6 +7,7 @@ import { useStore } from 'zustand';
 import type { LessonScene, LoadedLessonScene } from '../../../lessons';
 import { loadPracticeTemplate } from '../../../lessons';
 import { Button } from '../../components/Button';
+import { Checkbox } from '../../components/Checkbox';
 import { generateRandomId } from '../../lib/randomId';
 import type { TopicSummary } from '../../state/catalog/lessons.precomputed';
 import { practiceTopics } from '../../state/catalog/lessons.precomputed';
@@ -42,16 +43,16 @@ export function QuestionPicker(): ReactNode {
   const { t } = useTranslation();
   const [target, ...parts] = useAlternativeTarget();
   return (
-    <div className="writing__body">
+    <div className="column writing__body">
       {target !== undefined && (
-        <p className="writing__caution">
+        <p className="callout writing__caution">
           {t('writing.chooseAlternative', { title: getSceneDisplayTitle(target) })}{' '}
           {parts.length > 0 && t('writing.alternativeParts', { count: parts.length + 1 })}
         </p>
       )}
       {parts.length === 0 && <OwnQuestionButtons target={target} />}
       <h2 className="writing__heading">{t('writing.chooseQuestions')}</h2>
-      <p className="writing__said">{t('writing.readyMadeHint')}</p>
+      <p className="note">{t('writing.readyMadeHint')}</p>
       <div>
         {practiceTopics.map((topic) => (
           <Topic key={topic.id} topic={topic} />
@@ -90,7 +91,7 @@ function OwnQuestionButtons({ target }: { readonly target: DraftScene | undefine
   return (
     <>
       <h2 className="writing__heading">{t('writing.writeOwn')}</h2>
-      <div className="writing__row">
+      <div className="row">
         {buttons.map(({ key, ...props }) => (
           <Button key={key} variant="outlined" {...props}>
             {t(key)}
@@ -110,12 +111,11 @@ function Topic({ topic }: { readonly topic: TopicSummary }): ReactNode {
   );
   return (
     <details
-      className="writing__topic"
+      className="disclosure writing__topic"
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>
-        {topic.title}{' '}
-        {count > 0 && <span className="writing__said">{t('writing.chosen', { count })}</span>}
+        {topic.title} {count > 0 && <span className="note">{t('writing.chosen', { count })}</span>}
       </summary>
       {isOpen && <TopicQuestions topic={topic} />}
     </details>
@@ -158,15 +158,17 @@ function QuestionOffer({ topic, loaded }: OfferProps): ReactNode {
     void showInstance(app, example.value);
   };
   return (
-    <label className="writing__offer">
-      <input
-        type="checkbox"
-        checked={copy !== undefined}
-        disabled={target !== undefined && (copy !== undefined || companions.length < parts.length)}
-        onChange={toggle}
-      />
-      <span>{scene.title}</span>
-      <span className="writing__said">{example.value.fill(text).replaceAll('**', '')}</span>
-    </label>
+    <Checkbox
+      className="writing__offer"
+      label={
+        <>
+          <span>{scene.title}</span>
+          <span className="note">{example.value.fill(text).replaceAll('**', '')}</span>
+        </>
+      }
+      checked={copy !== undefined}
+      disabled={target !== undefined && (copy !== undefined || companions.length < parts.length)}
+      onChange={toggle}
+    />
   );
 }

@@ -56,8 +56,8 @@ export function SceneGoalField({ scene, label, goal, preview, onChange }: Props)
     );
   }
   return (
-    <div className="writing__field">
-      <p className="writing__label">{label}</p>
+    <div className="stack stack--tight writing__field">
+      <p className="note">{label}</p>
       <ShowSceneButton scene={scene} label={t('writing.choose')} />
     </div>
   );

@@ -53,7 +53,7 @@ export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: P
             onPress={() => undefined}
           />
         </span>
-        <span className="scene__number" aria-hidden>
+        <span className="note scene__number" aria-hidden>
           {number}
         </span>
         {isOpen ? (
@@ -109,13 +109,13 @@ function SceneRelations({ scene }: Pick<Props, 'scene'>): ReactNode {
   return (
     <>
       {source !== undefined && (
-        <p className="scene__relation">
+        <p className="row row--nowrap row--tight scene__relation">
           <CornerDownRight size={14} aria-hidden />{' '}
           {t('writing.sameRun', { number: getQuestionNumber(draft, source) })}
         </p>
       )}
       {pool.length > 1 && (
-        <p className="scene__relation">
+        <p className="row row--nowrap row--tight scene__relation">
           <Shuffle size={14} aria-hidden />{' '}
           {t('writing.inPool', { number: pool.indexOf(scene) + 1, all: pool.length })}
         </p>
@@ -143,14 +143,14 @@ function CollapsedScene({
   return (
     <button
       type="button"
-      className="scene__name"
+      className="bare-button scene__name"
       aria-expanded={false}
       onClick={() => draftStore.openScene(key)}
     >
       <span dir="auto" className="scene__title">
         {name}
       </span>
-      {kind !== '' && <span className="scene__kind">{kind}</span>}
+      {kind !== '' && <span className="note scene__kind">{kind}</span>}
       <ChevronRight size={16} aria-hidden />
     </button>
   );

@@ -34,7 +34,7 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
   const change = (next: Partial<LessonTask>, isTyped = false): void =>
     updateDraftScene(scene, { task: { ...task, ...next } }, isTyped ? 'task' : undefined);
   return (
-    <section className="writing__ask">
+    <section className="stack indented">
       <LessonTextField
         label={t('writing.taskText')}
         value={text}
@@ -49,7 +49,7 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
         onChange={(next) => change({ goal: next })}
       />
       {isSolved && (
-        <p className="writing__wrong" role="status">
+        <p className="note error-text strong writing__wrong" role="status">
           {t('writing.solvesItself')}
         </p>
       )}

@@ -44,7 +44,10 @@ export function TemplateFields({ vary, options, onChange }: Props): ReactNode {
     onChange(entries.length === 0 ? undefined : Object.fromEntries(entries));
   };
   return (
-    <ul className="writing__template" aria-label={t('writing.whatVaries')}>
+    <ul
+      className="stack stack--tight indented writing__template"
+      aria-label={t('writing.whatVaries')}
+    >
       {options.map((option) => {
         const { key, label } = option;
         const value = vary[key];
@@ -113,7 +116,7 @@ function ValueFields({ option: { key, label, value, kinds }, onChange }: ValuePr
         ? (value as unknown as Range)
         : standard;
   return (
-    <div className="writing__range">
+    <div className="row row--nowrap note">
       {range !== undefined && (
         <>
           <NumberField

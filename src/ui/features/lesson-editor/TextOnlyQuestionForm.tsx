@@ -15,9 +15,9 @@ export function TextOnlyQuestionForm({ scene }: { readonly scene: DraftScene }):
   const { key } = scene;
   const ask = scene.ask?.options === undefined ? { text: '', options: BLANK_OPTIONS } : scene.ask;
   return (
-    <div className="scene__form">
-      <p className="writing__said">{t('writing.textOnlyHint')}</p>
-      <section className="writing__ask">
+    <div className="stack stack--loose scene__form">
+      <p className="note">{t('writing.textOnlyHint')}</p>
+      <section className="stack indented">
         <LessonTextField
           label={t('writing.question')}
           value={ask.text}

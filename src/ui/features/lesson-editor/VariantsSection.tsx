@@ -40,12 +40,12 @@ export function VariantsSection({ scene, source, preview, check, instance }: Pro
     updateDraftScene(key, { vary: suggestTemplate(base), ...(dropsEnd && { until: undefined }) });
   };
   return (
-    <section className="writing__variants" aria-labelledby={id}>
+    <section className="stack" aria-labelledby={id}>
       <h2 id={id} className="writing__heading">
         {t('writing.variants')}
       </h2>
       {source !== scene && (
-        <p className="writing__said">{t('writing.sharedRun', { title: source.title })}</p>
+        <p className="note">{t('writing.sharedRun', { title: source.title })}</p>
       )}
       <Checkbox
         label={t('writing.vary')}

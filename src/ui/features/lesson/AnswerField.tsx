@@ -1,11 +1,13 @@
 /** The input for an answer: a number, one node, a set of nodes, or one of the author's options. */
 import type { ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonQuestion, QuestionResponse, SceneDryRun } from '../../../lessons';
 import { getQuestionType, listOfferedNodes, parseResponse } from '../../../lessons';
 import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { LessonText } from './LessonText';
+import { Checkbox } from '../../components/Checkbox';
+import { TextField } from '../../components/TextField';
 import './answerField.css';
 
 interface Props {
@@ -26,7 +28,6 @@ export function AnswerField(props: Props): ReactNode {
 
 function NumberField({ run, value, onChange }: Props): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
   const [text, setText] = useState(value?.type === 'number' ? String(value.value) : '');
   const parsed = parseResponse(text, run.scene);
   // The answer can also change in another tab.
@@ -39,26 +40,20 @@ function NumberField({ run, value, onChange }: Props): ReactNode {
   // A half-typed decimal such as "2," is not an error yet.
   const problem = parsed.ok || /^\s*(\d*[.,])?$/.test(text) ? undefined : parsed.problems[0];
   return (
-    <div className="answer-field">
-      <label htmlFor={id}>{t('lesson.enterNumber')}</label>
-      <input
-        id={id}
-        className="field"
-        inputMode="decimal"
-        autoComplete="off"
-        aria-describedby={`lesson-ask ${id}-problem`}
-        aria-invalid={problem !== undefined}
-        value={text}
-        onChange={({ target }) => {
-          setText(target.value);
-          const typed = parseResponse(target.value, run.scene);
-          onChange(typed.ok ? typed.value : null);
-        }}
-      />
-      <p id={`${id}-problem`} className="answer-field__problem">
-        {problem && `${problem.problem} ${problem.hint}`}
-      </p>
-    </div>
+    <TextField
+      label={t('lesson.enterNumber')}
+      className="answer-field"
+      inputMode="decimal"
+      autoComplete="off"
+      aria-describedby="lesson-ask"
+      error={problem && `${problem.problem} ${problem.hint}`}
+      value={text}
+      onChange={(next) => {
+        setText(next);
+        const typed = parseResponse(next, run.scene);
+        onChange(typed.ok ? typed.value : null);
+      }}
+    />
   );
 }
 
@@ -71,10 +66,12 @@ interface OptionProps {
 
 function Option({ children, ...input }: OptionProps): ReactNode {
   return (
-    <label className="answer-field__option">
-      <input name="answer" {...input} />
-      <span dir="auto">{children}</span>
-    </label>
+    <Checkbox
+      {...input}
+      className="answer-field__option"
+      name="answer"
+      label={<span dir="auto">{children}</span>}
+    />
   );
 }
 

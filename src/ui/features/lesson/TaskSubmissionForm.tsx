@@ -12,6 +12,8 @@ import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 import { Button } from '../../components/Button';
+import type { CopyFieldElement } from '../../components/CopyField';
+import { CopyField } from '../../components/CopyField';
 import { answerGradingTexts } from '../../../i18n/en/answerGrading';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
@@ -62,7 +64,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   useSessionTick();
-  const field = useRef<HTMLInputElement>(null);
+  const field = useRef<CopyFieldElement>(null);
   const encode = useEncoder();
   const [name, setName] = useState(typedName);
   const [storedName] = useState(() => (typedName === '' && readLocalStorage('name')) || '');
@@ -126,15 +128,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
             ? did
             : t(isTaskSolvedByRun(app) ? 'answer.solved' : 'answer.unsolved')}
       </p>
-      <input
-        ref={field}
-        className={isCopyBlocked ? 'field' : 'visually-hidden'}
-        aria-label={t('answer.link')}
-        tabIndex={isCopyBlocked ? 0 : -1}
-        aria-hidden={!isCopyBlocked}
-        readOnly
-        defaultValue=""
-      />
+      <CopyField ref={field} label={t('answer.link')} isHidden={!isCopyBlocked} />
     </section>
   );
 }

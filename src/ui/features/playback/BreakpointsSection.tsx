@@ -18,6 +18,7 @@ import {
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { Checkbox } from '../../components/Checkbox';
 import { getBreakpointLabel } from './watchBreakpoints';
 
 /**
@@ -39,7 +40,7 @@ export function BreakpointsSection(): ReactNode {
   const list = useStore(stores.stops, (state) => state.list);
   useSessionTick();
   return (
-    <section className="time-sheet__part">
+    <section className="stack time-sheet__part">
       <fieldset>
         <legend>{t('stops.when')}</legend>
         <ul>
@@ -51,7 +52,7 @@ export function BreakpointsSection(): ReactNode {
         </ul>
       </fieldset>
       <AddBreakpointForm />
-      <p className="time-sheet__help">{t('stops.help')}</p>
+      <p className="note time-sheet__help">{t('stops.help')}</p>
     </section>
   );
 }
@@ -63,15 +64,12 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: Breakpoint }): Rea
   const { key, values } = getBreakpointLabel(stop);
   const what = t(key, values);
   return (
-    <li className="time-sheet__stop">
-      <label>
-        <input
-          type="checkbox"
-          checked={on}
-          onChange={(event) => setBreakpointEnabled(stores.stops, stop, event.target.checked)}
-        />
-        {what}
-      </label>
+    <li className="row row--spread time-sheet__stop">
+      <Checkbox
+        label={what}
+        checked={on}
+        onChange={(isOn) => setBreakpointEnabled(stores.stops, stop, isOn)}
+      />
       {isCustom && (
         <Button
           label={t('stops.remove', { what })}
@@ -99,7 +97,7 @@ function AddBreakpointForm(): ReactNode {
     addBreakpoint(stores.stops, { ...condition, ...(node !== null && { node }) });
   };
   return (
-    <form className="time-sheet__add" onSubmit={add}>
+    <form className="row" onSubmit={add}>
       <span aria-hidden="true">{t('stops.add')}</span>
       <Select
         label={t('stops.who')}

@@ -58,10 +58,10 @@ export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void })
         initialValue={String(playhead.us / 1000)}
         onSubmit={goToTime}
       />
-      <p id={id} className="time-sheet__help" role={error === null ? undefined : 'alert'}>
+      <p id={id} className="note time-sheet__help" role={error === null ? undefined : 'alert'}>
         {error ?? help}
       </p>
-      <div className="time-sheet__ways">
+      <div className="row time-sheet__ways">
         <Button onPress={() => stores.time.setState({ sheet: 'stops' })}>{t('go.stops')}</Button>
         <Button onPress={() => stores.time.setState({ sheet: 'key' })}>{t('go.key')}</Button>
       </div>
@@ -87,7 +87,7 @@ function GoToField({ label, buttonLabel, helpId, initialValue, onSubmit }: Field
     onSubmit(text);
   };
   return (
-    <form className="time-sheet__field" onSubmit={submit} noValidate>
+    <form className="row row--nowrap time-sheet__field" onSubmit={submit} noValidate>
       <TextField
         label={label}
         layout="cells"

@@ -95,7 +95,7 @@ export function LeaderBarLegend(): ReactNode {
     </g>
   );
   return (
-    <div className="strip-key">
+    <div className="stack strip-key">
       <Group title={t('stripKey.band')} lines={BANDS} />
       <Group title={t('stripKey.above')} lines={LINES} />
       <Group title={t('stripKey.below')} lines={[...marks.filter(isOnBar), ['count', count]]} />

@@ -39,7 +39,7 @@ export function PlaybackDialog({ open }: { readonly open: PlaybackDialogId }): R
   return (
     <div
       ref={dialog}
-      className={`time-sheet time-sheet--${open}`}
+      className={`floating stack time-sheet time-sheet--${open}`}
       role="dialog"
       tabIndex={-1}
       aria-labelledby="time-sheet-title"
@@ -50,7 +50,7 @@ export function PlaybackDialog({ open }: { readonly open: PlaybackDialogId }): R
         close();
       }}
     >
-      <div className="time-sheet__head">
+      <div className="row row--spread time-sheet__head">
         <h2 id="time-sheet-title" tabIndex={-1}>
           {t(TITLES[open])}
         </h2>

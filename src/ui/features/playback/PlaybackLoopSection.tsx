@@ -20,10 +20,10 @@ export function PlaybackLoopSection(): ReactNode {
       ? t('loop.whole', { from: words(fromUs), to: words(toUs) })
       : t('loop.half', { time: words(firstMarkerUs ?? 0) });
   return (
-    <section className="time-sheet__part" aria-labelledby="loop-title">
+    <section className="stack time-sheet__part" aria-labelledby="loop-title">
       <h3 id="loop-title">{t('loop.title')}</h3>
       {firstMarkerUs !== null && <p role="status">{status}</p>}
-      <div className="time-sheet__row">
+      <div className="row">
         <ActionButton action="loopFrom" showLabel variant="outlined" />
         <ActionButton action="loopTo" showLabel variant="outlined" />
         {firstMarkerUs !== null && (
@@ -37,7 +37,7 @@ export function PlaybackLoopSection(): ReactNode {
           </Button>
         )}
       </div>
-      <p className="time-sheet__help">{t('loop.help')}</p>
+      <p className="note time-sheet__help">{t('loop.help')}</p>
     </section>
   );
 }

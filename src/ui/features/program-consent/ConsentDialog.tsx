@@ -37,7 +37,7 @@ function ConsentForm({ source, onAnswer }: Props): ReactNode {
       <pre tabIndex={0} role="region" aria-label={t('consent.code')}>
         {source}
       </pre>
-      <div className="consent__answers">
+      <div className="row">
         {renderButton('run', 'primary')}
         {renderButton('edit', 'outlined')}
         {renderButton('cancel', 'outlined')}

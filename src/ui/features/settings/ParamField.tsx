@@ -11,6 +11,7 @@ import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';
+import { Checkbox } from '../../components/Checkbox';
 import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumberErrors';
 import type { FormParamSpec, ParamDraft } from './paramFormValues';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramFormValues';
@@ -67,7 +68,7 @@ export function ParamField(props: ParamFieldProps): ReactNode {
   };
   return (
     <div className="param" role="group" aria-labelledby={`${id}name`}>
-      <span className="param__name">
+      <span className="row row--nowrap row--tight param__name">
         <span id={`${id}name`}>{name}</span>
         <Button
           label={t('params.about', { name })}
@@ -78,7 +79,7 @@ export function ParamField(props: ParamFieldProps): ReactNode {
           onPress={() => setShowsDetails(!showsDetails)}
         />
       </span>
-      <span className="param__field">
+      <span className="row row--nowrap param__field">
         {isOptional && (
           <Switch
             {...inputProps}
@@ -98,7 +99,7 @@ export function ParamField(props: ParamFieldProps): ReactNode {
       </span>
       <div id={`${id}details`} className="param__details" hidden={!showsDetails}>
         <p>{help}</p>
-        <p className="param__facts">
+        <p className="row note param__facts">
           <span>{t('params.usual', { value: defaultLabel })} </span>
           {words.bounds(spec) !== null && <span>{words.bounds(spec)} </span>}
           <span>
@@ -108,7 +109,7 @@ export function ParamField(props: ParamFieldProps): ReactNode {
           <span>{t('params.source', { source: spec.source })}</span>
         </p>
       </div>
-      <p id={`${id}problem`} className="setup__problem" role="status">
+      <p id={`${id}problem`} className="error-text setup__problem" role="status">
         {problem === null ? '' : (ambiguityMessage ?? `${problem.problem} ${problem.hint}`)}
       </p>
     </div>
@@ -191,16 +192,13 @@ interface SwitchProps extends ParamInputProps {
 
 function Switch({ label, word, draft, change, describedBy }: SwitchProps): ReactNode {
   return (
-    <label className="param__switch">
-      <input
-        type="checkbox"
-        aria-label={label}
-        aria-describedby={describedBy}
-        checked={draft.on}
-        onChange={(event) => change({ on: event.target.checked })}
-      />
-      {word !== '' && <span aria-hidden>{word}</span>}
-    </label>
+    <Checkbox
+      label={word !== '' && <span aria-hidden>{word}</span>}
+      aria-label={label}
+      aria-describedby={describedBy}
+      checked={draft.on}
+      onChange={(on) => change({ on })}
+    />
   );
 }
 
@@ -231,19 +229,17 @@ function ChoiceOrNodes(props: ParamInputProps & { readonly nodes: readonly NodeI
   const choose: ParamInputProps['change'] = ({ text = '' }) =>
     change({ text, nodes: draft.nodes.length > 0 ? draft.nodes : nodes.slice(0, 1) });
   return (
-    <span className="param__nodes">
+    <span className="row param__nodes">
       <Choice {...props} change={choose} of={[...(spec.choices ?? []), '']} />
       {draft.text === '' &&
         nodes.map((node) => (
-          <label key={node} className="param__switch">
-            <input
-              type="checkbox"
-              aria-label={t('params.node', { name, node })}
-              checked={draft.nodes.includes(node)}
-              onChange={() => toggle(node)}
-            />
-            <span aria-hidden>{node}</span>
-          </label>
+          <Checkbox
+            key={node}
+            label={<span aria-hidden>{node}</span>}
+            aria-label={t('params.node', { name, node })}
+            checked={draft.nodes.includes(node)}
+            onChange={() => toggle(node)}
+          />
         ))}
     </span>
   );

@@ -3,18 +3,16 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { Checkbox } from '../../components/Checkbox';
 
 export function PlainMessageLabelsSwitch(): ReactNode {
   const { t } = useTranslation();
   const isOn = useStore(pageStore, ({ plainLabels }) => plainLabels);
   return (
-    <label className="keys__switch">
-      <input
-        type="checkbox"
-        checked={isOn}
-        onChange={(event) => pageStore.setState({ plainLabels: event.target.checked })}
-      />
-      {t('messages.plainLabels')}
-    </label>
+    <Checkbox
+      label={t('messages.plainLabels')}
+      checked={isOn}
+      onChange={(plainLabels) => pageStore.setState({ plainLabels })}
+    />
   );
 }

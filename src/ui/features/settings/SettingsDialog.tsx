@@ -42,16 +42,19 @@ export function SettingsDialog(): ReactNode {
   const offered = useSettingsOptions(session.scenario);
   return (
     <>
-      <section className="setup setup__part" aria-label={t('setup.cluster')}>
+      <section
+        className="stack stack--loose stack--start setup setup__part"
+        aria-label={t('setup.cluster')}
+      >
         <h3>{t('setup.cluster')}</h3>
-        <div className="nodes-and-seed">
+        <div className="row row--loose">
           <NodeCountPicker />
           <SeedField />
         </div>
-        <p className="setup__intro">{t('cluster.help')}</p>
+        <p className="note">{t('cluster.help')}</p>
       </section>
-      {offered === null && <p className="setup__intro">{t('setup.loading')}</p>}
-      {offered === 'failed' && <p className="setup__problem">{t('setup.failed')}</p>}
+      {offered === null && <p className="note">{t('setup.loading')}</p>}
+      {offered === 'failed' && <p className="error-text setup__problem">{t('setup.failed')}</p>}
       {offered !== null && offered !== 'failed' && <SettingsForm key={formKey} offered={offered} />}
     </>
   );
@@ -83,7 +86,10 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
   return (
     <FormWithApplyButtons plan={plan} refused={refused} firstError={describeFirstError(form)}>
       <TopologySection algorithm={baseAlgorithm} form={form} />
-      <section className="setup__part" aria-label={t('setup.params', { algorithm: name })}>
+      <section
+        className="stack stack--loose stack--start setup__part"
+        aria-label={t('setup.params', { algorithm: name })}
+      >
         <h3>{t('setup.params', { algorithm: name })}</h3>
         <ParamsSection {...params} />
         {presentation.params.length > 0 && (
@@ -98,7 +104,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
         )}
       </section>
       <WorkloadSection offered={offered.workloads} form={form} />
-      <section className="setup__part" aria-label={t('setup.rest')}>
+      <section className="stack stack--loose stack--start setup__part" aria-label={t('setup.rest')}>
         <h3>{t('setup.rest')}</h3>
         <ActionButton action="network" showLabel variant="outlined" />
         <CrashedInboxField fields={fields} change={change} />
@@ -163,7 +169,7 @@ function FormWithApplyButtons({
   };
   return (
     <form
-      className="setup setup__form"
+      className="stack stack--loose stack--start setup setup__form"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
@@ -172,16 +178,16 @@ function FormWithApplyButtons({
       }}
     >
       {children}
-      <div className="setup__done">
+      <div className="stack setup__done">
         {warnings.map(({ problem: warning, hint }) => (
-          <p key={warning} className="setup__problem" role="status">
+          <p key={warning} className="error-text setup__problem" role="status">
             {`${warning} ${hint}`}
           </p>
         ))}
-        <p className={problem === null ? 'setup__intro' : 'setup__problem'} role="status">
+        <p className={problem === null ? 'note' : 'error-text setup__problem'} role="status">
           {problem ?? t(`setup.intro.${intro}`, { time })}
         </p>
-        <div className="setup__ways">
+        <div className="row">
           {live !== null && (
             <Button variant="primary" disabledReason={reason} submits onPress={() => undefined}>
               {t('setup.here')}

@@ -47,7 +47,7 @@ export function ParamsSection(props: ParamsSectionProps): ReactNode {
           onChange={onVariant}
         />
       )}
-      {presentation.params.length === 0 && <p className="setup__intro">{t('params.none')}</p>}
+      {presentation.params.length === 0 && <p className="note">{t('params.none')}</p>}
       {basic.length > 0 && <ParamList {...props} specs={basic} />}
       {advanced.length > 0 && <AdvancedParams {...props} specs={advanced} />}
     </>
@@ -78,7 +78,7 @@ function AdvancedParams(props: ParamListProps): ReactNode {
   }, [changed, invalid]);
   return (
     <details
-      className="params__advanced"
+      className="disclosure params__advanced"
       open={isOpen}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
@@ -166,7 +166,7 @@ export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
   return (
     <div className="setup__line">
       <span>{t('setup.write')}</span>
-      <span className="setup__pair">
+      <span className="row row--nowrap">
         <TextField
           {...NUMBER_INPUT}
           label={t('setup.write.from')}
@@ -192,10 +192,10 @@ export function ClockDriftFields({ fields, change }: SectionProps): ReactNode {
   const { session } = useApp();
   const { ids } = session.world;
   return (
-    <fieldset className="setup__clocks">
+    <fieldset className="row row--loose setup__clocks">
       <legend>{t('setup.clocks')}</legend>
       {ids.map((node) => (
-        <label key={node} className="setup__clock">
+        <label key={node} className="row row--nowrap setup__clock">
           <span>{node}</span>
           <TextField
             {...NUMBER_INPUT}

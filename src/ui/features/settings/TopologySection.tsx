@@ -31,7 +31,10 @@ export function TopologySection({ algorithm, form }: Props): ReactNode {
   const current = 'kind' in spec ? spec.kind : 'edges';
   const exercise = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
   return (
-    <section className="setup__part" aria-label={t('topology.title')}>
+    <section
+      className="stack stack--loose stack--start setup__part"
+      aria-label={t('topology.title')}
+    >
       <h3>{t('topology.title')}</h3>
       <Select
         layout="row"
@@ -48,7 +51,7 @@ export function TopologySection({ algorithm, form }: Props): ReactNode {
         }
       />
       {'edges' in spec && form.state.topology === undefined && (
-        <p className="setup__intro">{t('topology.edgeList', { edges: formatEdges(spec.edges) })}</p>
+        <p className="note">{t('topology.edgeList', { edges: formatEdges(spec.edges) })}</p>
       )}
       {exercise?.fields.includes('topology') && (
         <div>

@@ -24,7 +24,10 @@ export function WorkloadSection({ offered, form }: Props): ReactNode {
   const { state, change } = form;
   const entry = offered.find(({ of }) => of.id === state.workload);
   return (
-    <section className="setup__part" aria-label={t('workload.title')}>
+    <section
+      className="stack stack--loose stack--start setup__part"
+      aria-label={t('workload.title')}
+    >
       <h3>{t('workload.title')}</h3>
       <Select
         layout="row"
@@ -66,9 +69,7 @@ function WorkloadParams({
   const nodes = of.otherNodes(values).map(({ id }) => id);
   return (
     <>
-      <p className="setup__intro">
-        {t('workload.brings', { nodes: nodes.join(', '), most: MAX_NODES })}
-      </p>
+      <p className="note">{t('workload.brings', { nodes: nodes.join(', '), most: MAX_NODES })}</p>
       <ParamsSection
         presentation={{ params, texts: presentation.texts.en }}
         variants={[]}

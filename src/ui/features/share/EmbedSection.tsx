@@ -4,7 +4,7 @@
  */
 import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import type { EmbedOptions } from '../../../scenario/embedLink';
@@ -17,13 +17,14 @@ import {
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import { isSingleFileBuild, isLocalhost } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
-import { copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
+import { Checkbox } from '../../components/Checkbox';
+import { CopyField, useCopyField } from '../../components/CopyField';
 import { embedTexts } from '../../../i18n/en/embed';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { buildEmbedCode } from './embedCode';
-import './embedSection.css';
 
 registerUiTranslations(embedTexts);
 
@@ -71,80 +72,68 @@ export function EmbedSection({ link }: { readonly link: string }): ReactNode {
           ? `${t('frame.endless')} ${t('frame.fillTo')}`
           : null;
   return (
-    <details className="share__files frame-part">
+    <details className="disclosure divided">
       <summary>
         <h3>{t('frame.title')}</h3>
       </summary>
-      <p>{t('frame.intro')}</p>
-      {isLocalhost() && <p className="share__note">{t('frame.ownMachine')}</p>}
-      <div className="frame-part__look">
-        {(['from', 'to'] as const).map((name) => (
-          <label key={name}>
-            {t(`frame.${name}`)}
-            <input
-              className="field"
+      <div className="stack">
+        <p>{t('frame.intro')}</p>
+        {isLocalhost() && <p className="note">{t('frame.ownMachine')}</p>}
+        <div className="row row--loose">
+          {(['from', 'to'] as const).map((name) => (
+            <TextField
+              key={name}
+              label={t(`frame.${name}`)}
+              layout="row"
+              className="share__time"
+              unit={t('frame.ms')}
               inputMode="decimal"
               autoComplete="off"
               placeholder={t(name === 'from' ? 'frame.fromStart' : 'frame.toEnd')}
               value={typed[name]}
-              onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
+              onChange={(text) => setTyped({ ...typed, [name]: text })}
             />
-            {t('frame.ms')}
-          </label>
-        ))}
-        <Select
-          label={t('frame.theme')}
-          layout="row"
-          value={options.theme}
-          options={EMBED_THEMES.map((value) => ({ value, label: t(`frame.theme.${value}`) }))}
-          onChange={(theme) => change({ theme })}
-        />
-        {(['loop', 'controls'] as const).map((name) => (
-          <label key={name}>
-            <input
-              type="checkbox"
+          ))}
+          <Select
+            label={t('frame.theme')}
+            layout="row"
+            value={options.theme}
+            options={EMBED_THEMES.map((value) => ({ value, label: t(`frame.theme.${value}`) }))}
+            onChange={(theme) => change({ theme })}
+          />
+          {(['loop', 'controls'] as const).map((name) => (
+            <Checkbox
+              key={name}
+              label={t(`frame.${name}`)}
               checked={options[name]}
-              onChange={(event) => change({ [name]: event.target.checked })}
+              onChange={(isOn) => change({ [name]: isOn })}
             />
-            {t(`frame.${name}`)}
-          </label>
-        ))}
+          ))}
+        </div>
+        {problem === null ? <EmbedCode link={embedLink} /> : <p role="alert">{problem}</p>}
       </div>
-      {problem === null ? <EmbedCode link={embedLink} /> : <p role="alert">{problem}</p>}
     </details>
   );
 }
 
 function EmbedCode({ link }: { readonly link: string }): ReactNode {
   const { t } = useTranslation();
-  const field = useRef<HTMLTextAreaElement>(null);
-  const [copied, setCopied] = useState<{ readonly link: string; readonly done: boolean }>();
   const code = buildEmbedCode(new URL(`./embed.html${link}`, location.href).href, document.title);
-  const now = copied?.link === link ? copied : undefined;
-  const copy = async (): Promise<void> =>
-    setCopied({ link, done: await copyFieldToClipboard(field.current) });
+  const { field, copy, isCopied, isBlocked } = useCopyField(code);
   return (
     <>
-      <textarea
-        ref={field}
-        className="field mono frame-part__code"
-        aria-label={t('frame.code')}
-        rows={4}
-        value={code}
-        readOnly
-        onFocus={(event) => event.target.select()}
-      />
-      <div className="share__buttons">
+      <CopyField {...field} label={t('frame.code')} rows={4} />
+      <div className="row">
         <Button
           variant="outlined"
           label={t('frame.copy')}
-          icon={now?.done === true ? Check : Copy}
-          onPress={() => void copy()}
+          icon={isCopied ? Check : Copy}
+          onPress={copy}
         >
-          {now?.done === true ? t('share.copied') : t('frame.copy')}
+          {isCopied ? t('share.copied') : t('frame.copy')}
         </Button>
-        <p className="share__note" role="status">
-          {now?.done === false && t('frame.copyByHand')}
+        <p className="note" role="status">
+          {isBlocked && t('frame.copyByHand')}
         </p>
       </div>
     </>

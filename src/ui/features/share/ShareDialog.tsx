@@ -4,14 +4,13 @@
  */
 import { BookPlus, Check, Copy, Download } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
-import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
@@ -19,6 +18,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
+import { CopyField, useCopyField } from '../../components/CopyField';
 import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
@@ -57,7 +57,7 @@ export function ShareDialog(): ReactNode {
   // The link opens at the event's own timestamp, which may be earlier than the playhead.
   const us = event === 0 ? 0 : session.trace.timeUs(event - 1);
   return (
-    <div className="share">
+    <div className="stack stack--loose share">
       {(isEditorOpen || session.scenario.program !== undefined) && (
         // If the editor cannot be loaded, it has no changes to warn about.
         <ErrorBoundary fallback={() => null}>
@@ -67,15 +67,13 @@ export function ShareDialog(): ReactNode {
         </ErrorBoundary>
       )}
       <p className="dialog__intro">{t('share.intro')}</p>
-      <p className="share__place">
-        {t('share.place', { event, time: formatTime(us, i18n.language) })}
-      </p>
+      <p className="strong">{t('share.place', { event, time: formatTime(us, i18n.language) })}</p>
       {link === null && <p>{t('share.making')}</p>}
       {link?.ok === true && (
         <>
           <LinkField address={getUrlWithFragment(link.value)} />
           {(link.notes ?? []).map(({ problem, hint }) => (
-            <p key={problem} className="share__note">
+            <p key={problem} className="note">
               {problem} {hint}
             </p>
           ))}
@@ -89,9 +87,9 @@ export function ShareDialog(): ReactNode {
         ))}
       {link?.ok === true && <EmbedSection link={link.value} />}
       <FileSection />
-      <section className="share__files">
+      <section className="stack divided">
         <h3>{t('share.images')}</h3>
-        <div className="share__buttons">
+        <div className="row">
           <ActionButton action="export" showLabel variant="outlined" />
           <ActionButton
             action="addToLesson"
@@ -108,31 +106,21 @@ export function ShareDialog(): ReactNode {
 
 function LinkField({ address }: { readonly address: string }): ReactNode {
   const { t, i18n } = useTranslation();
-  const field = useRef<HTMLInputElement>(null);
-  const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
-  const copy = async (): Promise<void> =>
-    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
+  const { field, copy, isCopied, isBlocked } = useCopyField(address);
   const length = address.length.toLocaleString(i18n.language);
   return (
     <div className="share__link">
-      <input
-        ref={field}
-        className="field mono"
-        aria-label={t('share.link')}
-        value={address}
-        readOnly
-        onFocus={(event) => event.target.select()}
-      />
+      <CopyField {...field} label={t('share.link')} />
       <Button
         variant="primary"
         label={t('share.copy')}
-        icon={state === 'copied' ? Check : Copy}
-        onPress={() => void copy()}
+        icon={isCopied ? Check : Copy}
+        onPress={copy}
       >
-        {state === 'copied' ? t('share.copied') : t('share.copy')}
+        {isCopied ? t('share.copied') : t('share.copy')}
       </Button>
-      <p className="share__length" role="status">
-        {state === 'refused'
+      <p className="note share__length" role="status">
+        {isBlocked
           ? t('share.copyByHand')
           : t('share.length', { count: address.length, replace: { count: length } })}
       </p>
@@ -145,10 +133,10 @@ function FileSection(): ReactNode {
   const app = useApp();
   const { runAccess } = app;
   return (
-    <section className="share__files">
+    <section className="stack divided">
       <h3>{t('share.file')}</h3>
       <p>{t('share.fileIntro')}</p>
-      <div className="share__buttons">
+      <div className="row">
         <Button variant="outlined" icon={Download} onPress={runAccess.saveFile}>
           {t('share.save')}
         </Button>

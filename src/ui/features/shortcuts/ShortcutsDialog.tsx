@@ -9,6 +9,7 @@ import { pageActionList } from '../../state/actions/pageActions';
 import { isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
 import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
+import { Checkbox } from '../../components/Checkbox';
 
 const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
 
@@ -63,22 +64,22 @@ export function ShortcutsDialog(): ReactNode {
   const { t } = useTranslation();
   const singleKeysEnabled = useStore(pageStore, (state) => state.singleKeys);
   return (
-    <div className="keys">
-      <label className="keys__switch">
-        <input
-          type="checkbox"
-          checked={singleKeysEnabled}
-          onChange={(event) => pageStore.setState({ singleKeys: event.target.checked })}
-        />
-        {t('keys.singles')}
-      </label>
+    <div className="stack stack--loose keys">
+      <Checkbox
+        label={t('keys.singles')}
+        checked={singleKeysEnabled}
+        onChange={(singleKeys) => pageStore.setState({ singleKeys })}
+      />
       <div className="keys__groups">
         {GROUPS.map((group) => (
           <section key={group}>
             <h3>{t(`keys.${group}`)}</h3>
             <dl>
               {getShortcutRows(group, t).map(({ id, keys, words, single }) => (
-                <div key={id} className={single && !singleKeysEnabled ? 'keys__off' : undefined}>
+                <div
+                  key={id}
+                  className={single && !singleKeysEnabled ? 'muted keys__off' : undefined}
+                >
                   <dt>
                     {keys.map((key) => (
                       <kbd key={key}>{key}</kbd>
@@ -102,11 +103,11 @@ export function ShortcutsDialog(): ReactNode {
           </dl>
         </section>
       </div>
-      <section className="keys__strip">
+      <section className="stack keys__strip">
         <h3>{t('keys.strip')}</h3>
         <LeaderBarLegend />
       </section>
-      <p className="keys__rest">{t('keys.rest')}</p>
+      <p className="muted">{t('keys.rest')}</p>
     </div>
   );
 }

@@ -13,6 +13,7 @@ import {
 import { useApp } from '../../state/context/appContext';
 import { setMessageKindVisible } from '../../state/stores/timelineStore';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { Checkbox } from '../../components/Checkbox';
 
 const LANE_STYLES = ['leads', 'claims', 'stands', 'plain', 'down', 'paused'] as const;
 
@@ -25,7 +26,7 @@ export function MessageFilterDialog({ onClose }: { readonly onClose: () => void 
   return (
     <div
       ref={dialog}
-      className="timeline__sheet"
+      className="floating timeline__sheet"
       data-scrolls
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
@@ -76,13 +77,8 @@ function MessageKindRow({
   const shown = useStore(stores.timeline, (state) => !state.hidden.has(key));
   const word =
     style.word === '' ? '' : t(style.word, { ns: getAlgorithmI18nNamespace(session.algorithm) });
-  return (
-    <label className="timeline__kind">
-      <input
-        type="checkbox"
-        checked={shown}
-        onChange={(event) => setMessageKindVisible(stores.timeline, key, event.target.checked)}
-      />
+  const label = (
+    <>
       <svg width={24} height={18} viewBox="-12 -9 24 18" aria-hidden="true">
         <path
           className={`dot dot--${style.shape} tone-${style.color}`}
@@ -91,7 +87,14 @@ function MessageKindRow({
       </svg>
       <span>{style.initial === type ? type : `${type} (${style.initial})`}</span>
       <span className="timeline__type">{word}</span>
-    </label>
+    </>
+  );
+  return (
+    <Checkbox
+      label={label}
+      checked={shown}
+      onChange={(isOn) => setMessageKindVisible(stores.timeline, key, isOn)}
+    />
   );
 }
 

@@ -66,7 +66,7 @@ export function TimelineEventList({ driver }: { readonly driver: TimelineControl
             <li key={event} style={{ transform: `translateY(${start}px)` }}>
               <button
                 type="button"
-                className="timeline__event"
+                className="bare-button timeline__event"
                 {...(event === chosen && { 'aria-current': 'true' as const })}
                 onClick={() =>
                   selectTimelineEvent(app, driver, event, getEventTimelineLane(driver, event) ?? 0)

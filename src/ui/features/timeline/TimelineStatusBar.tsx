@@ -79,7 +79,7 @@ function describeMessage(context: TimelineTextContext, sent: number): string {
 
 function StatusText({ children }: { readonly children: ReactNode }): ReactNode {
   return (
-    <div className="timeline__facts">
+    <div className="row row--nowrap timeline__facts">
       <p className="timeline__said">{children}</p>
     </div>
   );
@@ -103,7 +103,7 @@ function SelectedEventDetails({
   const more = messages.length - MAX_MESSAGE_BUTTONS;
   return (
     <div
-      className="timeline__facts timeline__facts--chosen"
+      className="row row--nowrap timeline__facts timeline__facts--chosen"
       role="group"
       aria-label={describeEventWithTime(context, event)}
     >
@@ -150,7 +150,11 @@ function SelectedMessageDetails({
   };
   const fields = formatMessageFields(context, sent).join(', ');
   return (
-    <div className="timeline__facts timeline__facts--chosen" role="group" aria-label={name}>
+    <div
+      className="row row--nowrap timeline__facts timeline__facts--chosen"
+      role="group"
+      aria-label={name}
+    >
       <p className="timeline__said">
         {describeMessage(context, sent)}{' '}
         <span className="timeline__aside" data-tip={fields}>

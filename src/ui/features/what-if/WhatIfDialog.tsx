@@ -35,7 +35,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
   return (
     <>
       <p className="dialog__intro">{t(hasBugs(id) ? 'whatIf.intro' : 'whatIf.none', { name })}</p>
-      <div className="what-if__row">
+      <div className="row">
         <p>{t('whatIf.lessonIntro')}</p>
         <Button
           variant="outlined"
@@ -47,7 +47,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
         </Button>
       </div>
       {hasBugs(id) && <SwitchList key={id} app={app} algorithm={id} {...props} />}
-      <div className="what-if__row">
+      <div className="row">
         <p>{t(hasBugs(id) ? 'whatIf.moreOthers' : 'whatIf.others')}</p>
         {others.map((other) => (
           <Button
@@ -76,7 +76,7 @@ function SwitchList(
   if (bugs === null) return <p>{t('whatIf.loading')}</p>;
   if (bugs === 'failed') return <p role="alert">{t('whatIf.failed')}</p>;
   return (
-    <ul className="what-if__list">
+    <ul className="stack stack--loose">
       {bugs.map((bug) => (
         <SwitchCard key={bug.id} bug={bug} {...shared} />
       ))}
@@ -100,14 +100,14 @@ function SwitchCard(props: SwitchProps): ReactNode {
     .filter(([name, value]) => scenario.params?.[name] !== value)
     .map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
   return (
-    <li className={isOn ? 'what-if__switch what-if__switch--on' : 'what-if__switch'}>
+    <li className={isOn ? 'stack what-if__switch what-if__switch--on' : 'stack what-if__switch'}>
       <h3>{question}</h3>
       <p>
         {explanation}
         {changedParams.length > 0 &&
           ` ${t('whatIf.setsParams', { params: changedParams.join(', ') })}`}
       </p>
-      <div className="what-if__row">
+      <div className="row">
         <p className="what-if__breaks">
           <b>{t('whatIf.breaks')}</b> {t('whatIf.property', { consequence, property })}
         </p>
@@ -129,7 +129,7 @@ function SwitchActions({ app, bug, onFindCounterexample }: SwitchProps): ReactNo
     void action();
   };
   return (
-    <div className="what-if__row">
+    <div className="row">
       <Button
         variant="primary"
         label={t('whatIf.find')}

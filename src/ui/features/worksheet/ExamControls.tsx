@@ -67,7 +67,7 @@ export function BuildStatus<T>(props: BuildStatusProps<T>): ReactNode {
   const warnings = result?.ok ? [...notes.map(formatProblem), ...result.warnings] : [];
   return (
     <div>
-      <div className="exam-dialog__row">
+      <div className="row row--loose">
         <p role="status">
           {progress !== null && t('worksheet.building')}
           {result?.ok && describe(result.value)}
@@ -76,9 +76,9 @@ export function BuildStatus<T>(props: BuildStatusProps<T>): ReactNode {
       </div>
       {result?.ok === false && <p role="alert">{result.reason}</p>}
       {warnings.length > 0 && (
-        <details open={warnings.length <= MAX_OPEN_WARNINGS}>
+        <details className="disclosure" open={warnings.length <= MAX_OPEN_WARNINGS}>
           <summary>{t('worksheet.warnings', { count: warnings.length })}</summary>
-          <ul>
+          <ul className="bullets">
             {warnings.map((warning) => (
               <li key={warning}>{warning}</li>
             ))}

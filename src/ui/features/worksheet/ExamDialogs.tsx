@@ -51,12 +51,12 @@ function ExamDialog({ Form }: Props): ReactNode {
   }, [app, requested]);
   if (lesson?.ok) return <Form loaded={lesson.value} />;
   return (
-    <div className="exam-dialog">
+    <div className="column exam-dialog">
       {lesson !== null && <ProblemList problems={lesson.problems} />}
       {requested === null && (
         <>
           <p>{t(isHandedOut ? 'worksheet.handedOut' : 'worksheet.noLesson')}</p>
-          <div className="exam-dialog__row">
+          <div className="row row--loose">
             <FileButton
               label={t('worksheet.chooseLesson')}
               onChoose={([file]) =>

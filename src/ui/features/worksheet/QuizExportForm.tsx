@@ -41,9 +41,9 @@ export function QuizExportForm({ loaded }: { readonly loaded: LoadedLesson }): R
       variants: questions.flatMap(({ variants }) => variants).length,
     });
   return (
-    <div className="exam-dialog">
+    <div className="column exam-dialog">
       <p>{t('quiz.intro', { title: loaded.lesson.title })}</p>
-      <div className="exam-dialog__row">
+      <div className="row row--loose">
         <CountField
           label={t('quiz.count')}
           text={countText}
@@ -53,7 +53,7 @@ export function QuizExportForm({ loaded }: { readonly loaded: LoadedLesson }): R
       </div>
       <BuildStatus progress={progress} result={result} describe={describe} />
       {(['moodle', 'qti'] as const).map((format) => (
-        <div key={format} className="exam-dialog__row">
+        <div key={format} className="row row--loose">
           <Button
             variant="outlined"
             icon={Download}
@@ -65,7 +65,7 @@ export function QuizExportForm({ loaded }: { readonly loaded: LoadedLesson }): R
           >
             {t(`quiz.${format}`)}
           </Button>
-          <p className="exam-dialog__hint">{t(`quiz.${format}Hint`)}</p>
+          <p className="muted exam-dialog__hint">{t(`quiz.${format}Hint`)}</p>
         </div>
       ))}
       <p>{t('quiz.untested')}</p>

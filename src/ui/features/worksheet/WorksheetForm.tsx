@@ -96,9 +96,9 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
       .join(' ');
   };
   return (
-    <div className="exam-dialog" onDrop={dropRoster}>
+    <div className="column exam-dialog" onDrop={dropRoster}>
       <p>{t('worksheet.intro', { title })}</p>
-      <div className="exam-dialog__row">
+      <div className="row row--loose">
         {file === null ? (
           <CountField
             label={t('worksheet.count')}
@@ -116,7 +116,7 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
         />
       </div>
       {file?.roster.ok === false && <ProblemList problems={file.roster.problems} />}
-      <div className="exam-dialog__row">
+      <div className="row row--loose">
         <Select
           label={t('worksheet.contents')}
           layout="row"
