@@ -1,7 +1,7 @@
 /** Opens the browser's picker for one file, several files or a folder. */
 import type { LucideIcon } from 'lucide-react';
 import { FolderOpen } from 'lucide-react';
-import type { ReactNode, Ref } from 'react';
+import type { DragEvent, ReactNode, Ref } from 'react';
 import { useRef } from 'react';
 import { Button } from './Button';
 
@@ -55,4 +55,16 @@ export function FileButton({ icon = FolderOpen, tip, ...options }: FileButtonPro
       <FileInput ref={picker} {...options} />
     </>
   );
+}
+
+/** Returns a handler for `onDrop` that passes on the first file, and leaves dropped text alone. */
+export function handleFileDrop(onDrop: (file: File, all: DataTransfer) => void) {
+  return (event: DragEvent): void => {
+    const file = event.dataTransfer.files[0];
+    if (file === undefined) return;
+    // Otherwise the page would try to open the file as a scenario.
+    event.stopPropagation();
+    event.preventDefault();
+    onDrop(file, event.dataTransfer);
+  };
 }

@@ -14,6 +14,8 @@ import type { RunView } from '../../../session/types';
 import type { ComparedCluster } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { groupPropertyResultsByCategory } from '../inspector/groupPropertyResults';
+import { Button } from '../../components/Button';
+import '../../components/table.css';
 
 const FAULT_OUTCOMES = parseFaultTable(measured);
 
@@ -54,7 +56,7 @@ export function GuaranteesDialog(): ReactNode {
   return (
     <div className="stack promises">
       <p className="dialog__intro">{t('promises.intro')}</p>
-      <table>
+      <table className="table">
         <thead>
           <tr>
             <th scope="col" rowSpan={2}>
@@ -105,20 +107,20 @@ interface FaultRowProps {
 function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): ReactNode {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
-  const Chevron = isOpen ? ChevronDown : ChevronRight;
   return (
     <>
       <tr>
         <th scope="row">
-          <button
-            type="button"
-            className="button promises__fault"
-            aria-expanded={isOpen}
-            onClick={() => setOpen(!isOpen)}
+          <Button
+            label={name}
+            className="promises__fault"
+            icon={isOpen ? ChevronDown : ChevronRight}
+            iconSize={16}
+            expanded={isOpen}
+            onPress={() => setOpen(!isOpen)}
           >
-            <Chevron size={16} aria-hidden />
             <span>{name}</span>
-          </button>
+          </Button>
         </th>
         {outcomes.flatMap((outcome, index) =>
           ASPECTS.map((aspect) => {

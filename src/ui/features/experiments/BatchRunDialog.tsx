@@ -2,7 +2,6 @@
  * The "Run many times" dialog: repeats the open run with many seeds, and shows the results as a
  * chart and a table.
  */
-import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,10 +18,9 @@ import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
-import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
+import { ExportButton } from '../notices/ExportButton';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -154,17 +152,10 @@ function ExperimentResults(): ReactNode {
       <Notes state={state} notes={notes} />
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="row">
-        <Button
-          variant="outlined"
-          icon={Download}
-          onPress={() =>
-            void runExportAndReportErrors(() =>
-              downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'),
-            )
-          }
-        >
-          {t('batch.save')}
-        </Button>
+        <ExportButton
+          label={t('batch.save')}
+          save={() => downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv')}
+        />
         <ChartExportButtons
           within={outcome}
           name="runs"

@@ -6,10 +6,9 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
-import { Button } from '../../components/Button';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { Checkbox } from '../../components/Checkbox';
+import { ExportButton } from '../notices/ExportButton';
 
 interface Props {
   readonly within: RefObject<HTMLElement | null>;
@@ -54,14 +53,13 @@ export function ChartExportButtons(props: Props): ReactNode {
     });
   };
   const buttons = FORMATS.map((kind) => (
-    <Button
+    <ExportButton
       key={kind}
-      variant="outlined"
+
       icon={ImageDown}
-      onPress={() => void runExportAndReportErrors(() => save(kind))}
-    >
-      {t(`batch.chart.${kind}`)}
-    </Button>
+      label={t(`batch.chart.${kind}`)}
+      save={() => save(kind)}
+    />
   ));
   return (
     <>

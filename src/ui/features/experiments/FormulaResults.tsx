@@ -1,6 +1,5 @@
 /** The results of a sweep against the formulas: charts, tables and export buttons. */
 import type { TFunction } from 'i18next';
-import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,9 +7,8 @@ import { useStore } from 'zustand';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { FormulaSeries } from '../../../lab/formulaSweep';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../../lib/csvWriter';
-import { Button } from '../../components/Button';
+import { ExportButton } from '../notices/ExportButton';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { ChartExportButtons } from './ChartExportButtons';
 import type { ClusterFormulas } from './experimentStore';
 import { experimentStore } from './experimentStore';
@@ -127,17 +125,10 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
         );
       })}
       <div className="row">
-        <Button
-          variant="outlined"
-          icon={Download}
-          onPress={() =>
-            void runExportAndReportErrors(() =>
-              downloadText('formulas.csv', BYTE_ORDER_MARK + buildCsv(series), 'text/csv'),
-            )
-          }
-        >
-          {t('batch.save')}
-        </Button>
+        <ExportButton
+          label={t('batch.save')}
+          save={() => downloadText('formulas.csv', BYTE_ORDER_MARK + buildCsv(series), 'text/csv')}
+        />
         <ChartExportButtons
           within={outcome}
           name="formulas"

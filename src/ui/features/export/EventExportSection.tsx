@@ -1,5 +1,4 @@
 /** Exports the events in a time range as text, with a button for each format. */
-import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,13 +7,12 @@ import { EVENT_FORMAT_EXTENSIONS, formatEventLog } from '../../../export/eventLo
 import { MERMAID_MAX_CHARACTERS } from '../../../export/mermaidSequenceDiagram';
 import { showNotice } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/appContext';
-import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { withRunComputedTo } from './withRunComputedTo';
 import { Checkbox } from '../../components/Checkbox';
+import { ExportButton } from '../notices/ExportButton';
 
 export function EventExportSection({ range }: { readonly range: ExportTimeRange }): ReactNode {
   const { t, i18n } = useTranslation();
@@ -39,15 +37,14 @@ export function EventExportSection({ range }: { readonly range: ExportTimeRange 
     <>
       <div className="row">
         {(Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[]).map((format) => (
-          <Button
+          <ExportButton
             key={format}
-            variant="outlined"
+
             tip={t(`export.${format}Tip`)}
-            icon={Download}
-            onPress={() => void runExportAndReportErrors(() => save(format))}
-          >
-            {t(`export.${format}`)}
-          </Button>
+
+            label={t(`export.${format}`)}
+            save={() => save(format)}
+          />
         ))}
       </div>
       <Checkbox label={t('export.all')} checked={includeAll} onChange={setIncludeAll} />

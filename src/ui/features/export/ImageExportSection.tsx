@@ -1,5 +1,4 @@
 /** Exports a still image, with options for its content, theme and file format. */
-import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,12 +8,11 @@ import { EXPORTABLE_VIEWS, renderComparisonSvg, renderRunSvg } from '../../../ex
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { getComparison, useComparison } from '../../state/context/currentMode';
-import { Button } from '../../components/Button';
 import { downloadBlob, downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { Checkbox } from '../../components/Checkbox';
 import { Select } from '../../components/Select';
+import { ExportButton } from '../notices/ExportButton';
 import { svgToPng } from './rasterizeSvg';
 import { getStageViewSettings } from './getStageViewSettings';
 
@@ -93,22 +91,18 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
       </div>
       <Preview svg={svg} />
       <div className="row">
-        <Button
-          variant="outlined"
+        <ExportButton
           tip={t('export.svgTip')}
-          icon={Download}
-          onPress={() => void runExportAndReportErrors(saveSvg)}
-        >
-          {t('export.svg')}
-        </Button>
-        <Button
-          variant="outlined"
+
+          label={t('export.svg')}
+          save={saveSvg}
+        />
+        <ExportButton
           tip={t('export.pngTip')}
-          icon={Download}
-          onPress={() => void runExportAndReportErrors(savePng)}
-        >
-          {t('export.png')}
-        </Button>
+
+          label={t('export.png')}
+          save={savePng}
+        />
       </div>
     </section>
   );

@@ -1,8 +1,7 @@
 /** The Worked solution dialog: a preview with Print and Download, and the bare figure. */
-import type { LucideIcon } from 'lucide-react';
-import { Download, ImageDown, Printer } from 'lucide-react';
+import { ImageDown, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { renderBareFigureSvg } from '../../../export/solution/bareFigure';
 import {
@@ -21,8 +20,9 @@ import { computeCorrectResponse, describeInstance } from '../../../lessons';
 import { hasRounds } from '../../../narration/rounds';
 import type { Scenario } from '../../../scenario/types';
 import { Button } from '../../components/Button';
+import { useAsyncValue } from '../../lib/useAsyncValue';
+import { ExportButton } from '../notices/ExportButton';
 import { downloadBlob, downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
@@ -35,21 +35,6 @@ import './export.css';
 
 registerUiTranslations(exportTexts);
 
-interface ActionProps {
-  readonly label: string;
-  readonly tip?: string;
-  readonly icon?: LucideIcon;
-  readonly run: () => void | Promise<void>;
-}
-
-function Action({ run, ...look }: ActionProps): ReactNode {
-  return (
-    <Button variant="outlined" {...look} onPress={() => void runExportAndReportErrors(run)}>
-      {look.label}
-    </Button>
-  );
-}
-
 export function SolutionDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -59,14 +44,12 @@ export function SolutionDialog(): ReactNode {
     <div className="column">
       <p>{t('solution.needsTiming')}</p>
       <div className="row">
-        <Action
-          label={t('solution.newExercise')}
-          run={() => pageStore.setState({ dialog: 'exercise' })}
-        />
-        <Action
-          label={t('solution.library')}
-          run={() => pageStore.setState({ dialog: 'scenarios' })}
-        />
+        <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'exercise' })}>
+          {t('solution.newExercise')}
+        </Button>
+        <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'scenarios' })}>
+          {t('solution.library')}
+        </Button>
       </div>
     </div>
   );
@@ -101,26 +84,11 @@ async function solve(app: App): Promise<SolutionResult> {
   return result.ok && asked ? { ok: true, solution: { ...result.solution, asked } } : result;
 }
 
-/** Returns null until the solution is built. A failure goes to the error boundary. */
-function useSolution(): SolutionResult | null {
-  const app = useApp();
-  const { session } = app;
-  const [result, setResult] = useState<SolutionResult | null>(null);
-  useEffect(() => {
-    solve(app).then(setResult, (error: unknown) =>
-      setResult(() => {
-        throw error;
-      }),
-    );
-  }, [app, session]);
-  return result;
-}
-
 function Solution(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { session } = app;
-  const result = useSolution();
+  const result = useAsyncValue(useCallback(() => solve(app), [app]));
   if (result === null) return <p>{t('solution.building')}</p>;
   const name = getRunFileName(session);
   // Someone who has just answered the question has no use for a figure to set it.
@@ -135,33 +103,33 @@ function Solution(): ReactNode {
       <div className="row">
         {result.ok && (
           <>
-            <Action
+            <ExportButton
               label={t('solution.print')}
               tip={t('solution.printTip')}
               icon={Printer}
-              run={() => window.print()}
+              save={() => window.print()}
             />
-            <Action
+            <ExportButton
               label={t('solution.download')}
               tip={t('solution.downloadTip')}
-              icon={Download}
-              run={() => download(result.solution)}
+
+              save={() => download(result.solution)}
             />
           </>
         )}
         {!isLearner && (
           <>
-            <Action
+            <ExportButton
               label={t('solution.figureSvg')}
               tip={t('solution.figureTip')}
               icon={ImageDown}
-              run={() => downloadText(`${name}-figure.svg`, renderFigure(), 'image/svg+xml')}
+              save={() => downloadText(`${name}-figure.svg`, renderFigure(), 'image/svg+xml')}
             />
-            <Action
+            <ExportButton
               label={t('solution.figurePng')}
               tip={t('solution.figureTip')}
               icon={ImageDown}
-              run={async () => downloadBlob(`${name}-figure.png`, await svgToPng(renderFigure()))}
+              save={async () => downloadBlob(`${name}-figure.png`, await svgToPng(renderFigure()))}
             />
           </>
         )}

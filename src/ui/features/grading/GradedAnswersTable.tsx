@@ -1,5 +1,5 @@
 /** The grading results, with one row per answer that opens its run, and CSV export. */
-import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
+import { Check, CircleHelp, Copy, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
@@ -16,9 +16,9 @@ import { useApp } from '../../state/context/appContext';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { CopyField, useCopyField } from '../../components/CopyField';
+import { ExportButton } from '../notices/ExportButton';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import type { GradingResult } from './gradingStore';
 import { getRunLanguage } from '../../../i18n/timeUnit';
 import '../../components/table.css';
@@ -145,17 +145,10 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
       >
         {t(isCopied ? 'answers.copied' : 'answers.copy')}
       </Button>
-      <Button
-        variant="outlined"
-        icon={Download}
-        onPress={() =>
-          void runExportAndReportErrors(() =>
-            downloadText('answers.csv', formatGradedAnswersCsvFile(rows), 'text/csv'),
-          )
-        }
-      >
-        {t('answers.save')}
-      </Button>
+      <ExportButton
+        label={t('answers.save')}
+        save={() => downloadText('answers.csv', formatGradedAnswersCsvFile(rows), 'text/csv')}
+      />
       <CopyField {...field} label={t('answers.table')} rows={5} isHidden={!isBlocked} />
       {isBlocked && <p role="alert">{t('answer.byHand')}</p>}
     </div>

@@ -17,7 +17,7 @@ import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
 import { FileButton } from '../../components/FileInput';
 import { Select } from '../../components/Select';
-import { formatProblems } from './formatProblems';
+import { formatProblems } from '../../lib/labels/formatProblems';
 import type { GradableLesson } from './gradingStore';
 import { gradingStore, setLessonToGrade } from './gradingStore';
 import { HomeworkGradingForm } from './HomeworkGradingForm';

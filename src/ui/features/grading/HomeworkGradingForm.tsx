@@ -1,6 +1,6 @@
 /** Collects the submissions and the roster of a homework, and grades them whenever a file is added. */
 import { FilePlus, Users, X } from 'lucide-react';
-import type { DragEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -8,11 +8,11 @@ import type { LoadedLesson } from '../../../lessons';
 import { readRoster } from '../../../lessons/homework/roster';
 import type { InputFile } from '../../../lessons/homework/submissionFiles';
 import { Button } from '../../components/Button';
-import { FileButton } from '../../components/FileInput';
+import { FileButton, handleFileDrop } from '../../components/FileInput';
 import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';
 import { ProgressBar } from '../../components/ProgressBar';
-import { formatProblems } from './formatProblems';
+import { formatProblems } from '../../lib/labels/formatProblems';
 import { HomeworkResults, formatGradesSummary } from './HomeworkResults';
 import type { HomeworkInputs } from './homeworkGradingStore';
 import {
@@ -50,13 +50,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
     read(Promise.resolve(listChosenFiles(chosen)), addFiles);
   const setRoster = (file?: InputFile, idColumn?: string): void =>
     update({ roster: file ? { file, read: readRoster(file.content, idColumn) } : null });
-  const drop = (event: DragEvent): void => {
-    if (event.dataTransfer.files.length === 0) return;
-    // Stop the event here, or the page would try to open the dropped file as a scenario.
-    event.stopPropagation();
-    event.preventDefault();
-    read(listDroppedFiles(event.dataTransfer), addFiles);
-  };
+  const drop = handleFileDrop((_, all) => read(listDroppedFiles(all), addFiles));
 
   return (
     <div className="stack answers homework-grading" onDrop={drop}>

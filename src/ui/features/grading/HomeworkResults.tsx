@@ -1,6 +1,6 @@
 /** The results of grading a homework: warnings, downloads, the table of grades and who is missing. */
 import type { TFunction } from 'i18next';
-import { Download, TriangleAlert } from 'lucide-react';
+import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,11 +12,10 @@ import {
   formatGradesCsvFile,
   listGradebookStudents,
 } from '../../../lessons/homework/gradesCsv';
-import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
+import { ExportButton } from '../notices/ExportButton';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { HomeworkGradesTable } from './HomeworkGradesTable';
 
 const needsReview = ({ flags, status }: StudentGrade): boolean =>
@@ -69,15 +68,7 @@ function DownloadButton({
       formatGradesCsvFile(grades, gradebook, getUrlWithFragment('')),
       'text/csv',
     );
-  return (
-    <Button
-      variant="outlined"
-      icon={Download}
-      onPress={() => void runExportAndReportErrors(download)}
-    >
-      {label}
-    </Button>
-  );
+  return <ExportButton label={label} save={download} />;
 }
 
 export function HomeworkResults({ grades }: { readonly grades: HomeworkGrades }): ReactNode {

@@ -3,7 +3,7 @@
  * shows the result of each run.
  */
 import type { TFunction } from 'i18next';
-import type { DragEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -21,9 +21,9 @@ import {
   setLessonToGrade,
   setPastedAnswersText,
 } from './gradingStore';
-import { FileButton } from '../../components/FileInput';
+import { FileButton, handleFileDrop } from '../../components/FileInput';
 import { TextField } from '../../components/TextField';
-import { formatProblems } from './formatProblems';
+import { formatProblems } from '../../lib/labels/formatProblems';
 
 interface Props {
   readonly lessons: readonly GradableLesson[];
@@ -59,14 +59,7 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
     setPastedAnswersText(decoded.value);
     startGrading();
   };
-  const dropFile = (event: DragEvent): void => {
-    const file = event.dataTransfer.files[0];
-    if (file === undefined) return;
-    // Stop the event here, or the page would try to open the dropped file as a scenario.
-    event.stopPropagation();
-    event.preventDefault();
-    void openFile(file);
-  };
+  const dropFile = handleFileDrop((file) => void openFile(file));
   return (
     <div className="stack answers" onDrop={dropFile}>
       <TextField

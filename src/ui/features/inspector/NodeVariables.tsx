@@ -9,6 +9,7 @@ import { useApp } from '../../state/context/appContext';
 import type { VariableDiff } from './variableDiff';
 import { NO_VALUE_TEXT } from './formatStateValue';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import '../../components/table.css';
 
 export function NodeVariables({ all }: { readonly all: readonly VariableDiff[] }): ReactNode {
   const { t } = useTranslation();
@@ -17,7 +18,7 @@ export function NodeVariables({ all }: { readonly all: readonly VariableDiff[] }
     { title: t('node.inMemory'), list: all.filter(({ durable }) => !durable) },
   ];
   return (
-    <table className="variables">
+    <table className="table variables">
       <caption className="visually-hidden">{t('node.variables')}</caption>
       <thead className="visually-hidden">
         <tr>

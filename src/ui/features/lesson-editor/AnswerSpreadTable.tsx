@@ -7,7 +7,7 @@ import { formatResponse, hasDominantAnswer, startSamplingAnswerSpread } from '..
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getTemplateSignature } from './checkDraft';
 import { ProblemList } from './ProblemList';
-import { useAsyncValue } from './useAsyncValue';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 
 const SAMPLE_SIZE = 100;
 const MAX_ROWS = 5;

@@ -2,7 +2,7 @@
  * Exports the draft lesson as a file or share link, and lists the other lessons stored on this
  * device.
  */
-import { ArrowLeft, Download, Plus } from 'lucide-react';
+import { ArrowLeft, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
@@ -10,11 +10,11 @@ import type { Lesson } from '../../../lessons';
 import { hasVariants } from '../../../lessons';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText, toFileName } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { markOwnHomework } from '../../state/stores/ownHomework';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
 import { Checkbox } from '../../components/Checkbox';
+import { ExportButton } from '../notices/ExportButton';
 import { useDraftCheck } from './checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
 import { createHomeworkDraft } from './lessonDraft';
@@ -84,16 +84,11 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         />
         <p className="note">{t(isHomework ? 'writing.homeworkHint' : 'writing.opened')}</p>
       </div>
-      <Button
-        variant="outlined"
-        icon={Download}
+      <ExportButton
         disabledReason={emptyReason}
-        onPress={() =>
-          void runExportAndReportErrors(async () => saveLesson(await buildCurrentLesson()))
-        }
-      >
-        {t('writing.file')}
-      </Button>
+        label={t('writing.file')}
+        save={async () => saveLesson(await buildCurrentLesson())}
+      />
       <div>
         <LessonLinkSection
           // A link that is already shown would be out of date.

@@ -29,7 +29,7 @@ import {
   joinPool,
   listRunGroup,
 } from './sceneGroupEdits';
-import { useAsyncValue } from './useAsyncValue';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 
 /** Returns the scene that gets an alternative, followed by its parts. Empty when adding a question. */
 function useAlternativeTarget(): readonly DraftScene[] {

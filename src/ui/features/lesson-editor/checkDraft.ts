@@ -7,7 +7,7 @@ import type { Problem } from '../../../scenario/types';
 import { buildLessonDocument } from './buildLesson';
 import { draftStore } from './draftStoreInstance';
 import type { LessonDraft } from './lessonDraft';
-import { useAsyncValue } from './useAsyncValue';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 
 /** The check waits for a pause in typing. */
 const CHECK_DELAY_MS = 150;

@@ -7,6 +7,7 @@ import type { Problem, Result } from '../../../scenario/types';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import { TextField } from '../../components/TextField';
 import { ProgressBar } from '../../components/ProgressBar';
+import { formatProblem, formatProblems } from '../../lib/labels/formatProblems';
 import type { ExamBuild } from './useExamBuild';
 import './worksheetDialog.css';
 
@@ -24,11 +25,8 @@ export function parseCount(text: string, max: number): number | null {
 export const failWithReadError = (error: unknown): Result<never> =>
   failWithProblem('', error instanceof Error ? error.message : String(error), '');
 
-const formatProblem = ({ path, problem, hint }: Problem): string =>
-  `${path === '' ? '' : `${path}: `}${problem} ${hint}`;
-
 export function ProblemList({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
-  return <p role="alert">{problems.slice(0, 3).map(formatProblem).join(' ')}</p>;
+  return <p role="alert">{formatProblems(problems.slice(0, 3))}</p>;
 }
 
 interface CountFieldProps {

@@ -1,5 +1,4 @@
 /** Downloads variants of a lesson's questions as a question bank for Moodle or Canvas. */
-import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,9 +8,8 @@ import { buildQuestionBank } from '../../../export/exam/questionBank';
 import type { QuizFormat } from '../../../export/exam/quizFile';
 import { QUIZ_FORMATS, renderQuizFile } from '../../../export/exam/quizFile';
 import type { LoadedLesson } from '../../../lessons';
-import { Button } from '../../components/Button';
+import { ExportButton } from '../notices/ExportButton';
 import { downloadBlob, toFileName } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { BuildStatus, CountField, parseCount } from './ExamControls';
 import type { ExamBuilder } from './useExamBuild';
 import { useExamBuild } from './useExamBuild';
@@ -54,17 +52,11 @@ export function QuizExportForm({ loaded }: { readonly loaded: LoadedLesson }): R
       <BuildStatus progress={progress} result={result} describe={describe} />
       {(['moodle', 'qti'] as const).map((format) => (
         <div key={format} className="row row--loose">
-          <Button
-            variant="outlined"
-            icon={Download}
+          <ExportButton
             disabledReason={result?.ok ? null : t('worksheet.notReady')}
-            onPress={() => {
-              if (result?.ok)
-                void runExportAndReportErrors(() => downloadQuiz(result.value, format));
-            }}
-          >
-            {t(`quiz.${format}`)}
-          </Button>
+            label={t(`quiz.${format}`)}
+            save={() => (result?.ok ? downloadQuiz(result.value, format) : undefined)}
+          />
           <p className="muted exam-dialog__hint">{t(`quiz.${format}Hint`)}</p>
         </div>
       ))}

@@ -1,6 +1,6 @@
 /** Prints or downloads one worksheet per student, for a number of students or a roster. */
-import { Download, Printer } from 'lucide-react';
-import type { DragEvent, ReactNode } from 'react';
+import { Printer } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_WORKSHEETS } from '../../../export/exam/examLimits';
@@ -17,10 +17,10 @@ import type { SvgNode } from '../../../export/svgTree';
 import type { LoadedLesson } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
-import { FileButton } from '../../components/FileInput';
+import { FileButton, handleFileDrop } from '../../components/FileInput';
 import { Select } from '../../components/Select';
+import { ExportButton } from '../notices/ExportButton';
 import { downloadText, toFileName } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { PrintPreview } from '../print/PrintPreview';
 import type { RosterFile } from './ChosenRoster';
 import { ChosenRoster, readRosterFile } from './ChosenRoster';
@@ -66,14 +66,7 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
   );
   const disabledReason = printout === null ? t('worksheet.notReady') : null;
   const openRoster = (chosen: File): void => void readRosterFile(chosen).then(setFile);
-  const dropRoster = (event: DragEvent): void => {
-    const dropped = event.dataTransfer.files[0];
-    if (dropped === undefined) return;
-    // Otherwise the page would try to open the file as a scenario.
-    event.stopPropagation();
-    event.preventDefault();
-    openRoster(dropped);
-  };
+  const dropRoster = handleFileDrop(openRoster);
   const download = (): void => {
     if (printout === null) return;
     const name = `${toFileName(title)}-${contents === 'key' ? 'key' : 'worksheets'}.html`;
@@ -141,14 +134,11 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
         >
           {t('worksheet.print')}
         </Button>
-        <Button
-          variant="outlined"
-          icon={Download}
+        <ExportButton
           disabledReason={disabledReason}
-          onPress={() => void runExportAndReportErrors(download)}
-        >
-          {t('worksheet.download')}
-        </Button>
+          label={t('worksheet.download')}
+          save={download}
+        />
       </div>
       <BuildStatus
         progress={progress}

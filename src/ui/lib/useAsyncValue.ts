@@ -1,4 +1,4 @@
-/** A hook for values that are computed asynchronously from the draft. */
+/** A hook for values that are computed asynchronously. */
 import { useEffect, useState } from 'react';
 
 /**
