@@ -1,6 +1,5 @@
 /** English texts for the "What happens next?" panel. Loaded with that panel. */
 export const pendingEventTexts = {
-  'choosing.take': 'Choose what happens next',
   'choosing.title': 'What happens next?',
   'choosing.details': 'Back to details',
   'choosing.held':

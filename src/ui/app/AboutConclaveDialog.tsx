@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 export function AboutConclaveDialog(): ReactNode {
   const { t } = useTranslation();
   return (
-    <div className="stack stack--loose stack--start setup">
+    <div className="stack stack--loose stack--start">
       <p>{t('conclave.what')}</p>
       <p>{t('conclave.how')}</p>
       <p>{t('conclave.runs')}</p>

@@ -77,7 +77,7 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   );
   return (
     <form
-      className="stack stack--loose stack--start setup compare-form"
+      className="stack stack--loose stack--start compare-form"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();

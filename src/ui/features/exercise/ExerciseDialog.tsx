@@ -143,7 +143,7 @@ export function ExerciseDialog(): ReactNode {
   return (
     <form
       ref={form}
-      className="exercise"
+      className="column exercise"
       onSubmit={(event) => {
         event.preventDefault();
         void submit('answer');

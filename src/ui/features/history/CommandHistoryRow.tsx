@@ -9,6 +9,7 @@ import { describeCommandSkipReason } from '../../../session/runSummary';
 import type { CommandRecord } from '../../../session/types';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { Chip } from '../../components/Chip';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { formatCommand } from '../../lib/labels/formatCommand';
@@ -54,7 +55,7 @@ export function CommandHistoryRow(props: Props): ReactNode {
       {isManual ? (
         <Button label={t('done.remove', { what })} icon={X} iconSize={18} onPress={onRemove} />
       ) : (
-        <span className="note done__tag">{t('done.scenario')}</span>
+        <Chip>{t('done.scenario')}</Chip>
       )}
       <CommandOutcomeText record={record} />
     </li>

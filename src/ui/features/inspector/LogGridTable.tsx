@@ -98,7 +98,7 @@ export function LogGridTable({
         </tbody>
       </table>
       {maxFirst > 1 && (
-        <div className="logs__scroll">
+        <div className="row row--nowrap row--tight muted logs__scroll">
           <Button
             label={t('logs.earlier')}
             icon={ChevronLeft}
@@ -123,15 +123,15 @@ export function LogGridTable({
           <span aria-hidden>{range}</span>
         </div>
       )}
-      <p className="logs__legend" aria-hidden>
-        <span>
+      <p className="row muted logs__legend" aria-hidden>
+        <span className="row row--tight">
           <i className="logs__entry" data-committed /> {t(`logs.committed.${unit}`)}
         </span>
-        <span>
+        <span className="row row--tight">
           <i className="logs__entry" /> {t(`logs.uncommitted.${unit}`)}
         </span>
         {STATUSES.filter((status) => statuses.has(status)).map((status) => (
-          <span key={status} data-status={status}>
+          <span key={status} className="row row--tight" data-status={status}>
             <StatusIcon status={status} /> {t(`logs.${status}`)}
           </span>
         ))}

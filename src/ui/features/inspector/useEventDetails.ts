@@ -1,7 +1,4 @@
-/**
- * Hooks that return the full details of the last event before the playhead, or of the event that
- * the caption describes. These events differ during playback.
- */
+/** Returns the details of the event that the caption describes. During playback, it may lag behind the playhead. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
@@ -13,17 +10,7 @@ export function useCaptionEventDetails(): Step | null {
   const playing = useStore(stores.player, (state) => state.playing);
   const pace = useStore(stores.player, (state) => state.pace);
   const keyEvent = playing ? (getCurrentCaption(session, playing, pace)?.keyEvent ?? null) : null;
-  return useStepBefore(keyEvent?.until ?? session.playhead.event);
-}
-
-export function usePlayheadEventDetails(): Step | null {
-  const { session } = useApp();
-  return useStepBefore(session.playhead.event);
-}
-
-/** Returns the details of the event just before position `event`, or null if `event` is 0. */
-function useStepBefore(event: number): Step | null {
-  const { session } = useApp();
+  const event = keyEvent?.until ?? session.playhead.event;
   const tick = useSessionTick();
   const { revision } = session;
   return useMemo(() => {

@@ -49,7 +49,7 @@ function ConsentForm({ source, onAnswer }: Props): ReactNode {
 /** Resolves to true if the user chooses to run the program. */
 export function askForConsent(app: App, source: string): Promise<boolean> {
   const dialog = document.body.appendChild(document.createElement('dialog'));
-  dialog.className = 'consent';
+  dialog.className = 'floating consent';
   dialog.setAttribute('aria-labelledby', 'consent-title');
   // Keeps the dialog usable above a React Aria dialog, such as the one that checks students' answers.
   dialog.dataset['reactAriaTopLayer'] = 'true';

@@ -43,7 +43,7 @@ export function SettingsDialog(): ReactNode {
   return (
     <>
       <section
-        className="stack stack--loose stack--start setup setup__part"
+        className="stack stack--loose stack--start setup__part"
         aria-label={t('setup.cluster')}
       >
         <h3>{t('setup.cluster')}</h3>
@@ -169,7 +169,7 @@ function FormWithApplyButtons({
   };
   return (
     <form
-      className="stack stack--loose stack--start setup setup__form"
+      className="stack stack--loose stack--start setup__form"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
