@@ -154,6 +154,7 @@ test(
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     const conclave = await openRun(page);
     const getBackground = async (): Promise<string> => {
+      await expect(conclave.nodes.first()).toBeVisible();
       await waitForPaint(page);
       return (await new ClusterAppearance(conclave).getColors()).background;
     };

@@ -292,6 +292,7 @@ test('Learn and Teach have no violations', FULL, async ({ page }) => {
   for (const screen of [LAPTOP, PHONE]) {
     await resize(page, screen);
     await learn.open();
+    await learn.openUnit('Why elect a leader?');
     await conclave.button('Details: Start here: one leader, and what can go wrong').click();
     await expectNoAxeViolations(page, `Learn, ${formatScreen(screen)}`);
     await learn.main.getByRole('link', { name: 'Practice', exact: true }).click();

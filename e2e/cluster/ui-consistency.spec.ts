@@ -69,7 +69,8 @@ const SPLIT_VOTE: Scenario = {
 
 test.use({
   isolatedContext: true,
-  viewport: { width: 1440, height: 1000 },
+  // In a small cluster view, a message is near several links, and a wrong one would pass.
+  viewport: { width: 1440, height: 1100 },
   contextOptions: { reducedMotion: 'reduce' },
 });
 
@@ -77,8 +78,6 @@ test.use({
 async function openAll(page: Page): Promise<ConclavePage> {
   await page.clock.install();
   await recordCanvasCalls(page);
-  // In a small cluster view, a message is near several links, and a wrong one would pass.
-  await page.setViewportSize({ width: 1280, height: 960 });
   const conclave = new ConclavePage(page);
   await conclave.open();
   const timeline = new TimelinePage(conclave);

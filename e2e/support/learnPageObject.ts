@@ -30,9 +30,13 @@ export class LearnPage {
     return this.main.getByRole('link', { name });
   }
 
-  async openActivity(unit: string, name: string | RegExp): Promise<void> {
+  async openUnit(unit: string): Promise<void> {
     if ((await this.unit(unit).getAttribute('aria-expanded')) === 'false')
       await this.unit(unit).click();
+  }
+
+  async openActivity(unit: string, name: string | RegExp): Promise<void> {
+    await this.openUnit(unit);
     await this.activity(name).click();
   }
 }

@@ -43,7 +43,7 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
     <div className="failure-steps">
       <p role="status">{current >= 0 && getMoment(story, current).text}</p>
       {hasRun ? <StateChanges /> : <p className="state-changes" />}
-      <details>
+      <details className="disclosure">
         <summary>{t('assignment.steps')}</summary>
         <div className="card run-pane__explanation" data-scrolls>
           <div className="violation">

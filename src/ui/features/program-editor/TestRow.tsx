@@ -39,7 +39,7 @@ function FailureDetails({ failure, run }: { failure: TestFailure; run: TestRun }
       <p>
         <TextWithCode text={failure.actual} />
       </p>
-      <details>
+      <details className="disclosure">
         <summary>{t('assignment.why')}</summary>
         <h4>{t('assignment.expected')}</h4>
         <Markdown text={failure.expected} />
