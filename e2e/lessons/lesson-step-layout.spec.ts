@@ -95,6 +95,7 @@ async function checkLesson(conclave: ConclavePage, document: Lesson): Promise<vo
     await lesson.leaveScene();
   }
   await expect(lesson.title).toHaveText(LESSON_END_HEADING);
+  await expect(lesson.nextActivities.first()).toBeVisible();
 }
 
 for (const [name, device] of Object.entries({ phone: TOUCH_PHONE, laptop: { viewport: LAPTOP } })) {

@@ -329,6 +329,7 @@ class MessageMarkBuilder {
  * recomputing routes in every frame while nodes move.
  */
 function getRouteFinder(
+  { width, height, zoom }: StageViewOptions,
   plan: NodeLayout,
   places: ReadonlyMap<NodeId, NodeLabelPlacement>,
   cache: MessageMarkCache,
@@ -339,7 +340,10 @@ function getRouteFinder(
     const { x, y } = plan.positions.get(id) ?? plan.center;
     return { x: x + dx, y: y + dy, w, h };
   });
-  const routes = new MessageRouteFinder(new MessagePathCache(plan, plan.positions), labels);
+  // A wide label beside an outer link would be cut off at the side of the view.
+  const sides = zoom ? [] : [-width, width].map((x): Box => ({ x, y: 0, w: width, h: height }));
+  const paths = new MessagePathCache(plan, plan.positions);
+  const routes = new MessageRouteFinder(paths, [...labels, ...sides]);
   cache.settled = { plan, places, routes };
   return routes;
 }
@@ -358,7 +362,7 @@ export function buildInFlightMessageMarks(
 ): MessageMarks {
   const { chosen, counts, all } = getVisibleMessages(run, view, paths, cache);
   const { us } = run.playhead;
-  const routes = getRouteFinder(paths.plan, places, cache);
+  const routes = getRouteFinder(view, paths.plan, places, cache);
   const waiting: WaitingMessage[] = chosen.filter(
     (visible) => visible.story && isWaiting(visible.flight, us),
   );

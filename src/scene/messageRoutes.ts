@@ -140,10 +140,10 @@ export class MessageRouteFinder {
   private readonly nodes: readonly Point[];
   private readonly rim: number;
 
-  /** `labels` holds the boxes of all node labels, which routes must avoid. */
+  /** `obstacles` holds the boxes that routes must avoid, such as the nodes' labels. */
   constructor(
     readonly paths: MessagePathCache,
-    private readonly labels: readonly Box[],
+    private readonly obstacles: readonly Box[],
   ) {
     this.nodes = [...paths.positions.values()];
     this.rim = getNodeKeepOutRadius(paths.plan);
@@ -257,7 +257,7 @@ export class MessageRouteFinder {
       );
       if (this.nodes.some((node) => this.touches(at, w, h, node, clearance))) return false;
       const box = { x: at.x - w / 2, y: at.y - h / 2, w, h };
-      if (this.labels.some((label) => doBoxesOverlap(label, box))) return false;
+      if (this.obstacles.some((obstacle) => doBoxesOverlap(obstacle, box))) return false;
     }
     return true;
   }

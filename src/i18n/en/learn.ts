@@ -35,6 +35,8 @@ export const learnTexts = {
 
   'learn.copy': 'Copy link',
   'learn.copied': 'Copied',
+  'learn.copy_lesson': 'Copy lesson link',
+  'learn.copyOf_lesson': 'Copy lesson link: {{title}}',
   'learn.copyOf': 'Copy link to {{title}}',
   'learn.copiedOf': 'Copied link to {{title}}',
   'learn.linkOf': 'Link to {{title}}',

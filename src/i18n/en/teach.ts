@@ -1,7 +1,8 @@
 /** English texts for the Teach page. */
 export const teachTexts = {
   'teach.title': 'Two-week plan',
-  'teach.intro': 'Four lectures with speaker notes, one homework and one lab.',
+  'teach.intro':
+    'Four lectures with speaker notes, one homework and one lab. Grading and your own material are below.',
   'teach.week': 'Week',
   'teach.lecture': 'Lecture {{id}}, about {{minutes}} min',
   'teach.of': '{{action}}: {{title}}',

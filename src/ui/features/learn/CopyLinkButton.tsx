@@ -7,6 +7,8 @@ import { useTranslation } from 'react-i18next';
 import type { Material } from '../../../scenario/shortLinks';
 import { formatShortLink } from '../../../scenario/shortLinks';
 import { Button } from '../../components/Button';
+import type { CopyFieldElement } from '../../components/CopyField';
+import { CopyField } from '../../components/CopyField';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 
 export function CopyLinkButton({
@@ -15,7 +17,7 @@ export function CopyLinkButton({
   title,
 }: Material & { readonly title: string }): ReactNode {
   const { t } = useTranslation();
-  const field = useRef<HTMLInputElement>(null);
+  const field = useRef<CopyFieldElement>(null);
   const [state, setState] = useState<'idle' | 'copying' | 'copied' | 'blocked'>('idle');
   const copy = async (): Promise<void> => {
     flushSync(() => setState('copying'));
@@ -25,19 +27,18 @@ export function CopyLinkButton({
   return (
     <span className="copy-link" onPointerLeave={() => isCopied && setState('idle')}>
       <Button
-        aria-label={t(isCopied ? 'learn.copiedOf' : 'learn.copyOf', { title })}
+        aria-label={t(isCopied ? 'learn.copiedOf' : 'learn.copyOf', { title, context: kind })}
         icon={isCopied ? Check : Link}
         iconSize={14}
         onPress={() => void copy()}
       >
-        {t(isCopied ? 'learn.copied' : 'learn.copy')}
+        {t(isCopied ? 'learn.copied' : 'learn.copy', { context: kind })}
       </Button>
       {(state === 'copying' || state === 'blocked') && (
-        <input
+        <CopyField
           ref={field}
-          className={state === 'blocked' ? 'field' : 'visually-hidden'}
-          aria-label={t('learn.linkOf', { title })}
-          readOnly
+          isHidden={state === 'copying'}
+          label={t('learn.linkOf', { title })}
           value={window.location.href.split(/[?#]/, 1)[0] + formatShortLink(kind, id)}
         />
       )}

@@ -150,16 +150,17 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     const { scenario, algorithm, at, answer, beside } = loaded;
     pageStore.setState({ dialog: null });
     const isEditing = mode.getState().kind === 'program';
+    const entry = historyMode === 'push' ? {} : readRunHistoryState();
     const {
       showsCode = isEditing ||
         (beside === undefined && !isSmallPage() && !stores.lesson.getState().writing),
-    } = historyMode === 'push' ? {} : readRunHistoryState();
+    } = entry;
     const position = at?.event ?? scenario.view?.at;
     showRun({ scenario, cause: 'open', showsCode }, algorithm, position);
     // A link to a specific event opens paused.
     stores.player.setState({ playing: position === undefined && shouldPlay(scenario) });
     ports.onOpened(historyMode);
-    codec?.showRunOpenedNotices(session, loaded, notes);
+    codec?.showRunOpenedNotices(session, loaded, notes, 'showsCode' in entry);
     if (answer?.by !== undefined) {
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
     }

@@ -36,9 +36,14 @@ export function showDocumentWarnings(
  * means that the link is from another version, was edited, or gives different results in this
  * browser.
  */
-function notifyIfReproduced(session: Session, { at, made }: LoadedScenario): void {
+function notifyIfReproduced(
+  session: Session,
+  { at, made }: LoadedScenario,
+  isOwnRun: boolean,
+): void {
   if (at === undefined) return;
   const same = session.playhead.event === at.event && session.hashAt(at.event) === at.hash;
+  if (same && isOwnRun) return;
   const isOtherVersion = made !== null && hasDifferentVersions(made, session.algorithm);
   const key = same
     ? isOtherVersion
@@ -60,12 +65,14 @@ function showVersionWarning(loaded: LoadedScenario): void {
   showNotice({ key: VERSION_WARNING_KEY, values: { problem, hint }, tone: 'alert', way: null });
 }
 
+/** `isOwnRun` is true if the user returns to a run of this tab, as with Back or a reload. */
 export function showRunOpenedNotices(
   session: Session,
   loaded: LoadedScenario,
   warnings: readonly Problem[] = [],
+  isOwnRun = false,
 ): void {
-  notifyIfReproduced(session, loaded);
+  notifyIfReproduced(session, loaded, isOwnRun);
   showDocumentWarnings(warnings);
   showVersionWarning(loaded);
 }
