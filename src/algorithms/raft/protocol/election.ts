@@ -1,6 +1,7 @@
 /**
  * Leader election (Raft §5.2 and §5.4.1), and the optional pre-vote before it (thesis 9.6). A server
  * campaigns when its election timeout expires, or when the leader hands over with TimeoutNow.
+ * layer.ts explains `ctx.when` and `ctx.given`.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';

@@ -1,6 +1,7 @@
 /**
  * Changes of term and role (Raft §5.1; Figure 2, "Rules for Servers"). `why` names the reason that
- * the UI shows. `becomeLeader` is in leader.ts.
+ * the UI shows. `becomeLeader` is in leader.ts. Where etcd-io/raft has `becomeFollower`, we have
+ * `adoptHigherTerm`, `stepDown` and `abandonElection`, which share `revertToFollower`.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getFollowerRole } from './configuration';
