@@ -21,7 +21,7 @@ import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { ToastNotices } from '../notices/ToastNotices';
 import { Button } from '../../components/Button';
 import { useDocumentTitle } from '../../lib/useDocumentTitle';
-import { NodeCountPicker, SeedField } from '../settings/RunSetupPickers';
+import { NodeCountPicker } from '../settings/RunSetupPickers';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import {
   PlaybackClock,
@@ -40,6 +40,7 @@ import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { ComparisonTable } from './ComparisonTable';
 import { RecoveryAnnouncer, ClusterRecoveryStatus } from './RecoveryStatus';
 import { LazyBoundary } from '../../components/LazyBoundary';
+import { SeedField } from '../settings/SeedField';
 import './compare.css';
 
 export { startComparison, openRunsSideBySide } from './startComparison';

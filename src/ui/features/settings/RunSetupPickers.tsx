@@ -1,7 +1,6 @@
-/** Pickers for the algorithm, node count and seed. */
+/** Pickers for the algorithm and the node count. */
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { isSmallPage } from '../../lib/pageWidth';
@@ -10,7 +9,6 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useApp } from '../../state/context/appContext';
 import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
-import { ActionButton } from '../actions/ActionButton';
 import { MenuButton } from '../menus/MenuButton';
 
 const MAX_LARGE_NAME_LENGTH = 12;
@@ -52,43 +50,5 @@ export function NodeCountPicker(): ReactNode {
       {describeNodeCount(t, session, getNodeCount(session))}
       <ChevronDown size={16} aria-hidden />
     </MenuButton>
-  );
-}
-
-/** The seed field, with a button that generates a random seed. */
-export function SeedField(): ReactNode {
-  const { t } = useTranslation();
-  const { session, controls, stores } = useApp();
-  const opened = useStore(stores.player, (state) => state.opened);
-  const current = session.scenario.seed ?? '1';
-  const [text, setText] = useState(current);
-  const id = useId();
-  useEffect(() => setText(current), [current, opened]);
-  const commit = (): void => {
-    const seed = text.trim();
-    if (seed === '' || seed === current) setText(current);
-    else controls.edit({ seed });
-  };
-  return (
-    <span className="seed">
-      <label htmlFor={id} className="seed__label">
-        {t('title.seed')}
-      </label>
-      <input
-        dir="auto"
-        id={id}
-        className="field seed__field"
-        value={text}
-        maxLength={80}
-        autoComplete="off"
-        spellCheck={false}
-        onChange={(event) => setText(event.target.value)}
-        onBlur={commit}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter') commit();
-        }}
-      />
-      <ActionButton action="newSeed" />
-    </span>
   );
 }

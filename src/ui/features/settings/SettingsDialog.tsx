@@ -10,6 +10,7 @@ import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
+import { SeedField } from './SeedField';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
@@ -29,7 +30,7 @@ import {
 import type { RunSetupFormFields } from './runSetupFormFields';
 import type { SettingsFormModel, SettingsOptions } from './useSettingsForm';
 import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
-import { NodeCountPicker, SeedField } from './RunSetupPickers';
+import { NodeCountPicker } from './RunSetupPickers';
 import { TopologySection } from './TopologySection';
 import { WorkloadSection } from './WorkloadSection';
 
