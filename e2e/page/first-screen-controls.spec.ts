@@ -23,6 +23,8 @@ for (const { device, viewport, limit } of [
     await expect(conclave.title).toHaveText('Conclave: leader election');
     // Count the controls of lazy components too.
     await page.waitForLoadState('networkidle');
+    if (viewport === LAPTOP)
+      await expect(conclave.details).toContainText('New to leader election?');
     const controls = await screen.listControls();
     expect(controls).toEqual(expect.arrayContaining(['Crash leader', 'Partition', 'Learn']));
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(limit);

@@ -120,6 +120,14 @@ test(
     await expect(lesson.title).toHaveText('Electing a coordinator');
     await lesson.exit.click();
 
+    const [notes] = await Promise.all([
+      page.waitForEvent('popup'),
+      teach.press('Notes', 'Rings and Bully'),
+    ]);
+    await expect(notes.getByRole('heading', { name: 'Electing a coordinator' })).toBeVisible();
+    await notes.close();
+    await lesson.exit.click();
+
     const title = 'Counting messages';
     for (let visit = 0; visit < 2; visit++) {
       await teach.press('Set up', title);

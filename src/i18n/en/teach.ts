@@ -4,8 +4,9 @@ export const teachTexts = {
   'teach.intro':
     'Four lectures with speaker notes, one homework and one lab. Grading and your own material are below.',
   'teach.week': 'Week',
-  'teach.lecture': 'Lecture {{id}}, about {{minutes}} min',
+  'teach.lecture': 'Lecture {{id}}, about {{minutes}} min in class',
   'teach.of': '{{action}}: {{title}}',
+  'teach.notes': 'Notes',
   'teach.preview': 'Read through this lecture, with its questions',
   'teach.homework': 'Homework',
   'teach.homeworkTitle': 'Counting messages',

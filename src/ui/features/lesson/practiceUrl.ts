@@ -1,5 +1,5 @@
 /** The URL of practice: `#practice=ID` opens a topic, and `&instance=KEY` fixes the instance. */
-import { formatShortLink } from '../../../scenario/shortLinks';
+import { formatShortLink, parseShortLink } from '../../../scenario/shortLinks';
 import { getUrlWithFragment, writePageUrl } from '../../lib/pageUrl';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 
@@ -14,6 +14,9 @@ type PracticeProgress = Pick<ActiveLesson, 'at' | 'tried'> &
  * Back button then resumes, while anyone who follows the link starts with blank questions.
  */
 export function savePracticeProgress({ id, instance, at, tried }: ActiveLesson): void {
+  const named = parseShortLink(window.location.hash);
+  // The user may have gone to another URL, which is still loading.
+  if (named?.kind !== 'practice' || named.id !== id) return;
   const { key, earlierResults = [], responses = {} } = instance ?? {};
   const practice: PracticeProgress = { at, tried, earlierResults, responses };
   const suffix = typeof key === 'string' ? `&instance=${encodeURIComponent(key)}` : '';

@@ -78,12 +78,13 @@ function PlanCard({ cover, isLecture, eyebrow, title, lines, children }: PlanCar
 
 function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNode {
   const { t } = useTranslation();
-  const { modes, stores } = useApp();
+  const app = useApp();
+  const { modes, stores } = app;
   const { id, title, lessons, minutes } = lecture;
   const material = { kind: 'lecture', id } as const;
-  const present = async (): Promise<void> => {
+  const open = async (then: () => void): Promise<void> => {
     await modes.followLink(formatShortLink('lecture', id));
-    if (stores.lesson.getState().active !== null) modes.togglePresentation(stores);
+    if (stores.lesson.getState().active !== null) then();
   };
   const action = t('teach.do.present');
   return (
@@ -102,9 +103,16 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
         variant="outlined"
         icon={Presentation}
         aria-label={t('teach.of', { action, title })}
-        onPress={() => void present()}
+        onPress={() => void open(() => modes.togglePresentation(stores))}
       >
         {action}
+      </Button>
+      <Button
+        tip={t('key.notes')}
+        aria-label={t('teach.of', { action: t('teach.notes'), title })}
+        onPress={() => void open(() => modes.openSpeakerNotes(app))}
+      >
+        {t('teach.notes')}
       </Button>
       <CopyLinkButton {...material} title={title} />
     </PlanCard>
