@@ -82,7 +82,9 @@ test('Code shows only a program’s run, answers shortcuts, and hands the run to
   await expect(editor.runPane).toContainText('Press Run');
   await expect(conclave.stage).toHaveCount(0);
   await modes.runCommand('Your actions');
-  await expect(conclave.notices).toContainText('Press Run');
+  await conclave.expectPage('Simulate');
+  await expect(conclave.details).toContainText('Your actions');
+  await editor.open();
 
   await editor.chooseFromFileMenu('Rename');
   await expect(editor.panel.getByRole('textbox', { name: 'File name' })).toBeFocused();

@@ -38,7 +38,7 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
   const position = useStoryPosition(story);
   useStoryPlayback(position);
   const { current } = position;
-  const hasRun = story.steps[current]?.event === session.playhead.event - 1;
+  const hasRun = story.steps.some(({ event }) => event === session.playhead.event - 1);
   return (
     <div className="failure-steps">
       <p role="status">{current >= 0 && getMoment(story, current).text}</p>

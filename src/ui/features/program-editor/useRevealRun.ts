@@ -1,10 +1,7 @@
-/** Makes a shortcut or Search visible on the Code page, where the cluster may be behind a tab or have no program yet. */
+/** Makes a shortcut or Search visible on the Code page, where the cluster may be behind a tab. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
-import { closeActionMenu } from '../../state/stores/actionMenuStore';
-import { showNotice } from '../../state/stores/noticeStore';
-import { selectPointerTool } from '../../state/stores/pointerToolStore';
 import { showPane, showRunTab } from './codeLayoutStore';
 
 export function useRevealRun(): void {
@@ -17,15 +14,8 @@ export function useRevealRun(): void {
   const isDrawing = useStore(tool, (state) => state.tool === 'knife');
   useEffect(() => {
     const needsCluster = panel !== null || sheet !== null || subject !== null || isDrawing;
-    if (session.scenario.program !== undefined) {
-      if (needsCluster) showRunTab('run');
-      else if (timeline) showPane('code');
-    } else if (needsCluster || timeline) {
-      view.setState({ panel: null, timeline: false });
-      time.setState({ sheet: null });
-      closeActionMenu(acts);
-      selectPointerTool(tool, 'hand');
-      showNotice({ key: 'editor.runFirst', values: {}, tone: 'info', way: null });
-    }
-  }, [session, view, time, acts, tool, panel, timeline, sheet, subject, isDrawing]);
+    if (session.scenario.program === undefined) return;
+    if (needsCluster) showRunTab('run');
+    else if (timeline) showPane('code');
+  }, [session, panel, timeline, sheet, subject, isDrawing]);
 }
