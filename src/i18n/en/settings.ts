@@ -19,11 +19,11 @@ export const settingsTexts = {
   'setup.nothing': 'There are no changes to apply.',
   'setup.intro.none': 'No changes yet.',
   'setup.intro.live':
-    'Apply the changes at {{time}} without affecting running timers, or restart the run with them. You can undo either choice.',
+    'Not applied yet. Apply the changes at {{time}} without affecting running timers, or restart the run with them. You can undo either choice.',
   'setup.intro.anew':
-    'These changes restart the run and discard your actions. Undo restores the previous run.',
+    'Not applied yet. These changes restart the run and discard your actions. Undo restores the previous run.',
   'setup.intro.bare':
-    'These changes restart the run without the scenario’s faults, which no longer apply. Undo restores the previous run.',
+    'Not applied yet. These changes restart the run without the scenario’s faults, which no longer apply. Undo restores the previous run.',
   'setup.refused': 'Fix this first: {{what}}',
   'setup.refused.write':
     'Disk write times must be between 0 and 14,400,000 ms, and the minimum cannot exceed the maximum.',

@@ -7,6 +7,7 @@ import type { ReactNode } from 'react';
 import { StrictMode, useEffect, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
+import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { Button } from '../../components/Button';
 import { presentationModeTexts } from '../../../i18n/en/presentationMode';
 import { formatPresenterClock } from './formatPresenterClock';
@@ -154,7 +155,10 @@ function SceneNotes({
           <ol className="notes__options">
             {ask.options.map(({ text, because, right }, index) => (
               <li key={index} data-right={right}>
-                {right ? <Check size={20} aria-hidden /> : <span aria-hidden>{index + 1}</span>}
+                <span aria-hidden>
+                  {getOptionLetter(index)}
+                  {right && <Check size={20} />}
+                </span>
                 <div>
                   <p dir="auto">
                     {right && (

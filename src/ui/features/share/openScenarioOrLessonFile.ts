@@ -9,6 +9,8 @@ import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 
 /** Opens a file that was picked or dropped onto the page. */
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
+  // On a slow machine, playback would delay the loading by many seconds.
+  if (app.stores.player.getState().playing) app.controls.pause();
   if (PROGRAM_EXTENSION.test(file.name)) return openInProgramEditor(app, file);
   let problems: LoadError['problems'];
   try {
