@@ -70,7 +70,7 @@ const SPLIT_VOTE: Scenario = {
 test.use({
   isolatedContext: true,
   // In a small cluster view, a message is near several links, and a wrong one would pass.
-  viewport: { width: 1440, height: 1100 },
+  viewport: { width: 1440, height: 1200 },
   contextOptions: { reducedMotion: 'reduce' },
 });
 
