@@ -36,7 +36,6 @@ export const initialPageTexts = {
   'title.help': 'Help',
   'title.view': 'Theme and messages',
   'title.more': 'More options',
-  'title.whose': 'Algorithm, nodes and seed',
 
   'time.controls': 'Playback',
   'time.play': 'Play',

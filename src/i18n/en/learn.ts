@@ -3,7 +3,6 @@ export const learnTexts = {
   'learn.title': 'Leader election',
   'learn.intro': 'Seven units, from a first vote to Kubernetes.',
   'learn.units': 'Units',
-  'learn.unit': 'Unit {{number}}',
   'learn.position': 'Unit {{unit}}, scene {{at}} of {{of}}',
   'learn.length': 'Unit {{unit}}, about {{minutes}} minutes',
   'learn.start': 'Start',

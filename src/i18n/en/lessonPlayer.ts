@@ -7,7 +7,6 @@ export const lessonPlayerTexts = {
   'lesson.return': 'Continue',
   'lesson.opening': 'Loading scene',
   'lesson.failed': 'This scene cannot be displayed.',
-  'lesson.loadFailed': 'The lessons could not be loaded. Check your connection and try again.',
 
   'lesson.choose': 'Choose an answer, then see what happens.',
   'lesson.enterNumber': 'Your answer (a number)',

@@ -7,7 +7,7 @@ import type { App } from '../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
 import { linkedAssignmentStore } from '../state/programs/assignmentLink';
 import { pageStore } from '../state/stores/globalUiStore';
-import { clearModeNotices, showNotice } from '../state/stores/noticeStore';
+import { clearModeNotices, notifyLoadFailed } from '../state/stores/noticeStore';
 import { getComparison } from '../state/context/currentMode';
 
 export const namesNothing = (location: Location): boolean =>
@@ -48,8 +48,7 @@ async function openCode(
 async function openLibraryScenario(app: App, id: string): Promise<void> {
   const { href } = window.location;
   const library = await import('../state/catalog/openExampleScenario').catch(() => null);
-  if (library === null)
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  if (library === null) notifyLoadFailed();
   else if (href === window.location.href) await library.openExampleScenarioById(app, id);
 }
 

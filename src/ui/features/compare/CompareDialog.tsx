@@ -11,7 +11,7 @@ import type { Algorithm } from '../../../engine/protocol';
 import { groupAlgorithms } from '../../../scenario/algorithmCatalog';
 import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
 import type { Problem, Scenario } from '../../../scenario/types';
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
 import { loadComparisonPage } from './comparisonLauncher';
@@ -129,7 +129,7 @@ async function startComparison(
   try {
     await (await loadComparisonPage()).startComparison(own, scenarios);
   } catch {
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    notifyLoadFailed();
   }
 }
 

@@ -1,5 +1,5 @@
 /** Entry point for side-by-side comparison, which loads on first use. */
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { watchOpenRun } from '../../state/context/currentMode';
@@ -22,6 +22,6 @@ export async function launchComparison(
     const { openRunsSideBySide } = await loadComparisonPage();
     if (isStillOpen()) await openRunsSideBySide(app, runs, keepPosition, cause);
   } catch {
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    notifyLoadFailed();
   }
 }

@@ -1,5 +1,5 @@
 /** Opens the lesson editor, which loads on first use. */
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
@@ -14,5 +14,5 @@ export function runLessonEditorAction(app: App, action: 'turn' | 'add' | 'homewo
   if (pageStore.getState().dialog !== null) closeDialogAndFocusCaption();
   loadLessonEditor()
     .then(({ EDITOR_ACTIONS }) => EDITOR_ACTIONS[action](app))
-    .catch(() => showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
+    .catch(notifyLoadFailed);
 }

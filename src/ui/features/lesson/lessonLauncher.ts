@@ -1,13 +1,10 @@
 /** Opens lessons. The lesson player loads on first use. */
 import { formatShortLink } from '../../../scenario/shortLinks';
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
 
 export const loadLessonPlayer = () => import('./LessonPlayerPanel');
-
-const notifyLoadFailed = (): void =>
-  showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
 
 /** Opens the lesson to continue with, or the syllabus once all lessons are complete. */
 export function launchLessonToContinue({ modes }: App): void {

@@ -3,7 +3,7 @@ import { Check, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { Button } from '../../components/Button';
 import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import type { LibraryScenarioItem, LibraryLessonSceneItem } from './libraryItems';
@@ -25,7 +25,7 @@ export function AddToLessonButton({ item, onAdded }: Props): ReactNode {
       setAdded(true);
       onAdded();
     } catch {
-      showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+      notifyLoadFailed();
     }
   };
   return (

@@ -10,7 +10,7 @@ import {
   resetFailedLazyComponents,
 } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { PageMenuId } from './PageMenu';
 
 export const loadPageMenu = () => import('./PageMenu');
@@ -53,7 +53,7 @@ export function MenuButton({ menu, ...button }: MenuButtonProps): ReactNode {
 /** Reports that the menu failed to load or render, and closes it so that the next press tries again. */
 function MenuFailure({ onClose }: { readonly onClose: () => void }): ReactNode {
   useEffect(() => {
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    notifyLoadFailed();
     resetFailedLazyComponents();
     onClose();
   }, [onClose]);

@@ -8,7 +8,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatPlaybackClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ActionButton } from '../actions/ActionButton';
@@ -65,7 +65,7 @@ function PlaybackDialogHost(): ReactNode {
 function DialogLoadFailure(): ReactNode {
   const { stores } = useApp();
   useEffect(() => {
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    notifyLoadFailed();
     stores.time.setState({ sheet: null });
   }, [stores]);
   return null;

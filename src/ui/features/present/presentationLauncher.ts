@@ -1,5 +1,5 @@
 /** Entry points for presentation mode and the presenter's notes, which load on first use. */
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { readPresentationState } from '../../lib/browserStorage';
 import type { RunStores } from '../../state/stores/createRunStores';
@@ -11,8 +11,6 @@ type PresentationModule = Awaited<ReturnType<typeof loadPresentationMode>>;
 function withPresentationModule(
   callback: (module: PresentationModule) => void | Promise<void>,
 ): Promise<void> {
-  const notifyLoadFailed = (): void =>
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   return loadPresentationMode().then(callback).catch(notifyLoadFailed);
 }
 

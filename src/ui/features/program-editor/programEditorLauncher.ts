@@ -1,6 +1,6 @@
 /** Entry points of the program editor, which loads on first use and is never prefetched. */
 import { pageStore } from '../../state/stores/globalUiStore';
-import { showNotice } from '../../state/stores/noticeStore';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { CODE_FRAGMENT } from '../../lib/pageUrl';
 import type { App } from '../../state/context/appContext';
 
@@ -17,5 +17,5 @@ export function openInProgramEditor(app: App, program: File | string): void {
       else pageStore.setState({ dialog: null });
       return openInEditor(program);
     })
-    .catch(() => showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
+    .catch(notifyLoadFailed);
 }

@@ -147,10 +147,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const [edits, setEdits] = useState<Partial<SettingsFormState>>({});
   const state = applyEdits(before.state, edits);
   const { variant, drafts, fields, workloadDrafts } = state;
-  const face = useMemo(
-    () => getSettingsFormSpec(baseAlgorithm, variant, scenario.timing),
-    [baseAlgorithm, variant, scenario.timing],
-  );
+  const face = getSettingsFormSpec(baseAlgorithm, variant, scenario.timing);
   const setup = parseRunSetupFields(fields, scenario.clocks);
   const isSetupChanged = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
   const values = paramDraftsToValues(face.params, drafts);

@@ -57,3 +57,7 @@ export function clearModeNotices(): void {
 export function closeNotice(id: number): void {
   noticeStore.setState(({ notices }) => ({ notices: notices.filter((one) => one.id !== id) }));
 }
+
+/** Reports that lazily loaded code could not be fetched. */
+export const notifyLoadFailed = (): void =>
+  showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
