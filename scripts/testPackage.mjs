@@ -174,11 +174,8 @@ async function checkWebApp(browser, url) {
  */
 async function openLesson(page, url) {
   await page.goto(url);
-  await page.getByRole('button', { name: 'Learn', exact: true }).click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Start here/ })
-    .click();
+  await page.getByRole('link', { name: 'Learn', exact: true }).click();
+  await page.getByRole('link', { name: /^Lesson: Start here/ }).click();
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await lesson.getByText(/2 of \d/).waitFor();
@@ -216,7 +213,8 @@ async function runStarters(page, url) {
   const isRunning = page.getByText('The cluster is running this code.');
   await page.goto(`${url}#assignment=ring`);
   await isRunning.waitFor();
-  await page.getByRole('button', { name: 'Python', exact: true }).click();
+  await page.getByRole('button', { name: /^File: / }).click();
+  await page.getByRole('menuitemradio', { name: 'Python', exact: true }).click();
   await page.getByText('class Ring(Node):').waitFor();
   await isRunning.waitFor();
 }

@@ -30,10 +30,11 @@ export function enterLessonMode(
   const { page = 'learn', url = null } = locations.get(lesson) ?? {};
   runAccess.cancelOpen();
   mode.send({ type: 'openLesson', kind, page, url });
-  const state = { lesson: lesson.lesson.title };
-  if (url === window.location.href)
-    writePageUrl('replace', url, { ...window.history.state, ...state });
-  else if (url !== null) writePageUrl('push', url, state);
+  if (url !== null) {
+    const isSame = url === window.location.href;
+    const state = { ...(isSame && window.history.state), lesson: lesson.lesson.title };
+    writePageUrl(isSame ? 'replace' : 'push', url, state);
+  }
   mode.onLeave(({ type }) => {
     const { active } = stores.lesson.getState();
     stores.lesson.setState({ active: null, isExploring: false });

@@ -108,6 +108,7 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
         {action}
       </Button>
       <Button
+        className="plan-card__notes"
         tip={t('key.notes')}
         aria-label={t('teach.of', { action: t('teach.notes'), title })}
         onPress={() => void open(() => modes.openSpeakerNotes(app))}
