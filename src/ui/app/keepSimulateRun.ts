@@ -4,8 +4,7 @@ import type { Playhead } from '../../session/types';
 import { launchComparison } from '../features/compare/comparisonLauncher';
 import type { App } from '../state/context/appContext';
 import { getComparison } from '../state/context/currentMode';
-import type { Mode } from '../state/modes/modeTransitions';
-import { isLessonMode } from '../state/modes/modeTransitions';
+import { getSessionUser } from '../state/modes/modeTransitions';
 import type { ComparedRun } from '../state/stores/comparedRunType';
 import type { PlaybackSpeed } from '../state/stores/playerStore';
 import type { ViewState } from '../state/stores/runViewSettingsStore';
@@ -19,11 +18,6 @@ interface KeptRun {
   readonly messages: ViewState['messages'];
   /** The runs that were being compared with this run. */
   readonly beside: readonly ComparedRun[];
-}
-
-function getSessionUser(mode: Mode<unknown>): 'lesson' | 'code' | 'simulate' {
-  if (mode.kind === 'comparison') return getSessionUser(mode.previous);
-  return isLessonMode(mode) ? 'lesson' : mode.kind === 'program' ? 'code' : 'simulate';
 }
 
 function captureRun(app: App): KeptRun {

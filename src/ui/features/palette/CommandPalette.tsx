@@ -13,6 +13,7 @@ import { formatShortLink } from '../../../scenario/shortLinks';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import type { App } from '../../state/context/appContext';
 import { isRunHidden } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { openGlossaryAt } from '../glossary/glossaryRequest';
 import type { LibraryItem } from '../library/libraryItems';
 import { buildLibraryItems } from '../library/libraryItems';
@@ -128,7 +129,12 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
           choice: only,
           keys: formatShortcutSequence(action),
           keywords: PALETTE_SEARCH_KEYWORDS[action.id],
-          go: () => withRunShown(app, () => runMenuChoice(app, choice, true)),
+          go: () =>
+            withRunShown(app, () => {
+              // After a reload, Simulate may have opened a run with other nodes than those offered.
+              if (app.session.world.ids.join() === ids.join()) runMenuChoice(app, choice, true);
+              else pageStore.setState({ dialog: 'palette' });
+            }),
         };
       },
     );

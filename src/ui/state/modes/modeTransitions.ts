@@ -73,6 +73,12 @@ export const isPlainMode = ({ kind }: Mode<unknown>): boolean =>
 export const getModePage = (mode: Mode<unknown>): PageId =>
   isLessonMode(mode) ? mode.page : mode.kind === 'program' ? 'code' : 'simulate';
 
+/** Says whose run the session holds. A comparison belongs to the mode that it returns to. */
+export function getSessionUser(mode: Mode<unknown>): 'lesson' | 'code' | 'simulate' {
+  if (mode.kind === 'comparison') return getSessionUser(mode.previous);
+  return isLessonMode(mode) ? 'lesson' : mode.kind === 'program' ? 'code' : 'simulate';
+}
+
 export const getModeComparison = <C>(mode: Mode<C>): C | null =>
   'comparison' in mode ? mode.comparison : null;
 

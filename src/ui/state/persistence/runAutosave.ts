@@ -3,7 +3,7 @@ import { saveUrlFragmentForReload, writeSessionStorage } from '../../lib/browser
 import type { RunHistoryState } from '../../lib/pageUrl';
 import { getUrlWithFragment, namesPageOrMaterial, writePageUrl } from '../../lib/pageUrl';
 import type { App } from '../context/appContext';
-import { isLessonMode } from '../modes/modeTransitions';
+import { getSessionUser, isLessonMode } from '../modes/modeTransitions';
 import type { UrlSync, UrlSyncDependencies } from '../player/urlSync';
 import { createUrlSync } from '../player/urlSync';
 import { pageStore } from '../stores/globalUiStore';
@@ -41,7 +41,7 @@ export function createRunAutosave(
   const storeWork = (fragment: string): void => {
     writeWork(runAccess.content(false), fragment, isChanged);
     // After a reload on another page, Simulate opens this.
-    if (mode.getState().kind !== 'program' && pageStore.getState().index === null)
+    if (getSessionUser(mode.getState()) !== 'code' && pageStore.getState().index === null)
       writeSessionStorage('simulate', fragment);
   };
   /** Stores a change that is still waiting for its URL write, which may now never happen. */
