@@ -153,7 +153,7 @@ export function createSnapshotsWithWrongVotes(
     injectCaption(
       painted,
       'a win that is none',
-      `${refused} is elected leader for term 2 with 3 of 5 votes and announces itself with AppendEntries.`,
+      `${refused} is elected leader for term 2 with 3 of 5 votes.`,
     ),
     inject('why', 'another reason than the caption', {
       why: `${refusing} rejects ${refused}'s vote request because it has already voted for ${other.id} in term 2.`,

@@ -163,8 +163,7 @@ const candidacyRules = {
         '{{node}} has not won a majority after {{waitedMs}} ms on its own clock, so it starts a new election for term {{term}}.',
       early:
         "{{node}}'s election timer expires early, after {{waitedMs}} ms, so it starts an election for term {{term}}.",
-      'by its clock':
-        '{{node}} times out without hearing from a leader and starts an election for term {{term}}.',
+      'by its clock': '{{node}} times out and starts an election for term {{term}}.',
     },
     getValues: describeElectionTimeout,
   },
@@ -324,8 +323,7 @@ const voteCountingRules = {
     caption: {
       by: 'isJoint',
       true: '{{node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
-      other:
-        '{{node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes and announces itself with AppendEntries.',
+      other: '{{node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes.',
     },
   },
   RVR4: {

@@ -79,7 +79,7 @@ const electionStartClaims: readonly CaptionStatementCheck[] = [
       (countVotes(context, true) < majority(context) || getVotersBeforeStep(context).length === 1),
   },
   {
-    words: globalRegex('times out without hearing from a leader'),
+    words: globalRegex('times out and starts an election'),
     holds: (context) => before(context).role !== 'leader',
   },
   {
