@@ -7,7 +7,7 @@ import { drag } from './gestures';
 import { expect } from './playwrightFixtures';
 
 /** Where the bar's rows are, as a share of its height. */
-const ROWS = { leaders: 0.3, markers: 0.7 };
+const ROWS = { leaders: 0.55, markers: 0.12 };
 
 export class LeaderBar {
   readonly slider: Locator;

@@ -69,7 +69,7 @@ export const timeNavigationTexts = {
   'stripKey.pale': 'faded: after the playhead',
   'stripKey.above': 'Above the bar',
   'stripKey.believes': 'a node believes it is the leader, but is not',
-  'stripKey.below': 'Below the bar',
+  'stripKey.markers': 'Markers',
   'stripKey.timeline': 'In the timeline only',
   ...markerDescriptions,
   'stripKey.count': 'number of overlapping markers',

@@ -21,26 +21,22 @@ export interface LeaderBarRowLayout {
   readonly bandHeight: number;
   /** Vertical center of the key event markers. */
   readonly marks: number;
-  /** False if text beside the markers would touch the axis labels. */
-  readonly hasMarkerLabels: boolean;
   /** Baseline of the axis labels. */
   readonly axis: number;
   readonly height: number;
 }
 
 export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = {
-  band: 8,
-  bandHeight: 15,
-  marks: 30,
-  hasMarkerLabels: false,
-  axis: 47,
+  band: 20,
+  bandHeight: 16,
+  marks: 6,
+  axis: 48,
   height: 48,
 };
 export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = {
-  band: 9,
+  band: 22,
   bandHeight: 22,
-  marks: 39,
-  hasMarkerLabels: true,
+  marks: 7,
   axis: 59,
   height: 60,
 };
@@ -128,7 +124,7 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
           key={`line ${node} ${x}`}
           className="strip__belief"
           x={x}
-          y={row * 4}
+          y={band - 4 * (row + 1)}
           width={width}
           height={3}
           data-tip={translateSentence(t, 'strip.believes', { node })}
@@ -249,9 +245,7 @@ export function LeaderBarEventMarkers({ picture, rows, words, atUs }: TimedLayer
           .map((key) => t(`strip.label.${key}`))
           .join(', ');
         const hasLabel =
-          rows.hasMarkerLabels &&
-          label !== '' &&
-          estimateTextWidth(label, MARKER_LABEL_FONT_PX) <= labelSpace.width;
+          label !== '' && estimateTextWidth(label, MARKER_LABEL_FONT_PX) <= labelSpace.width;
         const width = 18 + (signs.at(-1)?.dx ?? 0);
         return (
           <g key={`${x} ${first.event}`} transform={`translate(${x} ${rows.marks})`} data-tip={tip}>

@@ -56,7 +56,7 @@ const buildLayout = (more: Partial<LeaderBarInput>) =>
 
 describe('time span', () => {
   it('doubles exactly when the run reaches its end', () => {
-    expect(getLeaderBarSpanUs(0)).toBe(2 * SECOND_US);
+    expect(getLeaderBarSpanUs(0)).toBe(SECOND_US / 2);
     expect(getLeaderBarSpanUs(2 * SECOND_US - 1)).toBe(2 * SECOND_US);
     expect(getLeaderBarSpanUs(2 * SECOND_US)).toBe(4 * SECOND_US);
     expect(getLeaderBarSpanUs(9 * SECOND_US)).toBe(16 * SECOND_US);

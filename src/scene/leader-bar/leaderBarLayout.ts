@@ -26,12 +26,12 @@ import type {
 import { ROUND_US } from '../../narration/rounds';
 
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
-export const INITIAL_LEADER_BAR_SPAN_US = 2_000_000;
+export const INITIAL_LEADER_BAR_SPAN_US = 500_000;
 /** The initial span under textbook timing. */
 const INITIAL_ROUNDS = 10;
 
 /**
- * The kinds of event that get an icon below the leader bar. Elections and lost leadership need no
+ * The kinds of event that get an icon above the leader bar. Elections and lost leadership need no
  * icon, because the bar itself shows them.
  */
 export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [

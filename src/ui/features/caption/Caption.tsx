@@ -3,7 +3,9 @@
  * the same text through a separate live region, once per key event.
  */
 import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { GlossaryText } from '../glossary/GlossaryText';
@@ -34,6 +36,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const { text, when, aloud } = content;
+  const now = formatTime(session.playhead.us, useTranslation().i18n.language);
   useHighlightCaptionNodes(content);
   // Playback does not wait for a caption to be read during a comparison, because all compared
   // clusters share one clock.
@@ -48,7 +51,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         data-very-long={text.length > VERY_LONG_TEXT_LENGTH}
       >
         {when !== '' && (
-          <span className="caption__when mono">
+          <span className="caption__when mono" data-now={!playing && when === now}>
             <bdi>{when}</bdi>
           </span>
         )}

@@ -18,9 +18,10 @@ import { setLoopMarker } from '../../state/stores/timeNavigationStore';
 
 /** A click in the leader bar's row of event markers selects a marker within this distance. */
 const MARK_HIT_RADIUS_PX = 9;
-const MARK_ROW_FROM = 0.55;
-const MARK_ROW_TO = 0.82;
-/** A click below the row of event markers grabs a loop marker within this distance. */
+/** The rows of the event markers and the loop markers, as shares of the bar's height. */
+const MARK_ROW_TO = 0.3;
+const LOOP_ROW_FROM = 0.75;
+/** A click below the band grabs a loop marker within this distance. */
 const LOOP_MARKER_HIT_RADIUS_PX = 12;
 
 interface ScrubGesture {
@@ -66,8 +67,9 @@ export function useScrubbing(
     const { x, y } = getPointerPositionInElement(bar, event);
     const height = y / bar.offsetHeight;
     const moment = findKeyEventAt(marks, x, height);
-    const loopMarker = height >= MARK_ROW_TO ? findLoopMarkerAt(stores, x, widthPx / spanUs) : null;
-    if (moment !== undefined && loopMarker === null && !event.shiftKey) {
+    const loopMarker =
+      height >= LOOP_ROW_FROM ? findLoopMarkerAt(stores, x, widthPx / spanUs) : null;
+    if (moment !== undefined && !event.shiftKey) {
       controls.seekEvent(moment.event);
       return;
     }
@@ -113,7 +115,7 @@ export function useScrubbing(
  * returns the first.
  */
 function findKeyEventAt(marks: readonly KeyEventMarkerGroup[], x: number, height: number) {
-  if (height <= MARK_ROW_FROM || height >= MARK_ROW_TO) return undefined;
+  if (height >= MARK_ROW_TO) return undefined;
   const mark = marks.find((one) => {
     const beyond = x - one.x;
     return (

@@ -98,7 +98,7 @@ export function LeaderBarLegend(): ReactNode {
     <div className="stack strip-key">
       <Group title={t('stripKey.band')} lines={BANDS} />
       <Group title={t('stripKey.above')} lines={LINES} />
-      <Group title={t('stripKey.below')} lines={[...marks.filter(isOnBar), ['count', count]]} />
+      <Group title={t('stripKey.markers')} lines={[...marks.filter(isOnBar), ['count', count]]} />
       <Group title={t('stripKey.timeline')} lines={marks.filter((mark) => !isOnBar(mark))} />
     </div>
   );

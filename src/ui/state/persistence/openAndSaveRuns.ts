@@ -72,6 +72,8 @@ const FIRST_LEADER_SEARCH_US = 20_000_000;
 const FIRST_LEADER_SEARCH_EVENTS = 40_000;
 /** A run that ends within this time after its first election is shown from the start. */
 const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
+/** The default run never ends. Looking further ahead would squeeze its election on the leader bar. */
+const DEFAULT_RUN_PREVIEW_US = 200_000;
 
 export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSaveApi {
   const { session, stores, mode } = ports;
@@ -314,7 +316,10 @@ export function seekToEndOfFirstElection(session: Session): void {
     session.seekUs(session.frontier.us + chunkUs);
   }
   const first = session.leadershipPeriods[0];
-  session.seekUs((first?.fromUs ?? 0) + MIN_TIME_AFTER_ELECTION_US);
+  const isDefault = session.scenario === DEFAULT_SCENARIO;
+  session.seekUs(
+    (first?.fromUs ?? 0) + (isDefault ? DEFAULT_RUN_PREVIEW_US : MIN_TIME_AFTER_ELECTION_US),
+  );
   const isOver = session.ended !== null && session.ended.reason !== 'until';
   if (first === undefined || isOver) seekToStart(session);
   else session.seekUs(first.fromUs);
