@@ -21,7 +21,11 @@ import type { ExerciseDifference } from '../../../session/exerciseDifferences';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 import type { LeaderRecoveryStatus } from './leaderRecoveryStatus';
 import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
-import { findViolatedProperty, findViolationSoFar, hasViolatedSafety } from './safetyViolations';
+import {
+  findViolatedProperty,
+  findViolationSoFar,
+  hasViolatedSafety,
+} from '../../../session/safetyViolations';
 
 const ICONS = {
   first: Award,

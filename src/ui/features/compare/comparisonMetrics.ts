@@ -8,7 +8,7 @@ import type { RunMetricName } from '../../../session/runMetrics';
 import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
-import { hasTwoEffectiveLeaders, hasViolatedSafety } from './safetyViolations';
+import { hasTwoEffectiveLeaders, hasViolatedSafety } from '../../../session/safetyViolations';
 
 /** Metrics that every run has, in column order. */
 const COMMON_METRICS: readonly RunMetricName[] = [

@@ -13,7 +13,7 @@ import {
   findViolatedProperty,
   hasTwoEffectiveLeaders,
   hasViolatedSafety,
-} from './safetyViolations';
+} from '../../../session/safetyViolations';
 
 /**
  * A cluster's recovery status. `steady`: it kept its leader. `without`: it has had no leader for

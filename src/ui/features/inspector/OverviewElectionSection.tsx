@@ -98,7 +98,7 @@ function MessageCounts(props: {
     void revision;
     return new LiveMessageCounts(session);
   }, [session, revision]);
-  if (!useTimeSlicedScan(counts)) return <p className="overview__note">{t('overview.counting')}</p>;
+  if (!useTimeSlicedScan(counts)) return <p className="note">{t('overview.counting')}</p>;
   const { protocol, other } = counts.countTraffic(election, session.playhead.event);
   const format = (count: number): string => formatNumber(count, 0, i18n.language);
   const period = election < 0 ? 'run' : isLatest ? 'latest' : 'earlier';
@@ -123,12 +123,14 @@ function MessageCounts(props: {
           </table>
         </div>
       )}
-      <p className="overview__other">
-        <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>
-      </p>
-      <p className="overview__note">
-        {other.size > 0 && t(`overview.other.${period}`, { types: otherTypes.join(', ') })}
-      </p>
+      <details>
+        <summary className="overview__other">
+          <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>
+        </summary>
+        <p className="note">
+          {t(`overview.other.${period}`, { types: otherTypes.join(', ') || format(0) })}
+        </p>
+      </details>
     </>
   );
 }

@@ -8,10 +8,10 @@ import { useStore } from 'zustand';
 import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { hasRounds } from '../../../narration/rounds';
+import { isAnswerReached } from '../../../session/exerciseAnswer';
 import { useApp } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { CourseInvitation } from '../syllabus/CourseInvitation';
-import { answeredExerciseStore } from '../../state/stores/completedActivities';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { OverviewAnswer } from './OverviewAnswerSection';
@@ -20,32 +20,32 @@ import { OverviewFormulas } from './OverviewFormulasSection';
 import { OverviewLeader } from './OverviewLeaderSection';
 import { OverviewLogs } from './OverviewLogsSection';
 import { OverviewNodes } from './OverviewNodeTables';
+import { OverviewSafetyChip } from './OverviewSafetyChip';
 import './overview.css';
 
 registerUiTranslations(exerciseAnswerTexts);
 
-const NextActivities = createLazyComponent(
-  async () => (await import('../syllabus/NextActivities')).NextActivities,
+const TextbookExerciseEnd = createLazyComponent(
+  async () => (await import('../syllabus/TextbookExerciseEnd')).TextbookExerciseEnd,
 );
 
 export function OverviewPanel(): ReactNode {
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
   const isExercise = hasRounds(session);
-  const completed = useStore(answeredExerciseStore, (last) =>
-    last?.scenario === session.scenario ? last.id : undefined,
-  );
+  const isAnswered = useStore(stores.player, () => isAnswerReached(session));
   return (
     <div className="overview">
       {/* Switching a convention reopens the run. The answer has no key, so that the focus stays in it. */}
       {isExercise && <OverviewAnswer />}
-      {completed !== undefined && (
+      {isAnswered && session.scenario.about !== undefined && (
         <LazyBoundary>
-          <NextActivities after={{ kind: 'scenario', id: completed }} />
+          <TextbookExerciseEnd about={session.scenario.about} />
         </LazyBoundary>
       )}
       <Fragment key={opened}>
         <OverviewLeader onlyIfDisputed={isExercise} />
+        {!isExercise && <OverviewSafetyChip />}
         <OverviewLogs>
           {isExercise && <OverviewFormulas />}
           <OverviewNodes />

@@ -1,11 +1,9 @@
 /** Opens a scenario of the library. */
 import type { Citation } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { isAnswerReached } from '../../../session/exerciseAnswer';
 import { closeDialogAndFocusCaption } from '../actions/closeDialog';
 import type { App } from '../context/appContext';
 import type { BrowserHistoryMode } from '../context/runOpenSaveApiTypes';
-import { answeredExerciseStore, markCompleted } from '../stores/completedActivities';
 import { pageStore } from '../stores/globalUiStore';
 import type { ExampleScenario } from './scenarios.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
@@ -14,34 +12,29 @@ function formatCitation({ author, work, section }: Citation): string {
   return `${author}, ${work}, ${section}`;
 }
 
-/** A textbook exercise is complete once its answer has been shown. */
-function watchForAnswer({ session, stores }: App, id: string): void {
-  const { scenario } = session;
-  const stop = stores.player.subscribe(() => {
-    const isOpen = session.scenario === scenario;
-    if (isOpen && !isAnswerReached(session)) return;
-    stop();
-    if (!isOpen) return;
-    markCompleted({ kind: 'scenario', id });
-    answeredExerciseStore.setState({ id, scenario }, true);
-  });
+function describeExample({ scenario, watch, citation }: ExampleScenario): string {
+  const source = citation && `Source: ${formatCitation(citation)}.`;
+  return [watch, scenario.about, source].filter(Boolean).join('\n\n');
 }
+
+/** A run's link has no library ID, so after a reload only its description identifies it. */
+export const findTextbookExercise = (about: string): ExampleScenario | undefined =>
+  exampleScenarios.find((one) => one.citation && describeExample(one) === about);
 
 /** Embeds the scenario's title, description and source, so that share links include them. */
 export async function openExampleScenario(
   app: App,
-  { id, scenario, title, watch, citation }: ExampleScenario,
+  example: ExampleScenario,
   historyMode: BrowserHistoryMode = 'push',
 ): Promise<void> {
   closeDialogAndFocusCaption();
-  const source = citation && `Source: ${formatCitation(citation)}.`;
-  const about = [watch, scenario.about, source].filter(Boolean).join('\n\n');
+  const { scenario, title, citation } = example;
+  const about = describeExample(example);
   const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
   // The Overview has an exercise's question and its answer.
   const showsOverview = citation && !pageStore.getState().present;
   const options = { historyMode, ...(showsOverview && { panel: 'overview' as const }) };
   await app.runAccess.openScenario(described, 'start', options);
-  if (citation && app.session.scenario.about === about) watchForAnswer(app, id);
 }
 
 /** Opens the scenario that a short link names, or shows the error page. */

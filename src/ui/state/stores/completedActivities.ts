@@ -1,16 +1,8 @@
 /** Remembers which built-in material the user has completed on this device. */
-import { createStore } from 'zustand/vanilla';
-import type { Scenario } from '../../../scenario/types';
 import type { Material } from '../../../scenario/shortLinks';
 import type { StorageKey } from '../../lib/browserStorage';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 import { lessonProgressStore } from './lessonProgress';
-
-/** The textbook exercise whose answer was shown last, with the scenario of that run. */
-export const answeredExerciseStore = createStore<{
-  readonly id: string;
-  readonly scenario: Scenario;
-} | null>(() => null);
 
 /** Storage may be full or blocked. */
 export const completedInThisTab = new Set<StorageKey>();

@@ -1,11 +1,8 @@
-/**
- * Checks whether a compared cluster has violated safety by the playhead. An unsafe cluster is never
- * marked as the best.
- */
-import { getLoadedProperties } from '../../../properties/registry';
-import type { Violation } from '../../../properties/types';
-import { getMetricAt } from '../../../session/runMetrics';
-import type { RunView } from '../../../session/types';
+/** Checks whether a run has violated safety by the playhead, for the Overview and for Compare. */
+import { getLoadedProperties } from '../properties/registry';
+import type { Violation } from '../properties/types';
+import { getMetricAt } from './runMetrics';
+import type { RunView } from './types';
 
 /**
  * True during a split brain, when two leaders can both make operations take effect. A stale Raft

@@ -1,0 +1,25 @@
+/** Says whether the run has violated safety up to the playhead. */
+import { Check, TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findViolatedProperty, hasViolatedSafety } from '../../../session/safetyViolations';
+import { Chip } from '../../components/Chip';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+
+export function OverviewSafetyChip(): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  useSessionTick();
+  if (!hasViolatedSafety(session))
+    return (
+      <Chip tone="good" icon={Check}>
+        {t('overview.safe')}
+      </Chip>
+    );
+  const id = findViolatedProperty(session);
+  return (
+    <Chip tone="bad" icon={TriangleAlert}>
+      {t(id === undefined ? 'overview.hadSplitBrain' : 'overview.unsafe', { id })}
+    </Chip>
+  );
+}
