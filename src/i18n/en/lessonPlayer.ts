@@ -49,7 +49,7 @@ export const lessonPlayerTexts = {
   'lesson.still': 'Nothing else will happen until you take an action.',
   'lesson.over':
     'The scene ended before you reached the goal. Undo your last action or restart the scene.',
-  'lesson.hint': 'Show a hint',
+  'lesson.hint': 'Hint',
 
   'lesson.back': 'Back',
   'lesson.again': 'Retry this scene',

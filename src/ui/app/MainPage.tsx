@@ -291,6 +291,8 @@ function SafeTextAlternative({ seen = false }: { readonly seen?: boolean }): Rea
 
 function CaptionAndActions(): ReactNode {
   const caption = useCaption();
+  // A lesson has the fault buttons in its task.
+  if (useLessonLayout() === 'focused') return <Caption content={caption} />;
   return (
     <>
       <Caption content={caption} />

@@ -17,7 +17,7 @@ interface Props {
   readonly activeLesson: ActiveLesson;
   /** The heading after the last scene. */
   readonly endTitle: string;
-  /** Controls shown before the close button. */
+  /** Controls shown before the scene counter. */
   readonly children: ReactNode;
 }
 
@@ -35,13 +35,15 @@ export function LessonHeader({
       <p dir="auto" className="lesson__part">
         {part === '' ? title : part}
       </p>
-      {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
       {children}
-      <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => exitLesson(app)} />
+      <div className="lesson__bar">
+        <StepProgress steps={listStepStates(at, scenes.length)} />
+        {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
+        <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => exitLesson(app)} />
+      </div>
       <h2 dir="auto" className="lesson__title" id="lesson-title">
         {scenes[at]?.title ?? endTitle}
       </h2>
-      <StepProgress steps={listStepStates(at, scenes.length)} />
     </header>
   );
 }

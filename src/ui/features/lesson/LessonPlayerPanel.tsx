@@ -190,7 +190,7 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
         {questionIndex === null ? (
           !isLastPractice && (
             <Button
-              variant={isDone ? 'primary' : 'outlined'}
+              variant={isDone ? 'primary' : isFinished ? 'outlined' : 'quiet'}
               onPress={() => goToLessonScene(app, at + 1)}
             >
               {t(nextLabelKey)}

@@ -2,12 +2,16 @@
  * A scene's task: instructions, changes used, an optional hint and, once solved, why the solution
  * works. The learner can submit any started attempt.
  */
+import { Lightbulb } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, LessonTask } from '../../../lessons';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
+import { useLessonLayout } from '../../state/context/lessonLayout';
+import { FaultButtons } from '../actions/FaultButtons';
 import { Button } from '../../components/Button';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { getTaskEndMessageKey, getLessonTaskState } from './sceneProgress';
@@ -15,6 +19,7 @@ import { TaskSubmission } from './TaskSubmissionForm';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { LessonText } from './LessonText';
+import { scrollLessonTo } from './PlaySceneButton';
 import { isHomework, isVaryingScene } from './sceneDisplayRules';
 import { AnswerVerdict } from './AnswerVerdict';
 
@@ -43,17 +48,36 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const isAssigned = canSubmit && !isBuiltInLesson(activeLesson.id);
   const showsSubmission = isSubmitting || (isDone && isAssigned);
   const submitLabel = t(isDone ? 'answer.submit' : 'answer.unfinished');
+  const [layout, comparison] = [useLessonLayout(), useComparison()];
+  const status = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if ((isDone || isOver || met || isHinted) && status.current !== null)
+      scrollLessonTo(status.current);
+  }, [isDone, isOver, met, isHinted]);
   return (
     <>
-      <p dir="auto" className="lesson__ask" id="lesson-task" data-task>
-        <LessonText text={run.fill(task.text)} />
-      </p>
+      <div className="lesson__task" data-task>
+        <p dir="auto" className="lesson__ask" id="lesson-task">
+          <LessonText text={run.fill(task.text)} />
+        </p>
+        {layout === 'focused' && comparison === null && <FaultButtons offersRestart />}
+        {!isDone && hint !== undefined && (
+          <Button
+            className="lesson__hint"
+            icon={Lightbulb}
+            expanded={isHinted}
+            onPress={() => setHinted(!isHinted)}
+          >
+            {t('lesson.hint')}
+          </Button>
+        )}
+      </div>
       {(most !== undefined || count > 0) && (
         <p className="lesson__quiet">
           {t(most === undefined ? 'lesson.acts' : 'lesson.actsOf', { count, most })}
         </p>
       )}
-      <div role="status">
+      <div ref={status} role="status">
         {isDone && <AnswerVerdict isCorrect>{t('lesson.done')}</AnswerVerdict>}
         {isDone && solved !== null && (
           <p dir="auto">
@@ -70,18 +94,11 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
           </p>
         )}
       </div>
-      <div className="lesson__row">
-        {!isDone && hint !== undefined && !isHinted && (
-          <Button variant="outlined" onPress={() => setHinted(true)}>
-            {t('lesson.hint')}
-          </Button>
-        )}
-        {canSubmit && (hasStarted || isDone) && !showsSubmission && (
-          <Button className="lesson__see" onPress={() => setSubmitting(true)}>
-            {submitLabel}
-          </Button>
-        )}
-      </div>
+      {canSubmit && (hasStarted || isDone) && !showsSubmission && (
+        <Button className="lesson__see" onPress={() => setSubmitting(true)}>
+          {submitLabel}
+        </Button>
+      )}
       {showsSubmission && (
         <TaskSubmission task={run.scene.scene.title} lesson={loaded.lesson.title} />
       )}
