@@ -29,7 +29,7 @@ export class ExerciseForm {
 
   async openFromLearn(): Promise<void> {
     await this.conclave.goToPage('Learn');
-    await this.conclave.button('Solve an exercise').click();
+    await this.conclave.button('Solve your own exercise').click();
   }
 
   /** Follows the offer to enter an exercise, in the Worked solution dialog. */

@@ -42,7 +42,7 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         textbook: 'ring/coulouris',
         lab: { id: 'ring', minutes: 45 },
       },
-      { lesson: 'franklin', summary: 'O(n log n) messages on a two-way ring' },
+      { lesson: 'franklin', summary: 'O(n log n) on a two-way ring' },
       {
         lesson: 'ring-hirschberg-sinclair',
         summary: 'Why n log n messages are needed',

@@ -25,14 +25,15 @@ export const learnTexts = {
   'learn.more_one': '{{count}} more exercise',
   'learn.more_other': '{{count}} more exercises',
   'learn.tools': 'Exercises and glossary',
-  'learn.solve': 'Solve an exercise',
-  'learn.solveHint': 'Your own IDs or logs',
+  'learn.solve': 'Solve your own exercise',
+  'learn.solveHint': 'Enter IDs or logs',
   'learn.topics': '{{count}} topics',
   'learn.back': 'All units',
   'learn.practiceIntro':
     'Exam-style questions with instant feedback. Each topic has as many new exercises as you like, and its link gives each student different ones.',
 
   'learn.copy': 'Copy link',
+  'learn.copyTip': 'Copy a short link, for a course page or a message',
   'learn.copied': 'Copied',
   'learn.copy_lesson': 'Copy lesson link',
   'learn.copyOf_lesson': 'Copy lesson link: {{title}}',

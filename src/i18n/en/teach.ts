@@ -1,8 +1,7 @@
 /** English texts for the Teach page. */
 export const teachTexts = {
   'teach.title': 'Two-week plan',
-  'teach.intro':
-    'Four lectures with speaker notes, one homework and one lab. Grading and your own material are below.',
+  'teach.intro': 'Four lectures with speaker notes, one homework and one lab.',
   'teach.week': 'Week',
   'teach.lecture': 'Lecture {{id}}, about {{minutes}} min in class',
   'teach.of': '{{action}}: {{title}}',

@@ -29,7 +29,8 @@ export function CopyLinkButton({
       <Button
         aria-label={t(isCopied ? 'learn.copiedOf' : 'learn.copyOf', { title, context: kind })}
         icon={isCopied ? Check : Link}
-        iconSize={14}
+        iconSize={16}
+        tip={t('learn.copyTip')}
         onPress={() => void copy()}
       >
         {t(isCopied ? 'learn.copied' : 'learn.copy', { context: kind })}

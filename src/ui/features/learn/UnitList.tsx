@@ -117,7 +117,8 @@ function TopicRow({
           <Button
             aria-label={t('learn.activity', { kind: more, title: lesson.title })}
             icon={ChevronDown}
-            iconSize={14}
+            iconSize={16}
+            tip={more}
             expanded={showsAll}
             onPress={() => setShowsAll(!showsAll)}
           >

@@ -55,7 +55,9 @@ export function CodeToolbar(): ReactNode {
       <FileMenu />
       <p className="code-toolbar__status">
         <span>{t(isSaved ? 'editor.saved' : 'editor.unsaved')}</span>{' '}
-        <span>{t(isStarting ? 'editor.running' : `editor.status.${status}`)}</span>
+        <span className={status === 'current' && !isStarting ? 'visually-hidden' : undefined}>
+          {t(isStarting ? 'editor.running' : `editor.status.${status}`)}
+        </span>
       </p>
       <PaneSwitch panes={['instructions', 'run']} />
       <PaneSwitch panes={['instructions', 'code', 'run']} />

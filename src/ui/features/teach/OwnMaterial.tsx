@@ -40,7 +40,13 @@ export function OwnMaterial(): ReactNode {
           accept=".json,application/json"
           onChoose={([file]) => withLessonEditor((editor) => editor.openDraftFile(app, file))}
         />
-        <ActionButton action="answers" showLabel variant="outlined" icon={ClipboardCheck} />
+        <ActionButton
+          action="answers"
+          className="material__grade"
+          showLabel
+          variant="outlined"
+          icon={ClipboardCheck}
+        />
         <DropdownButton
           variant="primary"
           label={t('teach.create')}

@@ -1,5 +1,5 @@
 /** The Teach page: a plan for two weeks, and the lecturer's own material. */
-import { Code, FilePenLine, Presentation } from 'lucide-react';
+import { ClipboardCheck, Code, FilePenLine, Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { teachTexts } from '../../../i18n/en/teach';
@@ -11,6 +11,7 @@ import type { PlannedLecture } from '../../state/catalog/syllabus.precomputed';
 import { lectures } from '../../state/catalog/syllabus.precomputed';
 import { topics } from '../../state/catalog/syllabusProgress';
 import { useApp } from '../../state/context/appContext';
+import { ActionButton } from '../actions/ActionButton';
 import { CopyLinkButton } from '../learn/CopyLinkButton';
 import { IndexHeading } from '../learn/IndexHeading';
 import { MaterialLink } from '../syllabus/MaterialLink';
@@ -32,6 +33,13 @@ export function TeachPage(): ReactNode {
   return (
     <div className="teach">
       <IndexHeading title={t('teach.title')} intro={t('teach.intro')} />
+      <ActionButton
+        action="answers"
+        className="teach__grade"
+        showLabel
+        variant="outlined"
+        icon={ClipboardCheck}
+      />
       {[HomeworkCard, LabCard].map((LastCard, week) => (
         <section key={week} className="week">
           <h2>
