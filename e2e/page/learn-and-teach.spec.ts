@@ -9,6 +9,7 @@ import { openRun } from '../support/openRun';
 import { setUrlFragment } from '../support/openRunInPlace';
 import { OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PHONE } from '../support/screens';
 
 test('each page has its URL and title, and keeps what it had open', async ({ page }) => {
   const conclave = await openRun(page);
@@ -86,6 +87,31 @@ test(
     await expect(learn.unit('Bully'), 'a second reading keeps it done').toContainText(
       '2 of 6 done',
     );
+  },
+);
+
+test(
+  'a phone resumes a textbook exercise after a reload, and the syllabus after Back',
+  FULL,
+  async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    const conclave = await openRun(page);
+    const learn = await new LearnPage(conclave).open();
+    await learn.openActivity('Consensus', /^Textbook: /);
+    await new OverviewPanel(conclave).showAnswer.waitFor();
+    await page.goBack();
+    await expect(learn.activity(/^Textbook: /)).toBeInViewport();
+
+    await learn.openActivity('Bully', /^Textbook: Bully/);
+    await conclave.button('Next round').click();
+    await expect(conclave.clock).toContainText('1 delay');
+    await conclave.waitForUrlPosition();
+    await page.reload();
+    await expect(conclave.clock).toContainText('1 delay');
+    await new OverviewPanel(conclave).showAnswer.click();
+    await expect(new LessonPage(conclave).nextActivities.first()).toHaveText('Lab: Bully election');
+    await setUrlFragment(page, '#learn');
+    await expect(learn.unit('Bully')).toContainText('1 of 6 done');
   },
 );
 

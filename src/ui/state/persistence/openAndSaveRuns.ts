@@ -18,6 +18,7 @@ import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { readRunHistoryState } from '../../lib/pageUrl';
+import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
 import { seekToStart, skipStartupEvents } from '../player/seekToStart';
@@ -159,10 +160,13 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     } = entry;
     const position = at?.event ?? scenario.view?.at;
     showRun({ scenario, cause: 'open', showsCode }, algorithm, position);
+    const isOwnRun = 'showsCode' in entry;
+    const isExercise = mode.getState().kind === 'exercise' && beside === undefined;
+    if (isOwnRun && isExercise) resumeExercise(ports);
     // A link to a specific event opens paused.
     stores.player.setState({ playing: position === undefined && shouldPlay(scenario) });
     ports.onOpened(historyMode);
-    codec?.showRunOpenedNotices(session, loaded, notes, 'showsCode' in entry);
+    codec?.showRunOpenedNotices(session, loaded, notes, isOwnRun);
     if (answer?.by !== undefined) {
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
     }
@@ -219,6 +223,14 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
       }),
   };
   return runAccess;
+}
+
+/** Restores what a link leaves out: the end of the round, which is between two events, and a phone's panel with the question. */
+function resumeExercise({ session, stores }: RunOpenSaveDependencies): void {
+  const { event, us } = session.playhead;
+  if (event > getStartEvent(session) && session.flights().length > 0)
+    session.advanceTo(getRoundEndUs(getRoundNumber(us)), 0);
+  if (isSmallPage() && !pageStore.getState().present) stores.view.setState({ panel: 'overview' });
 }
 
 /** Returns to the current run, or to the last run saved in this browser. */
