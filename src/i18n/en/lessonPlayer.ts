@@ -49,6 +49,7 @@ export const lessonPlayerTexts = {
   'lesson.still': 'Nothing else will happen until you take an action.',
   'lesson.over':
     'The scene ended before you reached the goal. Undo your last action or restart the scene.',
+  'lesson.notYet': 'Let the run play, and see whether that is enough.',
   'lesson.hint': 'Hint',
 
   'lesson.back': 'Back',

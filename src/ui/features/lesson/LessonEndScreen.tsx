@@ -26,13 +26,6 @@ export function LessonEndScreen({
     <>
       <div className="lesson__body" data-scrolls>
         <Recap activeLesson={activeLesson} />
-        {page === 'learn' ? (
-          <NextActivities after={{ kind: 'lesson', id }} isPrimary />
-        ) : (
-          <Button variant="primary" onPress={() => exitLesson(app)}>
-            {t(`lesson.backTo.${page}`)}
-          </Button>
-        )}
         {activeLesson.instance === null &&
           !isBuiltInLesson(id) &&
           activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
@@ -44,6 +37,13 @@ export function LessonEndScreen({
           {t('lesson.restart')}
         </Button>
       </div>
+      {page === 'learn' ? (
+        <NextActivities after={{ kind: 'lesson', id }} isPrimary />
+      ) : (
+        <Button variant="primary" onPress={() => exitLesson(app)}>
+          {t(`lesson.backTo.${page}`)}
+        </Button>
+      )}
       <footer className="lesson__ways">
         <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
           {t('lesson.back')}
@@ -74,16 +74,16 @@ function Recap({
   const missed = asked.filter(({ at }) => tried[at] !== true);
   return (
     <>
-      {paragraphs.map((text, index) => (
-        <p dir="auto" key={index}>
-          <LessonText text={text} />
-        </p>
-      ))}
       {asked.length > 0 && (
         <p className="lesson__ask">
           {t('lesson.score', { right: asked.length - missed.length, all: asked.length })}
         </p>
       )}
+      {paragraphs.map((text, index) => (
+        <p dir="auto" key={index}>
+          <LessonText text={text} />
+        </p>
+      ))}
       {missed.length > 0 && (
         <div>
           <p id="lesson-missed">{t('lesson.lookAgain')}</p>

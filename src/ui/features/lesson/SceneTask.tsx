@@ -51,9 +51,9 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const [layout, comparison] = [useLessonLayout(), useComparison()];
   const status = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if ((isDone || isOver || met || isHinted) && status.current !== null)
+    if ((isDone || met || isHinted || (isOver && hasStarted)) && status.current !== null)
       scrollLessonTo(status.current);
-  }, [isDone, isOver, met, isHinted]);
+  }, [hasStarted, isDone, isOver, met, isHinted]);
   return (
     <>
       <div className="lesson__task" data-task>
@@ -84,11 +84,12 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
             <LessonText text={solved} />
           </p>
         )}
+        {!isDone && !met && !isOver && hasStarted && <p>{t('lesson.notYet')}</p>}
         {!isDone && met && <p>{t('lesson.tooMany')}</p>}
         {!isDone && !met && isOver && (
           <p>{t(getTaskEndMessageKey(app.session.ended, most === undefined || count < most))}</p>
         )}
-        {isHinted && hint !== undefined && (
+        {isHinted && !isDone && hint !== undefined && (
           <p dir="auto">
             <LessonText text={run.fill(hint)} />
           </p>
