@@ -32,6 +32,7 @@ test('names a stale leader, reports split brain and shows the highlight', async 
     'n1 is the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.';
   await expect(text).toContainText(why);
   await expect(conclave.caption).toContainText(why);
+  await expect(conclave.details).toContainText('No safety violation so far');
 
   const say = 'The partition has healed, but both leaders stay.';
   const scenario: Scenario = {
@@ -40,6 +41,7 @@ test('names a stale leader, reports split brain and shows the highlight', async 
   };
   await openMoment(conclave, await findFirstMatchingMoment(scenario, ({ us }) => us > 2_100_000));
   await expect(text).toContainText('Split brain: n3 and n5 are both leaders');
+  await expect(conclave.details).toContainText('Safety violated: see B1');
   await expect(text).not.toContainText(say);
   await page.keyboard.press('PageDown');
   await expect(text).toContainText('The network heals, and all links are up again.');

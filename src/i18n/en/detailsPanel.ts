@@ -18,7 +18,8 @@ export const detailsPanelTexts = {
   'overview.support_one': 'Recognized by {{known}} of {{count}} node',
   'overview.support_other': 'Recognized by {{known}} of {{count}} nodes',
   'overview.safe': 'No safety violation so far',
-  'overview.unsafe': 'Safety property {{id}} was violated',
+  'overview.unsafe': 'Safety violated: see {{id}} in Checks',
+  'overview.disputed': 'Rival claims, but no violation yet',
   'overview.hadSplitBrain': 'Split brain has occurred',
   'overview.election': 'Election',
   'overview.electionOf': 'Election {{number}} of {{total}}',
@@ -32,6 +33,8 @@ export const detailsPanelTexts = {
   'overview.status': 'Status',
   'overview.inProgress': 'in progress',
   'overview.started': 'Started at',
+  'overview.timesTip':
+    'After a fault, an election counts from the loss of the leader, so it includes the time to notice.',
   'overview.duration': 'Duration',
   'overview.elapsed': 'Time so far',
   'overview.counting': 'Counting messages…',

@@ -125,7 +125,6 @@ export const initialPageTexts = {
   'strip.label.crash': 'crash',
   'strip.label.tear': 'partition',
   'strip.label.fault': 'fault',
-  'strip.label.leader': 'elected',
   'strip.label.mend': 'repair',
   'strip.mark_one': '{{kind}}',
   'strip.mark_other': '{{count}} × {{kind}}',

@@ -34,11 +34,10 @@ export const learnTexts = {
 
   'learn.copy': 'Copy link',
   'learn.copyTip': 'Copy a short link, for a course page or a message',
-  'learn.copied': 'Copied',
   'learn.copy_lesson': 'Copy lesson link',
   'learn.copyOf_lesson': 'Copy lesson link: {{title}}',
   'learn.copyOf': 'Copy link to {{title}}',
-  'learn.copiedOf': 'Copied link to {{title}}',
+  'learn.copiedOf': 'Copied the link to “{{title}}”.',
   'learn.linkOf': 'Link to {{title}}',
   'learn.copyByHand': 'The browser blocked copying. Copy the selected link yourself.',
 } as const;

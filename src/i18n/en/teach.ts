@@ -5,6 +5,7 @@ export const teachTexts = {
   'teach.week': 'Week',
   'teach.lecture': 'Lecture {{id}}, about {{minutes}} min in class',
   'teach.of': '{{action}}: {{title}}',
+  'teach.notesTip': 'Open the lecture here, and its speaker notes in a second window',
   'teach.notes': 'Notes',
   'teach.preview': 'Read through this lecture, with its questions',
   'teach.homework': 'Homework',

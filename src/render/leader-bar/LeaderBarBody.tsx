@@ -24,14 +24,17 @@ export interface LeaderBarRowLayout {
   /** Baseline of the axis labels. */
   readonly axis: number;
   readonly height: number;
+  /** A compact bar has no time axis, and only the leader's name in a band. */
+  readonly isCompact?: true;
 }
 
 export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = {
   band: 20,
-  bandHeight: 16,
+  bandHeight: 22,
   marks: 6,
   axis: 48,
   height: 48,
+  isCompact: true,
 };
 export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = {
   band: 22,
@@ -91,8 +94,8 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
   };
   return (
     <>
-      {picture.gaps.map(({ x, width, ...gap }) => (
-        <g key={`gap ${gap.fromUs}`} data-tip={t('strip.gap', { span: formatDuration(gap) })}>
+      {picture.gaps.map(({ x, width, ...gap }, index) => (
+        <g key={index} data-tip={t('strip.gap', { span: formatDuration(gap) })}>
           <rect
             className="strip__gap"
             x={x}
@@ -103,12 +106,12 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
           />
         </g>
       ))}
-      {picture.bands.map((leaderBand) => {
-        const { node, attempt, x, width, row, rows: shared } = leaderBand;
+      {picture.bands.map((leaderBand, index) => {
+        const { x, width, row, rows: shared } = leaderBand;
         const height = bandHeight / shared;
         const box = { x, y: band + row * height, width, height };
         return (
-          <g key={`${node} ${attempt} ${x} ${row}`} data-tip={formatLeadershipTooltip(leaderBand)}>
+          <g key={index} data-tip={formatLeadershipTooltip(leaderBand)}>
             <rect {...box} className="strip__period" rx={BAND_RADIUS} />
           </g>
         );
@@ -119,9 +122,9 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
           <rect x={x} y={band} width={width} height={bandHeight} fill="url(#strip-pattern-crowd)" />
         </g>
       ))}
-      {picture.lines.map(({ node, x, width, row }) => (
+      {picture.lines.map(({ node, x, width, row }, index) => (
         <rect
-          key={`line ${node} ${x}`}
+          key={index}
           className="strip__belief"
           x={x}
           y={band - 4 * (row + 1)}
@@ -208,7 +211,7 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
           label !== null &&
           shared === 1 && (
             <text key={index} className="strip__name" data-band={index} x={x + 6} y={y}>
-              {said
+              {said && !rows.isCompact
                 ? translateSentence(t, `strip.leads${getTenseSuffix(toUs)}`, { node: label })
                 : label}
             </text>

@@ -265,7 +265,7 @@ describe('key event markers', () => {
   });
 
   it('leaves out what the bar itself shows, and measures the space for labels', () => {
-    const moments = (['crash', 'lost', 'election', 'leader'] as const).map((kind, at) =>
+    const moments = (['crash', 'lost', 'leader', 'mend'] as const).map((kind, at) =>
       createMarker(kind, (1 + at / 2) * SECOND_US),
     );
     expect(
@@ -275,7 +275,7 @@ describe('key event markers', () => {
       ]),
     ).toEqual([
       ['crash', 127],
-      ['leader', 139],
+      ['mend', 139],
     ]);
   });
 

@@ -39,7 +39,6 @@ export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [
   'crash',
   'tear',
   'fault',
-  'leader',
   'mend',
 ];
 

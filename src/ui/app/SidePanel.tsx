@@ -25,12 +25,6 @@ export function SidePanel({ label, children }: Props): ReactNode {
       if (now.panel !== null && now.panel !== before.panel) pageStore.setState({ dialog: null });
     });
   }, [stores]);
-  useEffect(() => {
-    // Subscribers then ask again whether the panel has room, or must become a modal dialog.
-    const notify = (): void => pageStore.setState({});
-    window.addEventListener('resize', notify);
-    return () => window.removeEventListener('resize', notify);
-  }, []);
   const close = (): void => {
     pageStore.setState({ dialog: null });
     if (opener instanceof HTMLElement) opener.focus();

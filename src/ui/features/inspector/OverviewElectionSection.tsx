@@ -73,7 +73,7 @@ function Outcome({ election }: { readonly election: Election }): ReactNode {
     },
   ];
   return (
-    <dl className="overview__facts">
+    <dl className="overview__facts" data-tip={t('overview.timesTip')}>
       {facts.map(({ label, value }) => (
         <div key={label}>
           <dt>{label}</dt>

@@ -72,6 +72,7 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
   ];
   const { leaders, stale } = getLeaderStatus(session);
   const isLeader = (id: NodeId): boolean => leaders.some(({ node }) => node === id);
+  const isStale = (id: NodeId): boolean => stale.some(({ node }) => node === id);
   // In an exercise, "starting" would read as "starts the election".
   const describeBeforeStart = (id: NodeId): string => {
     if (!hasRounds(session)) return t('stage.node.starting');
@@ -83,7 +84,7 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     const key = roles[role]?.word;
     const name = key === undefined ? describeBeforeStart(id) : translate(key);
     if (paused) return t('overview.paused', { role: name });
-    return stale.some(({ node }) => node === id) ? t('overview.staleRole', { role: name }) : name;
+    return isStale(id) ? t('overview.staleRole', { role: name }) : name;
   };
   const select = (id: NodeId): void => {
     toggleNodeSelection(stores, id);
@@ -120,14 +121,22 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
             key={node.id}
             aria-selected={node.id === selected}
             tabIndex={node.id === tabStop ? 0 : -1}
-            data-state={!node.up ? 'down' : isLeader(node.id) ? 'leader' : undefined}
+            data-state={
+              !node.up
+                ? 'down'
+                : isLeader(node.id)
+                  ? 'leader'
+                  : isStale(node.id)
+                    ? 'stale'
+                    : undefined
+            }
             onClick={() => select(node.id)}
             onKeyDown={(event) => handleKey(event, node.id)}
           >
             <th scope="row">{node.id}</th>
             <td>
               {describeRole(node)}
-              {node.up && isLeader(node.id) && <CrownIcon />}
+              {node.up && (isLeader(node.id) || isStale(node.id)) && <CrownIcon />}
             </td>
             {cells.map((cell, column) => (
               <td key={column}>{cell}</td>

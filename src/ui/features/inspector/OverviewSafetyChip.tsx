@@ -5,17 +5,22 @@ import { useTranslation } from 'react-i18next';
 import { findViolatedProperty, hasViolatedSafety } from '../../../session/safetyViolations';
 import { Chip } from '../../components/Chip';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { getLeaderStatus } from './leaderStatus';
 
 export function OverviewSafetyChip(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();
-  if (!hasViolatedSafety(session))
+  if (!hasViolatedSafety(session)) {
+    const { leaders, unconfirmed } = getLeaderStatus(session);
+    if (leaders.length + unconfirmed.length > 1)
+      return <Chip icon={TriangleAlert}>{t('overview.disputed')}</Chip>;
     return (
       <Chip tone="good" icon={Check}>
         {t('overview.safe')}
       </Chip>
     );
+  }
   const id = findViolatedProperty(session);
   return (
     <Chip tone="bad" icon={TriangleAlert}>

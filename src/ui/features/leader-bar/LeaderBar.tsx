@@ -119,7 +119,7 @@ export function LeaderBar(): ReactNode {
           <LeaderBarBandLabels {...drawn} atUs={atUs} />
         </g>
         <LeaderBarEventMarkers {...drawn} atUs={atUs} />
-        <LeaderBarTimeAxis {...drawn} />
+        {!rows.isCompact && <LeaderBarTimeAxis {...drawn} />}
         <SelfDeclaredLeaderLabels {...drawn} knownX={x(session.frontier.us)} headX={x(atUs)} />
         <LoopMarkers
           {...{ spanUs, widthPx }}

@@ -1,5 +1,5 @@
 /** Copies the short link of built-in material. If the browser blocks copying, it shows the link instead. */
-import { Check, Link } from 'lucide-react';
+import { Link } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -10,6 +10,7 @@ import { Button } from '../../components/Button';
 import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';
 import { copyFieldToClipboard } from '../../lib/clipboard';
+import { showNotice } from '../../state/stores/noticeStore';
 
 export function CopyLinkButton({
   kind,
@@ -18,24 +19,25 @@ export function CopyLinkButton({
 }: Material & { readonly title: string }): ReactNode {
   const { t } = useTranslation();
   const field = useRef<CopyFieldElement>(null);
-  const [state, setState] = useState<'idle' | 'copying' | 'copied' | 'blocked'>('idle');
+  const [state, setState] = useState<'idle' | 'copying' | 'blocked'>('idle');
   const copy = async (): Promise<void> => {
     flushSync(() => setState('copying'));
-    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'blocked');
+    const isCopied = await copyFieldToClipboard(field.current);
+    setState(isCopied ? 'idle' : 'blocked');
+    if (isCopied) showNotice({ key: 'learn.copiedOf', values: { title }, tone: 'done', way: null });
   };
-  const isCopied = state === 'copied';
   return (
-    <span className="copy-link" onPointerLeave={() => isCopied && setState('idle')}>
+    <span className="copy-link">
       <Button
-        aria-label={t(isCopied ? 'learn.copiedOf' : 'learn.copyOf', { title, context: kind })}
-        icon={isCopied ? Check : Link}
+        aria-label={t('learn.copyOf', { title, context: kind })}
+        icon={Link}
         iconSize={16}
         tip={t('learn.copyTip')}
         onPress={() => void copy()}
       >
-        {t(isCopied ? 'learn.copied' : 'learn.copy', { context: kind })}
+        {t('learn.copy', { context: kind })}
       </Button>
-      {(state === 'copying' || state === 'blocked') && (
+      {state !== 'idle' && (
         <CopyField
           ref={field}
           isHidden={state === 'copying'}
@@ -43,10 +45,7 @@ export function CopyLinkButton({
           value={window.location.href.split(/[?#]/, 1)[0] + formatShortLink(kind, id)}
         />
       )}
-      <span role="status" className={state === 'blocked' ? undefined : 'visually-hidden'}>
-        {isCopied && t('notice.copied')}
-        {state === 'blocked' && t('learn.copyByHand')}
-      </span>
+      {state === 'blocked' && <span role="alert">{t('learn.copyByHand')}</span>}
     </span>
   );
 }

@@ -88,7 +88,7 @@ export function LeaderBarLegend(): ReactNode {
   const isOnBar = ([kind]: (typeof marks)[number]): boolean => LEADER_BAR_SYMBOLS.includes(kind);
   const count = (
     <g key="count" transform="translate(12 10)">
-      <KeyEventIcon look={EVENT_SYMBOL_STYLES.leader} x={0} />
+      <KeyEventIcon look={EVENT_SYMBOL_STYLES.crash} x={0} />
       <text className="strip__count" x={8} y={5}>
         ×3
       </text>

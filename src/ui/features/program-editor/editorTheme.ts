@@ -20,7 +20,7 @@ const theme = EditorView.theme({
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
   '.cm-content': { caretColor: 'var(--ink)' },
   '.cm-gutters': { border: 'none', color: 'var(--muted)', backgroundColor: 'var(--surface)' },
-  '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 1.5em' },
+  '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.9em 0 1em' },
   '.cm-line': {
     borderLeft: '3px solid transparent',
     paddingLeft: 'calc(6px + var(--hang))',

@@ -117,7 +117,7 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
       </Button>
       <Button
         className="plan-card__notes"
-        tip={t('key.notes')}
+        tip={t('teach.notesTip')}
         aria-label={t('teach.of', { action: t('teach.notes'), title })}
         onPress={() => void open(() => modes.openSpeakerNotes(app))}
       >

@@ -1,5 +1,5 @@
 /** Decides whether the open dialog is shown as a panel beside the cluster. */
-import { useStore } from 'zustand';
+import { useSyncExternalStore } from 'react';
 import { isSmallPage } from '../../lib/pageWidth';
 import { isPlainMode } from '../modes/modeTransitions';
 import type { DialogId } from '../stores/globalUiStore';
@@ -19,7 +19,16 @@ export function isSidePanelOpen({ mode, stores }: App): boolean {
   );
 }
 
+function subscribe(onChange: () => void): () => void {
+  const unsubscribe = pageStore.subscribe(onChange);
+  window.addEventListener('resize', onChange);
+  return () => {
+    unsubscribe();
+    window.removeEventListener('resize', onChange);
+  };
+}
+
 export function useIsSidePanelOpen(): boolean {
   const app = useApp();
-  return useStore(pageStore, () => isSidePanelOpen(app));
+  return useSyncExternalStore(subscribe, () => isSidePanelOpen(app));
 }
