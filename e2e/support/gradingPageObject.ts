@@ -76,7 +76,7 @@ export class GradingPage {
   }
 
   openAnswers(content: Buffer): Promise<void> {
-    return this.chooseFile('Open file', 'class.csv', content);
+    return this.chooseFile('Open answers file', 'class.csv', content);
   }
 
   openRoster(content: Buffer): Promise<void> {
