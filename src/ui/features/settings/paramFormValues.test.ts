@@ -7,6 +7,7 @@ import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import {
+  deselectRemovedNodes,
   paramValueToDraft,
   migrateParamDraftsToVariant,
   paramValuesToDrafts,
@@ -144,5 +145,13 @@ describe('every algorithm and variant', () => {
         }
       }
     }
+  });
+});
+
+it('deselects a node that has left the cluster', () => {
+  const specs = [spec({ shape: 'choiceOrNodes', default: 'all' })];
+  const drafts = paramValuesToDrafts(specs, { x: ['n1', 'n5'] });
+  expect(paramDraftsToValues(specs, deselectRemovedNodes(drafts, ['n1', 'n2']))).toEqual({
+    x: ['n1'],
   });
 });

@@ -4,6 +4,7 @@
  */
 import type { Json, NodeId, ParamSpec } from '../../../engine/protocol';
 import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parseTypedNumber';
+import { mapValues } from '../../../lib/mapValues';
 
 export type ParamValues = { readonly [name: string]: Json };
 
@@ -161,4 +162,12 @@ export function toScenarioParams(
     ...(variant !== null && variant !== variants[0] && { variant }),
     ...getChangedParams(specs, defaults, values),
   };
+}
+
+/** A node that has left the cluster has no checkbox, so the user could not deselect it. */
+export function deselectRemovedNodes(drafts: ParamDrafts, ids: readonly NodeId[]): ParamDrafts {
+  return mapValues(drafts, (draft) => ({
+    ...draft,
+    nodes: draft.nodes.filter((id) => ids.includes(id)),
+  }));
 }

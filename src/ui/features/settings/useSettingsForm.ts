@@ -7,7 +7,7 @@ import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import type { ProgramLoadOptions } from '../../../scenario/programPolicy';
 import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { Algorithm, TopologyKind, Workload } from '../../../engine/protocol';
+import type { Algorithm, NodeId, TopologyKind, Workload } from '../../../engine/protocol';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import type { WorkloadRegistryEntry } from '../../../workloads/registry';
@@ -15,6 +15,7 @@ import { workloadRegistry } from '../../../workloads/registry';
 import { useApp } from '../../state/context/appContext';
 import type { ParamDrafts } from './paramFormValues';
 import {
+  deselectRemovedNodes,
   migrateParamDraftsToVariant,
   paramValuesToDrafts,
   isSameParamValue,
@@ -26,6 +27,7 @@ import type { RunSetupFormFields } from './runSetupFormFields';
 import { scenarioToRunSetupFields, parseRunSetupFields } from './runSetupFormFields';
 import type { SettingsFormSpec } from './timerSwitches';
 import { clearUngivenTimeouts, getSettingsFormSpec } from './timerSwitches';
+import { mapValues } from '../../../lib/mapValues';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 
@@ -127,16 +129,20 @@ export interface SettingsFormModel {
   readonly plan: SettingsChangePlan;
 }
 
-/** Edits outlast a change of the seed or of the nodes, so the clocks are those of the current nodes. */
+/** Edits outlast a change of the seed or of the nodes, so they are limited to the current nodes. */
 function applyEdits(
   initial: SettingsFormState,
   edits: Partial<SettingsFormState>,
+  ids: readonly NodeId[],
 ): SettingsFormState {
-  const { fields = initial.fields } = edits;
-  const clocks = Object.entries(initial.fields.clocks).map(
-    ([id, text]) => [id, fields.clocks[id] ?? text] as const,
-  );
-  return { ...initial, ...edits, fields: { ...fields, clocks: Object.fromEntries(clocks) } };
+  const { drafts, workloadDrafts, fields, ...others } = { ...initial, ...edits };
+  const clocks = mapValues(initial.fields.clocks, (text, id) => fields.clocks[id] ?? text);
+  return {
+    ...others,
+    drafts: deselectRemovedNodes(drafts, ids),
+    workloadDrafts: mapValues(workloadDrafts, (one) => deselectRemovedNodes(one, ids)),
+    fields: { ...fields, clocks },
+  };
 }
 
 export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
@@ -145,7 +151,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const { scenario } = session;
   const before = useInitialFormState(options);
   const [edits, setEdits] = useState<Partial<SettingsFormState>>({});
-  const state = applyEdits(before.state, edits);
+  const state = applyEdits(before.state, edits, session.world.ids);
   const { variant, drafts, fields, workloadDrafts } = state;
   const face = getSettingsFormSpec(baseAlgorithm, variant, scenario.timing);
   const setup = parseRunSetupFields(fields, scenario.clocks);
