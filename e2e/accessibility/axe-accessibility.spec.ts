@@ -258,7 +258,7 @@ test('the lesson editor has no violations', FULL, async ({ page }) => {
   await editor.editCondition(1);
   await expectNoAxeViolations(page, 'its question');
   await editor.saveAndShare.click();
-  await expect(editor.contents).toContainText('1 scene');
+  await expect(editor.backToScenes).toBeVisible();
   await expectNoAxeViolations(page, 'save and share');
 });
 

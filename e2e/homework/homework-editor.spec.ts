@@ -106,8 +106,8 @@ test(
       await next.click();
     }
     await expect(editor.panel).toContainText('Total: 1 point.');
-    await expect(editor.draft('Untitled homework')).toBeVisible();
     const file = await editor.saveFile();
+    expect(JSON.parse(file.text)).toMatchObject({ title: 'Untitled homework' });
     await dropFile(page, JSON.parse(file.text));
     await homework.print.click();
     await expect(conclave.dialog).toContainText('30 sheets are ready, on 30 pages.');

@@ -67,11 +67,6 @@ export class HomeworkEditorPage {
     await new CommandPalettePage(this.conclave).run('Create homework or exam');
   }
 
-  /** Finds a homework in the list of this browser's drafts. */
-  draft(title: string): Locator {
-    return this.button(new RegExp(`^${title}`));
-  }
-
   /** Finds a question that the editor suggests for the run. */
   suggestion(text: string): Locator {
     return this.button(text);

@@ -22,8 +22,6 @@ export class LessonEditorPage {
   readonly setEnd: Locator;
   readonly preview: Locator;
   readonly saveAndShare: Locator;
-  /** The list of what the lesson contains, under "Save and share". */
-  readonly contents: Locator;
   readonly backToScenes: Locator;
   /** The button in the notification that a scene was added. */
   readonly showLesson: Locator;
@@ -44,7 +42,6 @@ export class LessonEditorPage {
     this.setEnd = panel.getByRole('button', { name: 'Set end' });
     this.preview = panel.getByRole('button', { name: 'Preview' });
     this.saveAndShare = panel.getByRole('button', { name: 'Save and share' });
-    this.contents = panel.getByRole('list');
     this.backToScenes = panel.getByRole('button', { name: 'Back to scenes' });
     this.showLesson = page.getByRole('button', { name: 'Show lesson' });
   }

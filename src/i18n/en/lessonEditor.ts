@@ -12,7 +12,6 @@ export const lessonEditorTexts = {
     'Your lesson cannot be stored in this browser. Save it as a file before you close the page.',
   'writing.noFile':
     'This version is stored only in your browser, which may delete it (Safari does so after a week without a visit). Use “Save and share” to save it as a file.',
-  'writing.notDownloaded': 'not saved as a file',
   'writing.takenOver':
     'This lesson was changed in another tab. You are now viewing the new version.',
   'writing.apart':
@@ -99,17 +98,8 @@ export const lessonEditorTexts = {
   'writing.withNotes': 'Include speaker notes',
   'writing.opened': 'Anyone who opens the link or file can take the lesson at their own pace.',
   'writing.others': 'Your lessons and homework',
-  'writing.new': 'New lesson',
-  'writing.open': 'Open a file',
-  'writing.scenesOf_one': '{{count}} scene',
-  'writing.scenesOf_other': '{{count}} scenes',
-  'writing.throwAway': 'Delete “{{title}}”',
   'writing.thrownAway': '“{{title}}” was deleted.',
   'writing.bringBack': 'Restore',
-  'writing.damaged_one':
-    '{{count}} lesson on this device could not be read and was left unchanged.',
-  'writing.damaged_other':
-    '{{count}} lessons on this device could not be read and were left unchanged.',
 
   'writing.untitledHomework': 'Untitled homework',
   'writing.newHomework': 'New homework',
@@ -232,8 +222,6 @@ export const lessonEditorTexts = {
   'writing.sameRun_homework': 'Same run as question {{number}}',
   'writing.noPool_homework': 'None: everyone gets this question',
   'writing.fixOtherScene_homework': 'To see variants, fix the problem in the other question first.',
-  'writing.scenesOf_homework_one': '{{count}} question',
-  'writing.scenesOf_homework_other': '{{count}} questions',
 
   'ready.yes': 'Yes',
   'ready.no': 'No',

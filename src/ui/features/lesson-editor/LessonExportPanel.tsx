@@ -1,8 +1,5 @@
-/**
- * Exports the draft lesson as a file or share link, and lists the other lessons stored on this
- * device.
- */
-import { ArrowLeft, Plus } from 'lucide-react';
+/** Exports the draft lesson as a file or share link. */
+import { Library, ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
@@ -12,21 +9,18 @@ import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText, toFileName } from '../../lib/download';
 import { markOwnHomework } from '../../state/stores/ownHomework';
 import { Button } from '../../components/Button';
-import { FileButton } from '../../components/FileInput';
 import { Checkbox } from '../../components/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
 import { useDraftCheck } from './checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
-import { createHomeworkDraft } from './lessonDraft';
 import { LessonTextField } from './LessonTextField';
 import { ProblemList } from './ProblemList';
 import { getQuestionNumber, sumPoints } from './sceneGroupEdits';
 import { draftStore, updateDraftTitle } from './draftStoreInstance';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
-import { openLessonFileInEditor } from './openLessonFile';
-import { DraftLessonList } from './DraftLessonList';
 import { useEditorTexts } from './useEditorTexts';
+import { useApp } from '../../state/context/appContext';
 
 function saveLesson(lesson: Lesson): void {
   downloadText(`${toFileName(lesson.title)}.json`, JSON.stringify(lesson, null, 2));
@@ -42,6 +36,7 @@ function setHomeworkMode(isOn: boolean): void {
 
 export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): ReactNode {
   const { t } = useEditorTexts();
+  const { modes } = useApp();
   const draft = useStore(draftStore.store, (state) => state.draft);
   const check = useDraftCheck();
   const isHomework = draft.mode === 'homework';
@@ -112,39 +107,9 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
       {hasVariants({ v: 1, ...draft }) && (
         <p className="callout writing__caution">{t('writing.changeWarning')}</p>
       )}
-      <section className="stack stack--loose writing__others">
-        <h2 className="writing__heading">{t('writing.others')}</h2>
-        <DraftLessonList onOpened={onBack} />
-        <div className="row">
-          <Button
-            variant="outlined"
-            icon={Plus}
-            onPress={() => {
-              draftStore.begin();
-              onBack();
-            }}
-          >
-            {t('writing.new')}
-          </Button>
-          <Button
-            variant="outlined"
-            icon={Plus}
-            onPress={() => {
-              draftStore.begin(createHomeworkDraft());
-              onBack();
-            }}
-          >
-            {t('writing.newHomework')}
-          </Button>
-          <FileButton
-            label={t('writing.open')}
-            accept=".json,application/json"
-            onChoose={([file]) =>
-              void openLessonFileInEditor(file).then((isOpen) => isOpen && onBack())
-            }
-          />
-        </div>
-      </section>
+      <Button icon={Library} onPress={() => void modes.showPage('teach')}>
+        {t('writing.others')}
+      </Button>
     </div>
   );
 }
