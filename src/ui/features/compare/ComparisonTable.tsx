@@ -20,6 +20,7 @@ import {
   getWorstCaseDetectionMs,
   isExerciseComparison,
 } from './comparisonMetrics';
+import '../../components/table.css';
 
 export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t, i18n } = useTranslation();
@@ -33,7 +34,7 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
   const detectionMs = isExercise ? null : runs.map(getWorstCaseDetectionMs);
   const since = formatTime(ledUs, i18n.language);
   return (
-    <table className="compare-table">
+    <table className="table table--compact compare-table">
       <caption className="visually-hidden">
         {isExercise ? t('compare.exercise.figures') : t('compare.figures', { since })}
       </caption>

@@ -19,6 +19,7 @@ import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 import { Select } from '../../components/Select';
+import { Table } from '../../components/Table';
 import { ExportButton } from '../notices/ExportButton';
 import { downloadText } from '../../lib/download';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
@@ -35,11 +36,10 @@ import { experimentStore, hasSeveralClusters } from './experimentStore';
 import { ExperimentForm } from './ExperimentForm';
 import { FormulaResults } from './FormulaResults';
 import { PropertyResults } from './PropertyResults';
-import { PercentileCells, PercentileHeaders } from './PercentileColumns';
+import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import type { ExperimentCluster } from './planExperiment';
 import { useClusters } from './useClusters';
 import { useMetricNameFormatter } from './useMetricFormatters';
-import '../../components/table.css';
 import '../../../styles/batchRuns.css';
 
 registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
@@ -258,26 +258,20 @@ interface SummaryRow {
 function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNode {
   const { t } = useTranslation();
   const hasCensored = lines.some(({ metric, report }) => metric.measure(report).neverRecovered > 0);
+  const subject = t(lines[0]?.metric === lines[1]?.metric ? 'batch.cluster' : 'batch.what');
   return (
-    <table className="table batch__table">
-      <caption>{t('batch.table')}</caption>
-      <thead>
-        <tr>
-          <th scope="col">
-            {t(lines[0]?.metric === lines[1]?.metric ? 'batch.cluster' : 'batch.what')}
-          </th>
-          <PercentileHeaders hasCensored={hasCensored} />
+    <Table
+      className="batch__table"
+      caption={t('batch.table')}
+      columns={[subject, ...listPercentileHeaders(t, hasCensored)]}
+    >
+      {lines.map(({ name, metric, report }) => (
+        <tr key={name}>
+          <th scope="row">{name}</th>
+          <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
         </tr>
-      </thead>
-      <tbody>
-        {lines.map(({ name, metric, report }) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   );
 }
 

@@ -13,6 +13,7 @@ import { ChartExportButtons } from './ChartExportButtons';
 import type { ClusterFormulas } from './experimentStore';
 import { experimentStore } from './experimentStore';
 import { FormulaChart } from './FormulaChart';
+import { Table } from '../../components/Table';
 
 /** Formulas share a chart only if they count the same messages. */
 function formatHeading(t: TFunction, { starters, types }: FormulaSeries): string {
@@ -59,31 +60,19 @@ function FormulaTable({ series }: { readonly series: FormulaSeries }): ReactNode
   const hasGraph = series.topology !== undefined;
   const headers = ['n', ...(hasGraph ? ['m', 'D'] : []), series.text, t('batch.formulas.measured')];
   return (
-    <table className="table batch__table">
-      <caption>{t(`batch.formulas.${series.case}`)}</caption>
-      <thead>
-        <tr>
-          {headers.map((header, at) => (
-            <th key={at} scope="col">
-              {header}
-            </th>
-          ))}
+    <Table className="batch__table" caption={t(`batch.formulas.${series.case}`)} columns={headers}>
+      {series.points.map(({ n, m, diameter, expected, measured: { min, mean, max } }) => (
+        <tr key={n}>
+          <th scope="row">{n}</th>
+          {hasGraph && <td>{format(m)}</td>}
+          {hasGraph && <td>{format(diameter)}</td>}
+          <td>{format(expected)}</td>
+          <td className="batch__count-cell">
+            {format(mean)} {min < max && `(${format(min)}–${format(max)})`}
+          </td>
         </tr>
-      </thead>
-      <tbody>
-        {series.points.map(({ n, m, diameter, expected, measured: { min, mean, max } }) => (
-          <tr key={n}>
-            <th scope="row">{n}</th>
-            {hasGraph && <td>{format(m)}</td>}
-            {hasGraph && <td>{format(diameter)}</td>}
-            <td>{format(expected)}</td>
-            <td className="batch__count-cell">
-              {format(mean)} {min < max && `(${format(min)}–${format(max)})`}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The percentile columns shared by the summary table and the sweep table. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TFunction } from 'i18next';
 import type { BatchStatisticsReport } from '../../../lab/statistics';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ExperimentMetric } from './experimentMetrics';
@@ -10,17 +11,9 @@ import { useMetricValueFormatter } from './useMetricFormatters';
 const STATISTICS = ['p50', 'p95', 'max'] as const;
 
 /** `hasCensored` adds a column that counts the runs that never recovered. */
-export function PercentileHeaders({ hasCensored }: { readonly hasCensored: boolean }): ReactNode {
-  const { t } = useTranslation();
-  return (
-    <>
-      {STATISTICS.map((name) => (
-        <th key={name} scope="col">
-          {t(`batch.${name}`)}
-        </th>
-      ))}
-      {hasCensored && <th scope="col">{t('batch.never.column')}</th>}
-    </>
+export function listPercentileHeaders(t: TFunction, hasCensored: boolean): readonly string[] {
+  return [...STATISTICS, ...(hasCensored ? ['never.column'] : [])].map((name) =>
+    t(`batch.${name}`),
   );
 }
 

@@ -7,6 +7,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
+import { Table } from '../../components/Table';
 import type { ExperimentResultGroup } from './experimentStore';
 import { hasSeveralClusters } from './experimentStore';
 import { formatSweepValue } from './experimentLabels';
@@ -45,27 +46,25 @@ function InconclusiveTable({ points }: Pick<Props, 'points'>): ReactNode {
   );
   if (rows.length === 0) return null;
   return (
-    <table className="table batch__table batch__table--promises">
-      <caption>{t('batch.inconclusive')}</caption>
-      <thead>
-        <tr>
-          {points.length > 1 && <th scope="col">{t('batch.promises.where')}</th>}
-          <th scope="col">{t('batch.promises.what')}</th>
-          <th scope="col">{t('batch.runs')}</th>
-          <th scope="col">{t('batch.inconclusive.why')}</th>
+    <Table
+      className="batch__table batch__table--promises"
+      caption={t('batch.inconclusive')}
+      columns={[
+        points.length > 1 && t('batch.promises.where'),
+        t('batch.promises.what'),
+        t('batch.runs'),
+        t('batch.inconclusive.why'),
+      ]}
+    >
+      {rows.map(({ where, id, claim, runs, why }) => (
+        <tr key={`${where} ${id}`}>
+          {points.length > 1 && <td>{where}</td>}
+          <th scope="row">{claim}</th>
+          <td>{t('batch.promises.count', { count: runs })}</td>
+          <td>{why}</td>
         </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ where, id, claim, runs, why }) => (
-          <tr key={`${where} ${id}`}>
-            {points.length > 1 && <td>{where}</td>}
-            <th scope="row">{claim}</th>
-            <td>{t('batch.promises.count', { count: runs })}</td>
-            <td>{why}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   );
 }
 
@@ -82,42 +81,40 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
   }
   const isSinglePoint = points.length === 1;
   return (
-    <table className="table batch__table batch__table--promises">
-      <caption>{t('batch.promises')}</caption>
-      <thead>
-        <tr>
-          {!isSinglePoint && <th scope="col">{t('batch.promises.where')}</th>}
-          <th scope="col">{t('batch.promises.what')}</th>
-          <th scope="col">{t('batch.promises.broken')}</th>
-          <th scope="col">{t('batch.promises.here')}</th>
-          <th scope="col">{t('batch.promises.run')}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ point, claim }) => {
-          const row = point.report.perRun.find(({ seed }) => seed === claim.firstSeed);
-          const where = formatPlace(t, point, points);
-          return (
-            <tr key={`${where} ${claim.id}`}>
-              {!isSinglePoint && <td>{where}</td>}
-              <th scope="row">{claim.claim}</th>
-              <td>{t('batch.promises.count', { count: claim.broken })}</td>
-              <td>
-                {t(claim.bugs + claim.stalled > 0 ? 'batch.promises.yes' : 'batch.promises.no', {
-                  why: claim.unmet,
-                })}
-              </td>
-              <td>
-                {row !== undefined && (
-                  <Button variant="outlined" onPress={() => onOpen(point, row)}>
-                    {t('batch.promises.open', { seed: row.seed })}
-                  </Button>
-                )}
-              </td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
+    <Table
+      className="batch__table batch__table--promises"
+      caption={t('batch.promises')}
+      columns={[
+        !isSinglePoint && t('batch.promises.where'),
+        t('batch.promises.what'),
+        t('batch.promises.broken'),
+        t('batch.promises.here'),
+        t('batch.promises.run'),
+      ]}
+    >
+      {rows.map(({ point, claim }) => {
+        const row = point.report.perRun.find(({ seed }) => seed === claim.firstSeed);
+        const where = formatPlace(t, point, points);
+        return (
+          <tr key={`${where} ${claim.id}`}>
+            {!isSinglePoint && <td>{where}</td>}
+            <th scope="row">{claim.claim}</th>
+            <td>{t('batch.promises.count', { count: claim.broken })}</td>
+            <td>
+              {t(claim.bugs + claim.stalled > 0 ? 'batch.promises.yes' : 'batch.promises.no', {
+                why: claim.unmet,
+              })}
+            </td>
+            <td>
+              {row !== undefined && (
+                <Button variant="outlined" onPress={() => onOpen(point, row)}>
+                  {t('batch.promises.open', { seed: row.seed })}
+                </Button>
+              )}
+            </td>
+          </tr>
+        );
+      })}
+    </Table>
   );
 }

@@ -13,7 +13,7 @@ import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import type { ExperimentResultGroup } from './experimentStore';
-import { PercentileCells, PercentileHeaders } from './PercentileColumns';
+import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import { SeriesLegend, getLegendHeightPx, getSeriesStyle } from './SeriesLegend';
 import { layOutSweepAxis } from './sweepAxisLayout';
 import {
@@ -22,6 +22,7 @@ import {
   useMetricNameFormatter,
 } from './useMetricFormatters';
 import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
+import { Table } from '../../components/Table';
 
 const HEIGHT_PX = 230;
 const AXIS_PX = 44;
@@ -94,6 +95,11 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
       ? ''
       : `${toSvgPath([...below, ...trace(reports, high).toReversed()])}Z`;
   };
+  const columns = [
+    sweepLabel,
+    ...listPercentileHeaders(t, hasCensored),
+    curve !== undefined && t('batch.published'),
+  ];
   const legendPx = isComparison ? getLegendHeightPx(lines.length) : 0;
   const label = t('batch.bands', { figure: getMetricName(metric), over: sweepLabel });
   return (
@@ -184,30 +190,20 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
         {t(isComparison ? 'batch.bands.compared' : 'batch.bands.how')} {curve?.description}
       </p>
       {lines.map(({ name, reports }) => (
-        <table key={name} className="table batch__table">
-          {isComparison && <caption>{name}</caption>}
-          <thead>
-            <tr>
-              <th scope="col">{sweepLabel}</th>
-              <PercentileHeaders hasCensored={hasCensored} />
-              {curve && <th scope="col">{t('batch.published')}</th>}
-            </tr>
-          </thead>
-          <tbody>
-            {xTicks.map((tick, at) => {
-              const [report, expected = null] = [reports[at], published[at]];
-              return (
-                report && (
-                  <tr key={tick.label}>
-                    <th scope="row">{tick.label}</th>
-                    <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
-                    {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
-                  </tr>
-                )
-              );
-            })}
-          </tbody>
-        </table>
+        <Table key={name} className="batch__table" caption={isComparison && name} columns={columns}>
+          {xTicks.map((tick, at) => {
+            const [report, expected = null] = [reports[at], published[at]];
+            return (
+              report && (
+                <tr key={tick.label}>
+                  <th scope="row">{tick.label}</th>
+                  <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
+                  {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
+                </tr>
+              )
+            );
+          })}
+        </Table>
       ))}
     </div>
   );

@@ -16,12 +16,12 @@ import { useApp } from '../../state/context/appContext';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { CopyField, useCopyField } from '../../components/CopyField';
+import { Table } from '../../components/Table';
 import { ExportButton } from '../notices/ExportButton';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
 import type { GradingResult } from './gradingStore';
 import { getRunLanguage } from '../../../i18n/timeUnit';
-import '../../components/table.css';
 
 /** Opens an answer's run, with a notice that leads back to the table. */
 async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string): Promise<void> {
@@ -40,21 +40,14 @@ export function GradedAnswersTable({
   const { t } = useTranslation();
   return (
     <>
-      <table className="table answers__table">
-        <thead>
-          <tr>
-            <th scope="col">{t('answers.who')}</th>
-            <th scope="col">{t('answers.result')}</th>
-            <th scope="col">{t('answers.when')}</th>
-            <th scope="col">{t('answers.acts')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {answers.map((answer, index) => (
-            <Row key={index} answer={answer} />
-          ))}
-        </tbody>
-      </table>
+      <Table
+        className="answers__table"
+        columns={[t('answers.who'), t('answers.result'), t('answers.when'), t('answers.acts')]}
+      >
+        {answers.map((answer, index) => (
+          <Row key={index} answer={answer} />
+        ))}
+      </Table>
       <ExportButtons answers={answers} />
     </>
   );

@@ -8,6 +8,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { SubmittedAnswer } from '../../../lessons/homework/submission';
 import { decodeSubmission } from '../../../lessons/homework/submission';
 import { Button } from '../../components/Button';
+import { Table } from '../../components/Table';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
@@ -15,7 +16,6 @@ import { receiptStore } from '../../state/stores/receiptStore';
 import { homeworkGradingStore, setHomeworkInputs } from '../grading/homeworkGradingStore';
 import { describeResponse } from './describeResponse';
 import './homework.css';
-import '../../components/table.css';
 
 registerUiTranslations({ ...lessonPlayerTexts, ...homeworkPlayerTexts });
 
@@ -65,22 +65,14 @@ export function ReceiptDialog(): ReactNode {
         ))}
       </dl>
       <p>{t('receipt.note')}</p>
-      <table className="table">
-        <thead>
-          <tr>
-            <th scope="col">{t('student.question')}</th>
-            <th scope="col">{t('student.answer')}</th>
+      <Table columns={[t('student.question'), t('student.answer')]}>
+        {answers.map((answer, index) => (
+          <tr key={index}>
+            <td dir="auto">{answer.questionId}</td>
+            <td dir="auto">{describe(answer)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {answers.map((answer, index) => (
-            <tr key={index}>
-              <td dir="auto">{answer.questionId}</td>
-              <td dir="auto">{describe(answer)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       {canGrade && (
         <Button variant="outlined" onPress={() => openInGrading(text)}>
           {t('receipt.grade')}

@@ -9,6 +9,7 @@ import type { RunView } from '../../../session/types';
 import { Button } from '../../components/Button';
 import { getLeaderStatus } from './leaderStatus';
 import { getTermTintStyle } from '../../lib/termTint';
+import '../../components/table.css';
 
 /** Figure 7 of the Raft paper has 12 columns. */
 const MAX_COLUMNS = 12;
@@ -66,7 +67,7 @@ export function LogGridTable({
   const range = t('logs.window', { first, last, total: lastIndex });
   return (
     <>
-      <table className="logs__grid" aria-label={t(`logs.table.${unit}`)}>
+      <table className="table table--compact logs__grid" aria-label={t(`logs.table.${unit}`)}>
         <thead>
           <tr>
             <th scope="col" style={{ width: `calc(2.875rem + ${getExtraNameWidth(grid)}ch)` }}>

@@ -15,6 +15,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LogRow } from '../../../session/logGrid';
 import { useApp } from '../../state/context/appContext';
 import { Select } from '../../components/Select';
+import { Table } from '../../components/Table';
 
 /** Returns the predictor once it has loaded. A failure to load goes to the error boundary. */
 export function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredictor | null {
@@ -86,30 +87,26 @@ export function VotePredictionTable({ rows, earlier }: Props): ReactNode {
       </div>
       {session.scenario.bug !== undefined && <p>{t('votes.ignoresBug')}</p>}
       <p className="muted">{earlier?.premise ?? format(premise)}</p>
-      <p className="votes__total" data-wins={canWin || undefined}>
+      <p className="callout votes__total" data-wins={canWin || undefined}>
         {t('votes.total', { count: granted, needed })} <b>{format(outcome)}</b>
       </p>
-      <table className="votes__table" aria-label={t('votes.table', { candidate })}>
-        <thead className="visually-hidden">
-          <tr>
-            <th scope="col">{t('votes.server')}</th>
-            <th scope="col">{t('votes.vote')}</th>
-            <th scope="col">{t('votes.reason')}</th>
+      <Table
+        className="table--compact votes__table"
+        aria-label={t('votes.table', { candidate })}
+        columns={[t('votes.server'), t('votes.vote'), t('votes.reason')]}
+        hideHeaders
+      >
+        {votes.map(({ node, isGranted, reason }) => (
+          <tr key={node}>
+            <th scope="row">{node}</th>
+            <td data-granted={isGranted}>
+              {isGranted ? <Check size={14} aria-hidden /> : <X size={14} aria-hidden />}
+              {t(isGranted ? 'votes.yes' : 'votes.no')}
+            </td>
+            <td>{format(reason)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {votes.map(({ node, isGranted, reason }) => (
-            <tr key={node}>
-              <th scope="row">{node}</th>
-              <td data-granted={isGranted}>
-                {isGranted ? <Check size={14} aria-hidden /> : <X size={14} aria-hidden />}
-                {t(isGranted ? 'votes.yes' : 'votes.no')}
-              </td>
-              <td>{format(reason)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getTemplateSignature } from './checkDraft';
 import { ProblemList } from './ProblemList';
 import { useAsyncValue } from '../../lib/useAsyncValue';
+import { Table } from '../../components/Table';
 
 const SAMPLE_SIZE = 100;
 const MAX_ROWS = 5;
@@ -48,35 +49,31 @@ export function AnswerSpreadTable({ scene }: { readonly scene: LoadedLessonScene
   const rows = rest.length === 0 ? answers : [...answers.slice(0, MAX_ROWS), others];
   const toPercent = (count: number): number => Math.round((100 * count) / instances);
   const [top] = answers;
+  const repeats =
+    distinctInstances < instances
+      ? t('writing.repeatedVariants', { count: distinctInstances })
+      : '';
   return (
     <>
-      <table className="writing__spread">
-        <caption>
-          {t('writing.spread', { count: answers.length, instances })}{' '}
-          {distinctInstances < instances &&
-            t('writing.repeatedVariants', { count: distinctInstances })}
-        </caption>
-        <thead className="visually-hidden">
-          <tr>
-            <th scope="col">{t('writing.spreadAnswer')}</th>
-            <th scope="col">{t('writing.spreadShare')}</th>
+      <Table
+        className="table--compact writing__spread"
+        caption={`${t('writing.spread', { count: answers.length, instances })} ${repeats}`}
+        columns={[t('writing.spreadAnswer'), t('writing.spreadShare')]}
+        hideHeaders
+      >
+        {rows.map((row, at) => (
+          <tr key={at}>
+            <th scope="row">{row.answer}</th>
+            <td>
+              <span
+                data-others={row === others}
+                style={{ width: `${0.7 * toPercent(row.count)}%` }}
+              />
+              {toPercent(row.count)}%
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {rows.map((row, at) => (
-            <tr key={at}>
-              <th scope="row">{row.answer}</th>
-              <td>
-                <span
-                  data-others={row === others}
-                  style={{ width: `${0.7 * toPercent(row.count)}%` }}
-                />
-                {toPercent(row.count)}%
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       {top !== undefined && hasDominantAnswer(spread.value) && (
         <p className="note error-text strong writing__wrong">
           {t('writing.dominant', { answer: top.answer, percent: toPercent(top.count) })}
