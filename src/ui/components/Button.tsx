@@ -7,7 +7,7 @@ import type { ReactNode, Ref } from 'react';
 import type { Shortcut } from '../lib/keyboardShortcuts';
 
 /** A screen has at most one `primary` button. */
-export type ButtonVariant = 'quiet' | 'outlined' | 'primary';
+export type ButtonVariant = 'quiet' | 'outlined' | 'primary' | 'link';
 
 export interface ButtonProps {
   /** The tooltip, and the accessible name of an icon-only button. */
@@ -41,7 +41,10 @@ export interface ButtonProps {
   readonly submits?: boolean;
   /** The ID of the form to submit, if the button is outside it. */
   readonly form?: string;
-  /** A longer name for screen readers. It must contain the visible text. */
+  /**
+   * A longer name for screen readers. It must contain the visible text. If a layout may hide the
+   * text, pass `label`, which then always has a tooltip.
+   */
   readonly 'aria-label'?: string;
 }
 
@@ -79,7 +82,7 @@ export function Button(props: ButtonProps | TextButtonProps): ReactNode {
         'aria-disabled': true,
         'aria-description': disabledReason,
       })}
-      {...((icon || tooltip !== label) && { 'data-tip': tooltip })}
+      {...((icon || tooltip !== label || props['aria-label'] === label) && { 'data-tip': tooltip })}
       onClick={() => {
         if (disabledReason === null) onPress?.();
         else props.onDisabledPress?.();

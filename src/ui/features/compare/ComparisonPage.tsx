@@ -185,7 +185,7 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
         <h2>{side.name}</h2>
         <ClusterRecoveryStatus index={index} />
       </header>
-      <Button className="compare__next" onPress={() => scrollToCluster(next)}>
+      <Button variant="link" className="compare__next" onPress={() => scrollToCluster(next)}>
         {label}
       </Button>
       <div className="compare__stage">

@@ -42,6 +42,7 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
         <tr>
           <td>
             <Button
+              variant="link"
               className="compare-table__promises"
               tip={t('promises.title')}
               onPress={() => openDialog('promises')}
@@ -50,6 +51,7 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
             </Button>
             {isExercise && !isLesson && (
               <Button
+                variant="link"
                 className="compare-table__promises compare-table__answers"
                 onPress={() => controls.toEnd()}
               >

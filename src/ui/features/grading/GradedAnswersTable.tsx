@@ -17,6 +17,7 @@ import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { CopyField, useCopyField } from '../../components/CopyField';
 import { Table } from '../../components/Table';
+import { Chip } from '../../components/Chip';
 import { ExportButton } from '../notices/ExportButton';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
@@ -65,15 +66,15 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
         {link === '' ? (
           <bdi>{author}</bdi>
         ) : (
-          <button
-            type="button"
-            className="bare-button answers__open"
-            dir="auto"
+          <Button
+            variant="link"
+            className="answers__open"
+            label={author}
             aria-label={t('answers.open', { who: author })}
-            onClick={() => void openAnswer(app, answer, author)}
+            onPress={() => void openAnswer(app, answer, author)}
           >
-            {author}
-          </button>
+            <bdi>{author}</bdi>
+          </Button>
         )}
         {by !== '' && note !== '' && note !== by && (
           <span className="note answers__more" dir="auto">
@@ -117,10 +118,9 @@ function Result({ answer: { solved, task, link } }: { readonly answer: GradedAns
       ? ([CircleHelp, link === '' ? 'answers.noLink' : 'answers.unclear'] as const)
       : ([X, 'answers.no'] as const);
   return (
-    <span className="answers__result">
-      <Icon size={18} aria-hidden />
+    <Chip tone={solved ? 'good' : 'plain'} icon={Icon}>
       {t(labelKey)}
-    </span>
+    </Chip>
   );
 }
 

@@ -5,6 +5,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { HomeworkGrades, StudentGrade } from '../../../lessons/homework/gradeTypes';
 import { listReasons } from '../../../lessons/homework/gradesCsv';
+import { Button } from '../../components/Button';
+import { Chip } from '../../components/Chip';
 import '../../components/table.css';
 
 interface Props {
@@ -70,20 +72,21 @@ function Row({
     ...(source === '' ? [] : [t('answers.source', { source })]),
   ];
   const labels = status === 'unreadable' ? [status] : [...new Set(flags.map(({ kind }) => kind))];
-  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  const author = name || id || t('answers.nobody');
   return (
     <>
       <tr>
         <th scope="row">
-          <button
-            type="button"
-            className="bare-button answers__open"
-            aria-expanded={isOpen}
-            onClick={() => setOpen(!isOpen)}
+          <Button
+            variant="link"
+            className="answers__open"
+            label={author}
+            icon={isOpen ? ChevronDown : ChevronRight}
+            expanded={isOpen}
+            onPress={() => setOpen(!isOpen)}
           >
-            <Chevron size={16} aria-hidden />
-            <bdi>{name || id || t('answers.nobody')}</bdi>
-          </button>
+            <bdi>{author}</bdi>
+          </Button>
           {name !== '' && name !== id && <bdi className="note homework-grading__id">{id}</bdi>}
         </th>
         {grades.columns.map((_, x) => (
@@ -92,12 +95,11 @@ function Row({
           </td>
         ))}
         <td className="strong homework-grading__total">{total ?? '–'}</td>
-        <td>
+        <td className="homework-grading__flags">
           {labels.map((label) => (
-            <span key={label} className="row row--nowrap homework-grading__flag">
-              <TriangleAlert size={16} aria-hidden />
+            <Chip key={label} tone="highlight" icon={TriangleAlert}>
               {t(`answers.flag.${label}`)}
-            </span>
+            </Chip>
           ))}
         </td>
       </tr>

@@ -44,14 +44,9 @@ export function CommandHistoryRow(props: Props): ReactNode {
       ) : (
         <span className="muted done__fixed">{time}</span>
       )}
-      <button
-        type="button"
-        className="bare-button done__what"
-        aria-label={t('done.go', { time, what })}
-        onClick={go}
-      >
+      <Button variant="link" aria-label={t('done.go', { time, what })} onPress={go}>
         {what}
-      </button>
+      </Button>
       {isManual ? (
         <Button label={t('done.remove', { what })} icon={X} iconSize={18} onPress={onRemove} />
       ) : (

@@ -8,6 +8,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { EventCauseInfo } from './findEventCause';
 import { findEventCause } from './findEventCause';
 import { useMessageAndTimerNames } from './useMessageAndTimerNames';
+import { Button } from '../../components/Button';
 
 const CAUSE_TEXT_KEYS: { readonly [by in EventCauseInfo['by']]: string } = {
   message: 'why.by.message',
@@ -41,13 +42,13 @@ export function EventCause({ step }: { readonly step: Step }): ReactNode {
       {origin !== null && (
         <>
           {cause.by === 'hand' || cause.by === 'script' ? ' ' : ', '}
-          <button
-            type="button"
+          <Button
+            variant="link"
             className="jump"
-            onClick={() => controls.seekEvent(origin.event + 1)}
+            onPress={() => controls.seekEvent(origin.event + 1)}
           >
             {t(`why.began.${cause.by}`, { time })}
-          </button>
+          </Button>
         </>
       )}
       {step.byHand && ` ${t('why.byHand')}`}

@@ -28,6 +28,7 @@ import {
 } from './variableDiff';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { Select } from '../../components/Select';
+import { Button } from '../../components/Button';
 import './nodePanel.css';
 
 export function NodeDetailsPanel(): ReactNode {
@@ -146,12 +147,12 @@ function ChangeSummary(props: {
       {!isCurrentEvent && (
         <>
           {t(changes.length > 0 ? 'node.changedLast' : 'node.unchangedLast', { names })}{' '}
-          <button type="button" className="jump" onClick={() => controls.seekEvent(event + 1)}>
+          <Button variant="link" className="jump" onPress={() => controls.seekEvent(event + 1)}>
             {t('node.eventAt', {
               event: event + 1,
               time: formatTime(session.trace.timeUs(event), i18n.language),
             })}
-          </button>
+          </Button>
         </>
       )}
       <span className="visually-hidden" role="status">

@@ -12,6 +12,7 @@ import type { PopoverPosition } from '../../../scene/popoverPlacement';
 import type { StageScene } from '../../../scene/types';
 import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
 import { Toolbar } from '../../components/Toolbar';
+import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
 
@@ -113,36 +114,33 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
       {available.map((one) => {
         const keys = formatShortcutSequence(one);
         return (
-          <button
+          <Button
             key={one.id}
-            type="button"
-            className="button"
+            label={t(one.labelKey)}
             aria-label={t(one.labelKey)}
-            data-tip={keys === '' ? t(one.labelKey) : `${t(one.labelKey)} (${keys})`}
-            onClick={() => {
+            icon={one.icon}
+            tip={keys === '' ? t(one.labelKey) : `${t(one.labelKey)} (${keys})`}
+            onPress={() => {
               controls.intervene(one, node);
               onClose();
             }}
           >
-            <one.icon size={18} aria-hidden />
             <span>{t(one.labelKey)}</span>
             {keys !== '' && <kbd aria-hidden>{keys}</kbd>}
-          </button>
+          </Button>
         );
       })}
-      <button
-        type="button"
-        className="button"
+      <Button
+        label={t('button.acts')}
         aria-label={t('button.acts')}
-        aria-haspopup="menu"
-        aria-keyshortcuts={more.aria}
-        data-tip={`${t('button.acts')} (${more.shown})`}
-        onClick={onMore}
+        icon={Ellipsis}
+        shortcut={more}
+        opensMenu
+        onPress={onMore}
       >
-        <Ellipsis size={18} aria-hidden />
         <span>{t('button.acts')}</span>
         <kbd aria-hidden>{more.shown}</kbd>
-      </button>
+      </Button>
     </Toolbar>
   );
 }
