@@ -13,6 +13,7 @@ import type { FilteredEvents } from './useEventList';
 import { useEventList } from './useEventList';
 import { useListCursor } from './useListCursor';
 import type { PositionedRow } from './useVirtualRows';
+import '../../components/listRow.css';
 
 /** Must match the row height in the style sheet. */
 const ROW_HEIGHT_REM = 2;
@@ -106,7 +107,7 @@ function EventRow(props: EventRowProps): ReactNode {
     <div
       id={`event-${line}`}
       role="option"
-      className={`event event--${trace.kind(event)}`}
+      className={`list-row event event--${trace.kind(event)}`}
       aria-selected={isActive}
       aria-setsize={done ? list.count : -1}
       aria-posinset={line + 1}

@@ -48,7 +48,7 @@ export function EventsPanel(): ReactNode {
     };
   }, [kind, actor, text]);
   return (
-    <div className="events">
+    <div className="column events">
       <div className="events__filters">
         <Select
           label={t('events.node')}

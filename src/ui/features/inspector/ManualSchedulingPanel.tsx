@@ -17,6 +17,7 @@ import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { chooseNextEvent } from '../../state/actions/runChosenPendingEvent';
 import type { RunStores } from '../../state/stores/createRunStores';
+import '../../components/listRow.css';
 import './manualScheduling.css';
 
 const KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];
@@ -54,20 +55,18 @@ export function ManualSchedulingPanel(): ReactNode {
   }
   return (
     <div className="column choosing">
-      <p className="choosing__held" role="status">
+      <p className="row row--nowrap muted choosing__held" role="status">
         <Hourglass size={16} aria-hidden />
         <span>{t('choosing.held', { time: formatTime(session.playhead.us, i18n.language) })}</span>
       </p>
       <HeldKindToggles held={holding} />
       {all.length === 0 ? (
-        <p className="muted choosing__more">{t('choosing.nothing')}</p>
+        <p className="muted">{t('choosing.nothing')}</p>
       ) : (
         <PendingList all={all} />
       )}
       {all.length > MAX_ROWS && (
-        <p className="muted choosing__more">
-          {t('choosing.more', { count: all.length - MAX_ROWS })}
-        </p>
+        <p className="muted">{t('choosing.more', { count: all.length - MAX_ROWS })}</p>
       )}
       <div className="choosing__foot">
         <Button variant="outlined" shortcut={getActionShortcut('hold')} onPress={controls.unhold}>
@@ -169,9 +168,7 @@ function PendingList({ all }: { readonly all: readonly PendingEvent[] }): ReactN
         <li key={getPendingKey(pending)}>
           <button
             type="button"
-            className={
-              pending.held ? 'bare-button choosing__line' : 'bare-button choosing__line is-free'
-            }
+            className={pending.held ? 'list-row choosing__line' : 'list-row choosing__line is-free'}
             tabIndex={index === current ? 0 : -1}
             onFocus={() => {
               setAt(index);
@@ -201,7 +198,7 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
   if (pending.what === 'message') {
     const { from, to, message } = pending.flight;
     return (
-      <span className="choosing__what">
+      <span className="row choosing__what">
         <span className="strong choosing__name">
           {formatMessageLabel(getMessageAppearance(session, message))}
         </span>
@@ -219,7 +216,7 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
     return key === '' ? word : `${word} ${key}`;
   }
   return (
-    <span className="choosing__what">
+    <span className="row choosing__what">
       <span className="strong choosing__name">{name}</span>
       <span className="choosing__who">{t('choosing.at', { node: pending.node })}</span>
     </span>

@@ -12,7 +12,7 @@ export function AboutScenarioDialog(): ReactNode {
   const { name, about, watch = [], notes } = session.scenario;
   const hasNoDescription = about === undefined && notes === undefined && watch.length === 0;
   return (
-    <div className="about">
+    <div className="stack stack--loose about">
       <h3 dir="auto">{name}</h3>
       {about !== undefined && (
         <p dir="auto" className="about__prose">
@@ -23,7 +23,7 @@ export function AboutScenarioDialog(): ReactNode {
       {watch.length > 0 && (
         <section>
           <h4>{t('about.watch')}</h4>
-          <ul className="about__watch">
+          <ul className="stack about__watch">
             {watch.map(({ beat: keyEvent, say }, index) => (
               <li key={index}>
                 <Button

@@ -9,7 +9,6 @@ import { launchLessonScene } from '../lesson/lessonLauncher';
 import { AddToLessonButton } from './AddToLessonButton';
 import type { LibraryCardItem } from './libraryItems';
 import { Thumbnail } from './Thumbnail';
-import '../../components/entry.css';
 
 interface Props {
   readonly items: readonly LibraryCardItem[];
@@ -42,15 +41,18 @@ const Card = memo(function Card({
   const app = useApp();
   return (
     <li>
-      <button type="button" className="entry library__card" onClick={() => openItem(app, item)}>
+      <button
+        type="button"
+        className="bare-button card library__card"
+        onClick={() => openItem(app, item)}
+      >
         {item.kind === 'scenario' ? (
           <Thumbnail kind="scenario" id={item.id} />
         ) : (
           <Thumbnail kind="lesson" id={item.lesson.id} at={item.at} />
         )}
         <span className="library__text">
-          <span className="entry__title">{item.title}</span>{' '}
-          <span className="entry__of">{item.subtitle}</span>
+          <span className="strong">{item.title}</span> <span className="note">{item.subtitle}</span>
         </span>
       </button>
       {onAdded !== null && <AddToLessonButton item={item} onAdded={onAdded} />}

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
 import { Select } from '../../components/Select';
+import { TextField } from '../../components/TextField';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
 import { LibraryCards } from './LibraryCards';
@@ -80,14 +81,16 @@ export function ScenarioLibrary(): ReactNode {
   }, []);
   const onAdded = isEditing ? selectQuery : null;
   return (
-    <div className="library">
+    <div className="column library">
       {isEditing && <p className="dialog__intro">{t('library.addIntro')}</p>}
       <div className="library__toolbar">
-        <input
+        <TextField
           ref={field}
           type="search"
-          className="field library__search"
-          aria-label={t('library.search')}
+          className="library__search"
+          layout="column"
+          hideLabel
+          label={t('library.search')}
           placeholder={t('library.hint')}
           // Do not autofocus on a touch screen, where the on-screen keyboard would cover the cards.
           autoFocus={!window.matchMedia('(pointer: coarse)').matches}
@@ -95,7 +98,7 @@ export function ScenarioLibrary(): ReactNode {
           spellCheck={false}
           maxLength={200}
           value={filter.query}
-          onChange={(event) => changeFilter({ query: event.target.value })}
+          onChange={(query) => changeFilter({ query })}
         />
         <FilterSelects filter={filter} onChange={changeFilter} />
       </div>
@@ -103,7 +106,7 @@ export function ScenarioLibrary(): ReactNode {
         {t('library.count', { count: shown.length })}
       </p>
       <div ref={list} className="library__list" data-scrolls>
-        {shown.length === 0 && <p className="library__none">{t('library.none')}</p>}
+        {shown.length === 0 && <p className="muted">{t('library.none')}</p>}
         {isSearching ? (
           shown.length > 0 && <LibraryCards items={shown} layout="rows" onAdded={onAdded} />
         ) : (

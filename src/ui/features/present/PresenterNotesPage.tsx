@@ -18,6 +18,7 @@ import { PRESENTATION_PANELS } from './presentationDetailPanels';
 import { PRESENTER_FAULT_ACTIONS } from './presenterFaultActions';
 import type { PresenterNotes, PresenterRequest } from './presenterChannel';
 import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './presenterChannel';
+import '../../components/listRow.css';
 import './presenterNotes.css';
 
 registerUiTranslations(presentationModeTexts);
@@ -80,7 +81,7 @@ function PresenterNotesPage({ id }: { readonly id: string }): ReactNode {
       <NotesHeader notes={notes} />
       <main className="notes__main">
         {isGone && (
-          <p className="notes__gone" role="alert">
+          <p className="callout strong" role="alert">
             {t('notes.gone')}
           </p>
         )}
@@ -112,16 +113,16 @@ function NotesHeader({
         : '';
   const { clock, since } = formatPresenterClock(nowMs, startedMs, i18n.language);
   return (
-    <header className="notes__head">
+    <header className="row notes__head">
       <p dir="auto" className="notes__lesson">
         {title}
       </p>
       <p>{place}</p>
       <p>
-        <span className="notes__label">{t('notes.since')}</span> <strong>{since}</strong>
+        <span className="note">{t('notes.since')}</span> <strong>{since}</strong>
       </p>
       <p>
-        <span className="notes__label">{t('notes.clock')}</span> <strong>{clock}</strong>
+        <span className="note">{t('notes.clock')}</span> <strong>{clock}</strong>
       </p>
     </header>
   );
@@ -140,7 +141,7 @@ function SceneNotes({
       <h1 dir="auto">{scenes[at] ?? (isRun ? title : t('notes.end'))}</h1>
       {at < scenes.length || isRun ? (
         notes === '' ? (
-          <p className="notes__label">{t(none)}</p>
+          <p className="note">{t(none)}</p>
         ) : (
           <p dir="auto" className="notes__notes">
             <BoldText text={notes} />
@@ -152,7 +153,7 @@ function SceneNotes({
           <h2 dir="auto">
             <BoldText text={ask.text} />
           </h2>
-          <ol className="notes__options">
+          <ol className="stack stack--loose notes__options">
             {ask.options.map(({ text, because, right }, index) => (
               <li key={index} data-right={right}>
                 <span aria-hidden>
@@ -214,6 +215,7 @@ function SceneNavigation({ notes: { scenes, at }, send }: ControlsProps): ReactN
             <button
               dir="auto"
               type="button"
+              className="list-row"
               aria-current={index === at ? 'step' : undefined}
               ref={index === at ? showInList : undefined}
               onClick={() => send({ do: 'scene', at: index })}
@@ -241,16 +243,16 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
   const click = (one: Extract<PresenterRequest, { do: 'click' }>['click']) => (): void =>
     send({ do: 'click', click: one });
   return (
-    <footer className="notes__ways">
-      <p className="notes__next" role="status">
-        <span className="notes__label">{t('notes.next')}</span> {nextActionLabel}
+    <footer className="stack notes__ways">
+      <p className="strong" role="status">
+        <span className="note">{t('notes.next')}</span> {nextActionLabel}
       </p>
       {next !== 'scene' && following !== undefined && (
-        <p>
-          <span className="notes__label">{t('notes.following')}</span> {following}
+        <p className="muted">
+          <span className="note">{t('notes.following')}</span> {following}
         </p>
       )}
-      <div className="notes__row">
+      <div className="row notes__row">
         <Button variant="outlined" icon={ChevronLeft} onPress={click('back')}>
           {t('present.back')}
         </Button>
@@ -277,7 +279,7 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
             onPress={() => send({ do: 'look', look: id })}
           />
         ))}
-        <div className="notes__acts" role="group" aria-label={t('notes.acts')}>
+        <div className="row notes__acts" role="group" aria-label={t('notes.acts')}>
           {PRESENTER_FAULT_ACTIONS.map(({ id, icon }) => {
             const why = blocked[id];
             return (
@@ -294,7 +296,7 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
           })}
         </div>
       </div>
-      <p className="notes__label">{t('notes.keys')}</p>
+      <p className="note">{t('notes.keys')}</p>
     </footer>
   );
 }

@@ -11,6 +11,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { selectTimelineEvent, getEventTimelineLane } from './timelineActions';
 import type { TimelineController } from './timelineController';
 import { describeTimelineEvent, useTimelineTextContext } from './timelineDescriptions';
+import '../../components/listRow.css';
 
 const ROW_HEIGHT_PX = 40;
 /** With more events than this in range, the message filter is not applied. */
@@ -66,7 +67,7 @@ export function TimelineEventList({ driver }: { readonly driver: TimelineControl
             <li key={event} style={{ transform: `translateY(${start}px)` }}>
               <button
                 type="button"
-                className="bare-button timeline__event"
+                className="list-row timeline__event"
                 {...(event === chosen && { 'aria-current': 'true' as const })}
                 onClick={() =>
                   selectTimelineEvent(app, driver, event, getEventTimelineLane(driver, event) ?? 0)
