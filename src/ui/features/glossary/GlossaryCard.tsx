@@ -52,20 +52,18 @@ export function GlossaryCard({ open }: { readonly open: OpenGlossaryTerm }): Rea
   return createPortal(
     <div
       ref={box}
-      className="floating term-card"
+      className="floating stack term-card"
       role="dialog"
       aria-labelledby="term-name"
       aria-describedby="term-text"
       tabIndex={-1}
     >
-      <p className="term-card__name" id="term-name">
+      <p className="strong" id="term-name">
         {name}
       </p>
       <p id="term-text">{t(`term.${id}.text`)}</p>
-      {source !== null && (
-        <p className="note term-card__source">{t('glossary.source', { source })}</p>
-      )}
-      <div className="row row--spread term-card__ways">
+      {source !== null && <p className="note">{t('glossary.source', { source })}</p>}
+      <div className="row row--spread">
         <Button variant="outlined" onPress={openGlossary}>
           {t('glossary.all')}
         </Button>

@@ -49,15 +49,13 @@ export function GlossaryDialog(): ReactNode {
         tabIndex={0}
         aria-label={t('glossary.title')}
       >
-        <dl>
+        <dl className="stack stack--loose">
           {entries.map(({ id, name, text, source }) => (
-            <div key={id}>
-              <dt>{name}</dt>
+            <div key={id} className="divided">
+              <dt className="strong">{name}</dt>
               <dd>
                 {text}
-                {source !== null && (
-                  <span className="note term-card__source">{t('glossary.source', { source })}</span>
-                )}
+                {source !== null && <p className="note">{t('glossary.source', { source })}</p>}
               </dd>
             </div>
           ))}

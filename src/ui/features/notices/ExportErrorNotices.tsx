@@ -20,7 +20,11 @@ export function ExportNotices(): ReactNode {
   const notice = notices.findLast(({ id, key }) => id >= firstId && KEYS.includes(key));
   if (notice === undefined) return null;
   return (
-    <p key={notice.id} className={`dialog__notice notice notice--${notice.tone}`} role="alert">
+    <p
+      key={notice.id}
+      className={`floating dialog__notice notice notice--${notice.tone}`}
+      role="alert"
+    >
       {t(notice.key, notice.values)}
     </p>
   );

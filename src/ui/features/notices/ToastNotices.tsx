@@ -49,7 +49,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
     if (isReplaced) closeNotice(id);
   }, [isReplaced, id]);
   return (
-    <div className={`notice notice--${tone}`} {...(tone === 'alert' && { role: 'alert' })}>
+    <div className={`floating notice notice--${tone}`} {...(tone === 'alert' && { role: 'alert' })}>
       <p dir="auto">{t(key, values)}</p>
       {way !== null && (
         <Button

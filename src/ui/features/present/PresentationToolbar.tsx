@@ -150,7 +150,7 @@ export function PresentationToolbar(): ReactNode {
   return (
     <>
       <IdleStatus />
-      <header className="present-bar">
+      <header className="floating present-bar">
         <h1 className="visually-hidden">{t('app.name')}</h1>
         <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
           <StepButtons />

@@ -21,12 +21,12 @@ export function FullLegendDialog({ children }: { readonly children: ReactNode })
     }),
   );
   return (
-    <div className="full-legend">
+    <div className="stack stack--loose full-legend">
       <h3>{t('fullLegend.current')}</h3>
       <LegendRows rows={rows} />
       <h3>{t('fullLegend.leaderBar')}</h3>
       {children}
-      <details>
+      <details className="disclosure">
         <summary>{t('fullLegend.others')}</summary>
         <LegendRows rows={others} />
       </details>

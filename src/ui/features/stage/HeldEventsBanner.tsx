@@ -31,7 +31,9 @@ export function HeldEventsBanner(): ReactNode {
   const nodes = getHeldNodes(session);
   const kinds = holding.map((kind) => t(`choosing.kind.${kind}`)).join(', ');
   return (
-    <div className={isChoicePanelOpen ? 'held-line is-seated' : 'held-line'}>
+    <div
+      className={`row row--nowrap callout strong held-line ${isChoicePanelOpen ? 'is-seated' : ''}`}
+    >
       <Hourglass size={16} aria-hidden />
       <p>
         {nodes !== null

@@ -107,7 +107,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
   return (
     <section
       ref={card}
-      className="message-card"
+      className="floating message-card"
       tabIndex={-1}
       aria-label={t('stage.card', { name: record.name })}
     >
@@ -120,8 +120,8 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
       />
       <dl>
         {rows.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
+          <div key={name} className="row row--spread">
+            <dt className="muted">{name}</dt>
             <dd>{value}</dd>
           </div>
         ))}

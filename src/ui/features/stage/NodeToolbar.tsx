@@ -54,7 +54,7 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
   let best: (PopoverPosition & { readonly name: string }) | null = null;
   for (const { name, handicap } of LAYOUTS) {
     if (narrow && name !== 'is-icons') continue;
-    bar.className = `node-toolbar ${name}`;
+    bar.className = `floating node-toolbar ${name}`;
     const size = { w: bar.offsetWidth, h: bar.offsetHeight };
     if (size.w > bounds.width || size.h > bounds.height) continue;
     const place = placePopover(scene, anchor, size, bounds);
@@ -62,7 +62,7 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
     if (best === null || cost < best.cost) best = { ...place, cost, name };
   }
   if (best === null) return;
-  bar.className = `node-toolbar ${best.name}`;
+  bar.className = `floating node-toolbar ${best.name}`;
   bar.style.left = `${best.x}px`;
   bar.style.top = `${best.y}px`;
   bar.style.visibility = 'visible';
@@ -106,7 +106,7 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   return (
     <Toolbar
       ref={bar}
-      className="node-toolbar"
+      className="floating node-toolbar"
       label={t('stage.toolbar', { node })}
       orientation={isColumn ? 'vertical' : 'horizontal'}
       onEscape={onClose}

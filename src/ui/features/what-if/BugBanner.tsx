@@ -15,7 +15,7 @@ export function BugBanner({ children }: { readonly children?: ReactNode }): Reac
   const { bug } = useApp().session.algorithm;
   if (bug === undefined) return null;
   return (
-    <div className="bug-banner" role="note">
+    <div className="row bug-banner" role="note">
       <Bug size={18} aria-hidden />
       <p data-tip={bug.explanation}>
         <b>{t('whatIf.banner')}</b> {bug.question}

@@ -19,7 +19,7 @@ export function BugBannerWithActions({ children }: { readonly children?: ReactNo
   if (isLesson) return <BugBanner />;
   return (
     <BugBanner>
-      <div className="bug-banner__actions">
+      <div className="row row--tight bug-banner__actions">
         {children}
         <Button
           variant="outlined"

@@ -100,7 +100,7 @@ function SwitchCard(props: SwitchProps): ReactNode {
     .filter(([name, value]) => scenario.params?.[name] !== value)
     .map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
   return (
-    <li className={isOn ? 'stack what-if__switch what-if__switch--on' : 'stack what-if__switch'}>
+    <li className="card stack what-if__switch" data-on={isOn}>
       <h3>{question}</h3>
       <p>
         {explanation}
