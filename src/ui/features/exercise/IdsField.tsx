@@ -11,7 +11,7 @@ import { generateSeed } from '../../lib/randomSeed';
 import { editDraft } from './draftStore';
 import { setDraftIds } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
-import { FieldProblem, getInputProps } from './fieldParts';
+import { ExerciseTextField } from './fieldParts';
 
 const ORDERS = ['ascending', 'descending', 'random', 'reversed'] as const;
 
@@ -40,21 +40,16 @@ export function IdsField(props: Props): ReactNode {
   const hasPreview = parseIds(values.ids).ok;
   return (
     <div className="exercise__row">
-      <label htmlFor={id} className="exercise__label">
-        {t('exercise.ids')}
-      </label>
+      <ExerciseTextField
+        label={t('exercise.ids')}
+        hint={t('exercise.idsHint')}
+        aria-describedby={id}
+        problem={problems['ids']}
+        value={values.ids}
+        onChange={setIds}
+      />
       <div className="stack stack--tight">
-        <input
-          {...getInputProps('ids', problems, `${id}-hint ${id}-preview`)}
-          id={id}
-          value={values.ids}
-          onChange={({ target }) => setIds(target.value)}
-        />
-        <p id={`${id}-hint`} className="note exercise__hint">
-          {t('exercise.idsHint')}
-        </p>
-        <FieldProblem field="ids" problems={problems} />
-        <p id={`${id}-preview`} className="exercise__preview">
+        <p id={id} className="exercise__preview">
           {hasPreview && preview.join(' ')}
         </p>
         {!hasGrid && <IdGenerator nodes={nodes} isRing={isRing} onChange={setIds} />}
@@ -86,11 +81,7 @@ function IdGenerator(props: {
   const reorder = (order: (typeof ORDERS)[number]): readonly ExerciseNode[] =>
     order === 'reversed' ? nodes.toReversed() : orderNodes(nodes, order, generateSeed());
   return (
-    <div
-      className="row row--tight exercise__chips exercise__order"
-      role="group"
-      aria-label={t('exercise.order')}
-    >
+    <div className="row exercise__order" role="group" aria-label={t('exercise.order')}>
       <Select
         label={t('exercise.count')}
         hideLabel
@@ -102,7 +93,7 @@ function IdGenerator(props: {
         onChange={(count) => onChange(resizeIds(nodes, count))}
       />
       {ORDERS.filter((order) => isRing || order !== 'reversed').map((order) => (
-        <Button key={order} onPress={() => onChange(formatIds(reorder(order)))}>
+        <Button key={order} variant="link" onPress={() => onChange(formatIds(reorder(order)))}>
           {t(`exercise.order.${order}`)}
         </Button>
       ))}

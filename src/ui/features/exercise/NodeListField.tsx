@@ -1,6 +1,5 @@
 /** A field that names nodes, such as those that have crashed. They can be typed or tapped. */
 import type { ReactNode } from 'react';
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
 import { Toolbar } from '../../components/Toolbar';
@@ -8,7 +7,7 @@ import { editDraft } from './draftStore';
 import type { NodeField } from './exerciseDraft';
 import { listNamedNodes, setDraftNodes } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
-import { FieldProblem, getInputProps } from './fieldParts';
+import { ExerciseTextField } from './fieldParts';
 
 /** With more nodes, the buttons would fill the form, and typing is quicker. */
 const MAX_NODE_BUTTONS = 16;
@@ -16,7 +15,6 @@ const MAX_NODE_BUTTONS = 16;
 export function NodeListField(props: FieldProps & { readonly field: NodeField }): ReactNode {
   const { field, draft, values, nodes, problems, definition } = props;
   const { t } = useTranslation();
-  const id = useId();
   const ids = nodes.map((node) => node.id);
   const down = definition.fields.includes('down') ? listNamedNodes(values.down, nodes) : [];
   const live = field === 'starters' ? ids.filter((node) => !down.includes(node)) : undefined;
@@ -33,19 +31,16 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
   const label = t(`exercise.${field}`);
   return (
     <div className="exercise__row exercise__row--nodes">
-      <label htmlFor={id} className="exercise__label">
-        {label}
-      </label>
-      <input
-        {...getInputProps(field, problems)}
-        id={id}
+      <ExerciseTextField
+        label={label}
+        problem={problems[field]}
         placeholder={
           isDefault
             ? t('exercise.starters.default', { node: values.starters })
             : t(`exercise.${field}.empty`)
         }
         value={text}
-        onChange={({ target }) => setText(target.value)}
+        onChange={setText}
       />
       {ids.length <= MAX_NODE_BUTTONS && (
         <Toolbar
@@ -69,7 +64,6 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
           )}
         </Toolbar>
       )}
-      <FieldProblem field={field} problems={problems} />
     </div>
   );
 }

@@ -7,9 +7,10 @@ import { getTermTintStyle } from '../../lib/termTint';
 import { editDraft } from './draftStore';
 import { EMPTY_ROW } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
-import { FieldProblem, getInputProps } from './fieldParts';
+import { ExerciseTextField, getProblemId, FieldProblem } from './fieldParts';
 import type { GridColumn } from './gridEditing';
 import { pasteRows, setCells, setLogEntries, splitLines, splitLogEntries } from './gridEditing';
+import { Table } from '../../components/Table';
 
 const MIN_LOG_COLUMNS = 6;
 const OTHER_COLUMNS = ['zxids', 'terms', 'votes', 'capacities'] as const;
@@ -43,7 +44,7 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
   const { draft, definition, nodes, problems, unit } = props;
   const { t } = useTranslation();
   const id = useId();
-  const body = useRef<HTMLTableSectionElement>(null);
+  const table = useRef<HTMLTableElement>(null);
   const [active, setActive] = useState<CellPosition>({ row: 0, at: 0 });
   const [rejectedLines, setRejectedLines] = useState(0);
   const kind = GRID_KINDS.find((one) => definition.fields.includes(one)) ?? 'logs';
@@ -55,8 +56,11 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
     ...Array.from({ length: kind === 'logs' ? logColumns : 0 }, (_, index) => index),
     ...others,
   ];
+  const headers = columns.map((column) =>
+    typeof column === 'number' ? column + 1 : t(`exercise.column.${column}`, { unit }),
+  );
   const focusCell = ({ row, at }: CellPosition): void =>
-    body.current?.rows[row]?.querySelectorAll('input')[at]?.focus();
+    table.current?.tBodies[0]?.rows[row]?.querySelectorAll('input')[at]?.focus();
 
   const type = (row: number, column: GridColumn, text: string): void => {
     setRejectedLines(0);
@@ -96,25 +100,27 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
     const name = isEntry
       ? t('exercise.index', { index: column + 1 })
       : t(`exercise.column.${column}`, { unit });
-    const input = getInputProps(`${isEntry ? 'logs' : column}.${node}`, problems);
+    const field = `${isEntry ? 'logs' : column}.${node}`;
     const isTabStop =
       row === Math.min(active.row, nodes.length - 1) &&
       at === Math.min(active.at, columns.length - 1);
     return (
       <td key={column} className={isEntry ? 'exercise__entry' : `exercise__${column}`}>
-        <input
-          {...input}
-          aria-label={t('exercise.cell', { node, column: name })}
+        <ExerciseTextField
+          isInvalid={field in problems}
+          aria-describedby={field in problems ? getProblemId(field) : undefined}
+          hideLabel
+          label={t('exercise.cell', { node, column: name })}
           inputMode={isEntry || column === 'terms' || column === 'capacities' ? 'decimal' : 'text'}
           placeholder={getPlaceholder(row, column)}
-          style={isEntry && /^[1-9]\d*$/.test(value) ? getTermTintStyle(Number(value)) : undefined}
+          style={isEntry && /^[1-9]\d*$/.test(value) ? getTermTintStyle(Number(value)) : {}}
           tabIndex={isTabStop ? 0 : -1}
           value={value}
           onFocus={(event) => {
-            input.onFocus(event);
+            event.target.select();
             setActive({ row, at });
           }}
-          onChange={({ target }) => type(row, column, target.value)}
+          onChange={(text) => type(row, column, text)}
           onPaste={(event) => paste(row, column, event)}
           onKeyDown={(event) => {
             const target = findKeyTarget(event, { row, at });
@@ -137,30 +143,21 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
           {others.includes('terms') && t('exercise.gridHint.auto')}
         </p>
         <div className="exercise__grid" data-scrolls>
-          <table role="grid" aria-labelledby={id} aria-describedby={`${id}-hint`}>
-            <thead>
-              <tr>
-                <th scope="col">
-                  {t(kind === 'capacities' ? 'exercise.node' : 'exercise.server')}
-                </th>
-                {columns.map((column) => (
-                  <th key={column} scope="col">
-                    {typeof column === 'number'
-                      ? column + 1
-                      : t(`exercise.column.${column}`, { unit })}
-                  </th>
-                ))}
+          <Table
+            ref={table}
+            className="table--compact"
+            role="grid"
+            aria-labelledby={id}
+            aria-describedby={`${id}-hint`}
+            columns={[t(kind === 'capacities' ? 'exercise.node' : 'exercise.server'), ...headers]}
+          >
+            {nodes.map((node, row) => (
+              <tr key={row}>
+                <th scope="row">{node.id}</th>
+                {columns.map((column, at) => renderCell(node.id, row, column, at))}
               </tr>
-            </thead>
-            <tbody ref={body}>
-              {nodes.map((node, row) => (
-                <tr key={row}>
-                  <th scope="row">{node.id}</th>
-                  {columns.map((column, at) => renderCell(node.id, row, column, at))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
+            ))}
+          </Table>
         </div>
         {rejectedLines > 0 && (
           <p className="error-text exercise__problem" role="alert">

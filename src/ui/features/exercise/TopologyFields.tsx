@@ -1,6 +1,6 @@
 /** The choice of topology, and its edge list with a preview. Typing edges also defines the nodes. */
 import type { ReactNode } from 'react';
-import { useDeferredValue, useId, useMemo } from 'react';
+import { useDeferredValue, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Algorithm, Topology } from '../../../engine/protocol';
 import { topologyTexts } from '../../../i18n/en/topology';
@@ -13,7 +13,7 @@ import { listTopologyKinds } from '../../../scenario/topologyValidation';
 import { editDraft } from './draftStore';
 import { setDraftEdges } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
-import { ChoiceField, FieldProblem, getInputProps } from './fieldParts';
+import { ExerciseTextField, ChoiceField, FieldProblem } from './fieldParts';
 import { GraphPreview } from './GraphPreview';
 
 registerUiTranslations(topologyTexts);
@@ -31,7 +31,6 @@ function buildGraph(values: ExerciseValues, algorithm: Algorithm): Topology | nu
 export function TopologyFields(props: FieldProps & { readonly algorithm: Algorithm }): ReactNode {
   const { draft, values, problems, algorithm } = props;
   const { t } = useTranslation();
-  const id = useId();
   const graph = useMemo(() => buildGraph(values, algorithm), [values, algorithm]);
   // Laying out a large graph must not delay typing.
   const previewed = useDeferredValue(graph);
@@ -57,27 +56,14 @@ export function TopologyFields(props: FieldProps & { readonly algorithm: Algorit
       />
       <FieldProblem field="topology" problems={problems} />
       <div className="exercise__row exercise__row--graph">
-        <label htmlFor={id} className="exercise__label">
-          {t('exercise.edges')}
-        </label>
-        <div className="stack stack--tight">
-          <textarea
-            {...getInputProps(
-              isEdgeList && problems['ids'] ? 'ids' : 'edges',
-              problems,
-              `${id}-hint`,
-            )}
-            id={id}
-            rows={4}
-            value={edges}
-            onChange={({ target }) => editDraft(setDraftEdges(draft, target.value))}
-          />
-          <p id={`${id}-hint`} className="note exercise__hint">
-            {t('exercise.edgesHint')}
-          </p>
-          <FieldProblem field="edges" problems={problems} />
-          {isEdgeList && <FieldProblem field="ids" problems={problems} />}
-        </div>
+        <ExerciseTextField
+          multiline
+          label={t('exercise.edges')}
+          hint={t('exercise.edgesHint')}
+          problem={problems['edges'] ?? (isEdgeList ? problems['ids'] : undefined)}
+          value={edges}
+          onChange={(text) => editDraft(setDraftEdges(draft, text))}
+        />
         {preview}
       </div>
     </>

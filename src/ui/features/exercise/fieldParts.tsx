@@ -1,8 +1,11 @@
 /** The parts that several fields of the exercise form share. */
-import type { FocusEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useId } from 'react';
 import type { ExerciseProblems } from '../../../scenario/exercise/exerciseScenario';
 import type { ExerciseDraft, ResolvedDraft } from './exerciseDraft';
+import { Radio } from '../../components/Checkbox';
+import { TextField } from '../../components/TextField';
+import type { TextFieldProps } from '../../components/TextField';
 
 export interface FieldProps extends ResolvedDraft {
   readonly draft: ExerciseDraft;
@@ -11,20 +14,23 @@ export interface FieldProps extends ResolvedDraft {
 
 export const getProblemId = (field: string): string => `exercise-problem-${field}`;
 
-/** The attributes of a text input. Its text is selected on focus, so that typing replaces a default. */
-export function getInputProps(field: string, problems: ExerciseProblems, hintId?: string) {
-  const isInvalid = problems[field] !== undefined;
-  const describedBy = [isInvalid && getProblemId(field), hintId].filter(Boolean).join(' ');
-  return {
-    className: 'field',
-    autoComplete: 'off',
-    autoCapitalize: 'off',
-    autoCorrect: 'off',
-    spellCheck: false,
-    'aria-invalid': isInvalid,
-    'aria-describedby': describedBy || undefined,
-    onFocus: (event: FocusEvent<HTMLInputElement | HTMLTextAreaElement>) => event.target.select(),
-  };
+/** Its text is selected on focus, so that typing replaces a default. */
+export function ExerciseTextField({
+  problem,
+  ...props
+}: TextFieldProps & { readonly problem?: ExerciseProblems[string] | undefined }): ReactNode {
+  return (
+    <TextField
+      layout="cells"
+      autoComplete="off"
+      autoCapitalize="off"
+      autoCorrect="off"
+      spellCheck={false}
+      error={problem && `${problem.problem} ${problem.hint}`}
+      onFocus={({ target }) => target.select()}
+      {...props}
+    />
+  );
 }
 
 export function FieldProblem(props: {
@@ -43,7 +49,7 @@ export function FieldProblem(props: {
   );
 }
 
-/** A row of radio buttons that look like toggle buttons. */
+/** A row of radio buttons, or one row for each group. */
 export function ChoiceField<Value extends string>(props: {
   readonly label: string;
   readonly options: readonly {
@@ -61,15 +67,13 @@ export function ChoiceField<Value extends string>(props: {
     props.options
       .filter((option) => option.group === group)
       .map(({ value, label }) => (
-        <label key={value} className="button button--outlined exercise__choice">
-          <input
-            type="radio"
-            name={id}
-            checked={value === props.value}
-            onChange={() => props.onChange(value)}
-          />
-          {label}
-        </label>
+        <Radio
+          key={value}
+          name={id}
+          label={label}
+          checked={value === props.value}
+          onChange={() => props.onChange(value)}
+        />
       ));
   return (
     <div className="exercise__row">
@@ -77,7 +81,7 @@ export function ChoiceField<Value extends string>(props: {
         {props.label}
       </span>
       <div
-        className="row row--tight exercise__chips"
+        className="row exercise__choices"
         role="radiogroup"
         aria-labelledby={id}
         aria-describedby={props.hint && `${id}-hint`}
@@ -86,13 +90,8 @@ export function ChoiceField<Value extends string>(props: {
           group === undefined ? (
             renderOptions(group)
           ) : (
-            <div
-              key={group}
-              className="row row--tight exercise__group"
-              role="group"
-              aria-label={group}
-            >
-              <span className="note exercise__hint" aria-hidden>
+            <div key={group} className="row exercise__choices" role="group" aria-label={group}>
+              <span className="note exercise__group" aria-hidden>
                 {group}
               </span>
               {renderOptions(group)}
