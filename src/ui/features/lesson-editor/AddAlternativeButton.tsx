@@ -14,10 +14,9 @@ export function AddAlternativeButton({ scene }: { readonly scene: DraftScene }):
   if (!isHomework || scene.ask === undefined) return null;
   return (
     <Button
-      className="writing__quiet scene__alternative"
+      className="scene__alternative"
       tip={t('writing.poolHint')}
       icon={Shuffle}
-      iconSize={16}
       onPress={() => openPicker(scene.sourceKey ?? scene.key)}
     >
       {t('writing.addAlternative')}

@@ -79,9 +79,7 @@ export function ChoiceOptionsForm({ scene, ask, preview, hasRun = true }: Props)
       </p>
       {options.length < MAX_ANSWER_OPTIONS && (
         <Button
-          className="writing__quiet"
           icon={Plus}
-          iconSize={16}
           onPress={() => change([...options, { text: '', right: isManual ? false : newGoal }])}
         >
           {t('writing.addAnswer')}
@@ -180,7 +178,6 @@ function AnswerSection({
           />
           <PlaceholderPreview text={option.because ?? ''} preview={preview} />
           <Button
-            className="writing__quiet"
             disabledReason={onRemove === null ? t('writing.twoAnswers') : null}
             onPress={() => onRemove?.()}
           >

@@ -21,12 +21,7 @@ function removeScene(key: string): void {
 export function DeleteSceneButton({ sceneKey }: { readonly sceneKey: string }): ReactNode {
   const { t } = useEditorTexts();
   return (
-    <Button
-      className="writing__quiet"
-      icon={Trash2}
-      iconSize={16}
-      onPress={() => removeScene(sceneKey)}
-    >
+    <Button icon={Trash2} onPress={() => removeScene(sceneKey)}>
       {t('writing.delete')}
     </Button>
   );

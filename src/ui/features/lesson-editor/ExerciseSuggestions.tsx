@@ -91,7 +91,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
           </Button>
         )}
         {!showAll && (
-          <Button className="writing__quiet" expanded={false} onPress={() => setShowAll(true)}>
+          <Button expanded={false} onPress={() => setShowAll(true)}>
             {t('writing.more')}
           </Button>
         )}

@@ -29,6 +29,7 @@ import { closePicker, exportPanelStore, openPicker, pickerStore } from './picker
 import { QuestionPicker } from './QuestionPicker';
 import { openHomeworkEditor, toggleLessonEditor } from './toggleLessonEditor';
 import { useEditorTexts } from './useEditorTexts';
+import { LessonTextField } from './LessonTextField';
 import './lessonEditor.css';
 import './homeworkEditor.css';
 
@@ -121,15 +122,16 @@ function EditorHeader(): ReactNode {
   const { draft, past, future, isSaved, told } = useStore(draftStore.store);
   return (
     <header className="writing__head">
-      <input
-        dir="auto"
-        className="writing__name"
-        aria-label={t('writing.name')}
+      <LessonTextField
+        singleLine
+        hideLabel
+        className="strong"
+        label={t('writing.name')}
         placeholder={getDefaultLessonTitle(draft)}
         maxLength={MAX_LABEL_CODE_POINTS}
-        autoComplete="off"
+
         value={draft.title}
-        onChange={({ target }) => updateDraftTitle(target.value)}
+        onType={updateDraftTitle}
       />
       <Button
         label={t('writing.undo')}

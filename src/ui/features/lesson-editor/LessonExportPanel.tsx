@@ -58,7 +58,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
   const reason = emptyReason ?? (problems.length > 0 ? t('writing.fixProblems') : null);
   return (
     <div className="column writing__body">
-      <Button className="writing__quiet" icon={ArrowLeft} autoFocus onPress={onBack}>
+      <Button icon={ArrowLeft} autoFocus onPress={onBack}>
         {t('writing.back')}
       </Button>
       <ProblemList problems={problems} />

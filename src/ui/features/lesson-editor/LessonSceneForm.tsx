@@ -110,12 +110,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
           prefersComputed={isHomework || varies}
         />
       ) : (
-        <Button
-          className="writing__quiet writing__wrapping"
-          icon={Plus}
-          iconSize={16}
-          onPress={addQuestion}
-        >
+        <Button className="writing__wrapping" icon={Plus} onPress={addQuestion}>
           {t('writing.addPart')}
         </Button>
       )}

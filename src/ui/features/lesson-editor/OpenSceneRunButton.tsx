@@ -28,7 +28,7 @@ export function ShowSceneButton({ scene, label }: Props): ReactNode {
     if (draftScene !== undefined) void openSceneOnStage(app, draftScene);
   };
   return (
-    <Button className="writing__quiet" icon={Eye} iconSize={16} onPress={show}>
+    <Button icon={Eye} onPress={show}>
       {label}
     </Button>
   );

@@ -76,7 +76,7 @@ export function QuestionForm(props: Props): ReactNode {
       <PlaceholderPreview text={ask.text} preview={preview} instance={instance} />
       {suggestedText !== null && suggestedText !== ask.text && (
         <Button
-          className="writing__quiet writing__wrapping"
+          className="writing__wrapping"
           onPress={() => updateDraftScene(scene, { ask: { ...ask, text: suggestedText } })}
         >
           {t('writing.useText', { text: suggestedText })}
@@ -96,12 +96,7 @@ export function QuestionForm(props: Props): ReactNode {
       {!isQuestionComplete(ask) && <p className="note">{t('writing.incomplete')}</p>}
       <div className="row writing__most">
         <PointsField scene={scene} kind="ask" points={ask.points} />
-        <Button
-          className="writing__quiet"
-          icon={Trash2}
-          iconSize={16}
-          onPress={() => draftStore.change(removeSceneExercise(scene, 'ask'))}
-        >
+        <Button icon={Trash2} onPress={() => draftStore.change(removeSceneExercise(scene, 'ask'))}>
           {t('writing.removeQuestion')}
         </Button>
       </div>

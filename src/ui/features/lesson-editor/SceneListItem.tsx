@@ -15,6 +15,7 @@ import { TextOnlyQuestionForm } from './TextOnlyQuestionForm';
 import { LessonSceneForm } from './LessonSceneForm';
 import type { SceneReorder } from './useSceneReorder';
 import { useEditorTexts } from './useEditorTexts';
+import { LessonTextField } from './LessonTextField';
 
 interface Props {
   readonly scene: DraftScene;
@@ -46,29 +47,25 @@ export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: P
     >
       <div className="scene__head">
         <span className="scene__grip" {...reorder.grip(key)}>
-          <Button
-            label={t('writing.move', { title: name })}
-            icon={GripVertical}
-            iconSize={16}
-            onPress={() => undefined}
-          />
+          <Button label={t('writing.move', { title: name })} icon={GripVertical} iconSize={16} />
         </span>
         <span className="note scene__number" aria-hidden>
           {number}
         </span>
         {isOpen ? (
           <>
-            <input
-              dir="auto"
-              className="scene__title"
-              aria-label={t('writing.title')}
+            <LessonTextField
+              singleLine
+              hideLabel
+              className="strong"
+              label={t('writing.title')}
               placeholder={name}
               maxLength={MAX_LABEL_CODE_POINTS}
-              autoComplete="off"
+
               value={title}
-              onChange={({ target }) =>
+              onType={(text) =>
                 draftStore.change(
-                  retitleScene(key, sanitizeSingleLineText(target.value, MAX_LABEL_CODE_POINTS)),
+                  retitleScene(key, sanitizeSingleLineText(text, MAX_LABEL_CODE_POINTS)),
                   `${key} title`,
                 )
               }

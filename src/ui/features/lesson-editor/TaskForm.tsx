@@ -80,12 +80,7 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
         onType={(newText) => change({ done: newText }, true)}
       />
       <PointsField scene={scene} kind="task" points={task.points} />
-      <Button
-        className="writing__quiet"
-        icon={Trash2}
-        iconSize={16}
-        onPress={() => draftStore.change(removeSceneExercise(scene, 'task'))}
-      >
+      <Button icon={Trash2} onPress={() => draftStore.change(removeSceneExercise(scene, 'task'))}>
         {t('writing.removeTask')}
       </Button>
     </section>
