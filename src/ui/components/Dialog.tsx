@@ -8,17 +8,20 @@ import './dialog.css';
 interface DialogProps {
   /** A class that may set `--dialog-width`. */
   readonly className: string;
+  /** If false, an outside click does nothing. */
+  readonly isDismissable?: boolean;
   readonly onClose: () => void;
   /** Must include a `Heading` in the slot `title`, which names the dialog. */
   readonly children: ReactNode;
 }
 
-export function Dialog({ className, onClose, children }: DialogProps): ReactNode {
+export function Dialog(props: DialogProps): ReactNode {
+  const { className, isDismissable = true, onClose, children } = props;
   return (
     <ModalOverlay
       className="veil"
       isOpen
-      isDismissable
+      isDismissable={isDismissable}
       onOpenChange={(isOpen) => !isOpen && onClose()}
     >
       <Modal className={`dialog ${className}`}>
