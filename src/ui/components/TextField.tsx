@@ -13,7 +13,7 @@ export interface TextFieldProps
   /** Renders a text area, which takes only the props that it shares with an input. */
   readonly multiline?: boolean;
   /** Shown after the input, such as "ms". */
-  readonly unit?: string;
+  readonly unit?: string | undefined;
   readonly onChange: (text: string) => void;
 }
 

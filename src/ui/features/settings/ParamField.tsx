@@ -119,7 +119,7 @@ export function ParamField(props: ParamFieldProps): ReactNode {
 function ParamInput(props: ParamInputProps & { readonly nodes: readonly NodeId[] }): ReactNode {
   const { t } = useTranslation();
   const { spec, name, draft, words } = props;
-  const { unit } = spec;
+  const unit = words.unit(spec.unit);
   switch (spec.shape) {
     case 'flag':
       return <Switch {...props} label={name} word={t(draft.on ? 'params.on' : 'params.off')} />;
@@ -132,24 +132,15 @@ function ParamInput(props: ParamInputProps & { readonly nodes: readonly NodeId[]
         <>
           <NumberInput {...props} label={t('params.low', { name })} at="text" />
           <span aria-hidden>–</span>
-          <NumberInput {...props} label={t('params.high', { name })} at="high" />
-          <span>{words.unit(unit)}</span>
+          <NumberInput {...props} label={t('params.high', { name })} at="high" unit={unit} />
         </>
       );
     case 'numberOrNull':
     case 'number':
-      return (
-        <>
-          <NumberInput {...props} label={name} at="text" />
-          <span>{words.unit(unit)}</span>
-        </>
-      );
+      return <NumberInput {...props} label={name} at="text" unit={unit} />;
     case 'numbers':
       return (
-        <>
-          <NumberInput {...props} label={t('params.list', { name })} at="text" long />
-          <span>{words.unit(unit)}</span>
-        </>
+        <NumberInput {...props} label={t('params.list', { name })} at="text" unit={unit} long />
       );
   }
 }
@@ -157,6 +148,7 @@ function ParamInput(props: ParamInputProps & { readonly nodes: readonly NodeId[]
 interface NumberInputProps extends ParamInputProps {
   readonly label: string;
   readonly at: 'text' | 'high';
+  readonly unit?: string;
   /** True for a list of numbers, which needs a wider field. */
   readonly long?: boolean;
 }
@@ -164,6 +156,7 @@ interface NumberInputProps extends ParamInputProps {
 function NumberInput({
   label,
   at,
+  unit,
   long = false,
   draft,
   change,
@@ -179,6 +172,7 @@ function NumberInput({
       autoComplete="off"
       aria-describedby={describedBy}
       isInvalid={isInvalid}
+      unit={unit}
       value={draft[at]}
       onChange={(text) => change({ [at]: text })}
     />

@@ -21,11 +21,10 @@ import type { SettingsChangePlan } from './planSettingsChange';
 import { PlainMessageLabelsSwitch } from './PlainMessageLabelsSwitch';
 import type { ParamsSectionProps } from './SettingsSections';
 import {
+  RunSetupChoices,
   ClockDriftFields,
   DiskLatencyField,
-  CrashedInboxField,
   ParamsSection,
-  InitialTimersField,
 } from './SettingsSections';
 import type { RunSetupFormFields } from './runSetupFormFields';
 import type { SettingsFormModel, SettingsOptions } from './useSettingsForm';
@@ -33,6 +32,7 @@ import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
 import { NodeCountPicker } from './RunSetupPickers';
 import { TopologySection } from './TopologySection';
 import { WorkloadSection } from './WorkloadSection';
+import { SettingsSection } from './settingsParts';
 
 export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
@@ -43,17 +43,13 @@ export function SettingsDialog(): ReactNode {
   const offered = useSettingsOptions(session.scenario);
   return (
     <>
-      <section
-        className="stack stack--loose stack--start setup__part"
-        aria-label={t('setup.cluster')}
-      >
-        <h3>{t('setup.cluster')}</h3>
+      <SettingsSection title={t('setup.cluster')}>
         <div className="row row--loose">
           <NodeCountPicker />
           <SeedField />
         </div>
         <p className="note">{t('cluster.help')}</p>
-      </section>
+      </SettingsSection>
       {offered === null && <p className="note">{t('setup.loading')}</p>}
       {offered === 'failed' && <p className="error-text setup__problem">{t('setup.failed')}</p>}
       {offered !== null && offered !== 'failed' && <SettingsForm key={formKey} offered={offered} />}
@@ -87,11 +83,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
   return (
     <FormWithApplyButtons plan={plan} refused={refused} firstError={describeFirstError(form)}>
       <TopologySection algorithm={baseAlgorithm} form={form} />
-      <section
-        className="stack stack--loose stack--start setup__part"
-        aria-label={t('setup.params', { algorithm: name })}
-      >
-        <h3>{t('setup.params', { algorithm: name })}</h3>
+      <SettingsSection title={t('setup.params', { algorithm: name })}>
         <ParamsSection {...params} />
         {presentation.params.length > 0 && (
           <Button
@@ -103,16 +95,14 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
             {t('params.resetAll')}
           </Button>
         )}
-      </section>
+      </SettingsSection>
       <WorkloadSection offered={offered.workloads} form={form} />
-      <section className="stack stack--loose stack--start setup__part" aria-label={t('setup.rest')}>
-        <h3>{t('setup.rest')}</h3>
+      <SettingsSection title={t('setup.rest')}>
         <ActionButton action="network" showLabel variant="outlined" />
-        <CrashedInboxField fields={fields} change={change} />
-        <InitialTimersField fields={fields} change={change} />
+        <RunSetupChoices fields={fields} change={change} />
         <DiskLatencyField fields={fields} change={change} />
         <ClockDriftFields fields={fields} change={change} />
-      </section>
+      </SettingsSection>
       <PlainMessageLabelsSwitch />
     </FormWithApplyButtons>
   );
@@ -190,7 +180,7 @@ function FormWithApplyButtons({
         </p>
         <div className="row">
           {live !== null && (
-            <Button variant="primary" disabledReason={reason} submits onPress={() => undefined}>
+            <Button variant="primary" disabledReason={reason} submits>
               {t('setup.here')}
             </Button>
           )}

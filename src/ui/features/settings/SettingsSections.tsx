@@ -9,13 +9,13 @@ import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { useApp } from '../../state/context/appContext';
-import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';
 import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramFormValues';
 import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramFormValues';
 import { useParamFormatter } from './useParamFormatter';
 import type { RunSetupFormFields } from './runSetupFormFields';
+import { SettingsSelect } from './settingsParts';
 
 export interface ParamsSectionProps {
   readonly presentation: VariantFormSpec;
@@ -38,9 +38,7 @@ export function ParamsSection(props: ParamsSectionProps): ReactNode {
   return (
     <>
       {variants.length > 1 && variant !== null && (
-        <Select
-          layout="row"
-          className="setup__line"
+        <SettingsSelect
           label={t('params.variant')}
           value={variant}
           options={variants.map((value) => ({ value, label: words.variant(value) }))}
@@ -78,7 +76,7 @@ function AdvancedParams(props: ParamListProps): ReactNode {
   }, [changed, invalid]);
   return (
     <details
-      className="disclosure params__advanced"
+      className="disclosure setup__part"
       open={isOpen}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
@@ -102,7 +100,7 @@ function ParamList({
   onDraft,
 }: ParamListProps): ReactNode {
   return (
-    <div className="params">
+    <div className="setup__part">
       {specs.map((spec) => (
         <ParamField
           key={spec.name}
@@ -123,40 +121,24 @@ interface SectionProps {
   readonly change: (change: Partial<RunSetupFormFields>) => void;
 }
 
-/** Chooses whether messages sent to a crashed node are lost or kept. */
-export function CrashedInboxField({ fields, change }: SectionProps): ReactNode {
-  const { t } = useTranslation();
-  return (
-    <Select
-      layout="row"
-      className="setup__line"
-      label={t('setup.crashedInbox')}
-      value={fields.crashedInbox}
-      options={(['lost', 'kept'] as const).map((value) => ({
-        value,
-        label: t(`setup.crashedInbox.${value}`),
-      }))}
-      onChange={(crashedInbox) => change({ crashedInbox })}
-    />
-  );
-}
+const CHOICES = {
+  /** What happens to the messages that are sent to a crashed node. */
+  crashedInbox: ['lost', 'kept'],
+  /** Whether the nodes' timers start from zero or from a random point when the run begins. */
+  timers: ['fresh', 'random'],
+} as const;
 
-/** Chooses whether the nodes' timers start from zero or from a random point when the run begins. */
-export function InitialTimersField({ fields, change }: SectionProps): ReactNode {
+export function RunSetupChoices({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
-  return (
-    <Select
-      layout="row"
-      className="setup__line"
-      label={t('setup.timers')}
-      value={fields.timers}
-      options={(['fresh', 'random'] as const).map((value) => ({
-        value,
-        label: t(`setup.timers.${value}`),
-      }))}
-      onChange={(timers) => change({ timers })}
+  return (['crashedInbox', 'timers'] as const).map((name) => (
+    <SettingsSelect
+      key={name}
+      label={t(`setup.${name}`)}
+      value={fields[name]}
+      options={CHOICES[name].map((value) => ({ value, label: t(`setup.${name}.${value}`) }))}
+      onChange={(value) => change({ [name]: value })}
     />
-  );
+  ));
 }
 
 const NUMBER_INPUT = { hideLabel: true, className: 'setup__figure', inputMode: 'decimal' } as const;
@@ -192,7 +174,7 @@ export function ClockDriftFields({ fields, change }: SectionProps): ReactNode {
   const { session } = useApp();
   const { ids } = session.world;
   return (
-    <fieldset className="row row--loose setup__clocks">
+    <fieldset className="row row--loose">
       <legend>{t('setup.clocks')}</legend>
       {ids.map((node) => (
         <label key={node} className="row row--nowrap setup__clock">

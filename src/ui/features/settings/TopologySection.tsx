@@ -9,11 +9,11 @@ import { formatEdges } from '../../../scenario/exercise/parseEdges';
 import { getTopologySpec } from '../../../scenario/getTopologySpec';
 import { listTopologyKinds } from '../../../scenario/topologyValidation';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
 import { useApp } from '../../state/context/appContext';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';
 import { openDialog } from './RunSetupPickers';
 import type { SettingsFormModel } from './useSettingsForm';
+import { SettingsSection, SettingsSelect } from './settingsParts';
 
 registerUiTranslations(topologyTexts);
 
@@ -31,14 +31,8 @@ export function TopologySection({ algorithm, form }: Props): ReactNode {
   const current = 'kind' in spec ? spec.kind : 'edges';
   const exercise = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
   return (
-    <section
-      className="stack stack--loose stack--start setup__part"
-      aria-label={t('topology.title')}
-    >
-      <h3>{t('topology.title')}</h3>
-      <Select
-        layout="row"
-        className="setup__line"
+    <SettingsSection title={t('topology.title')}>
+      <SettingsSelect
         label={t('topology.kind')}
         value={form.state.topology ?? current}
         hint={t('topology.hint')}
@@ -66,6 +60,6 @@ export function TopologySection({ algorithm, form }: Props): ReactNode {
           </Button>
         </div>
       )}
-    </section>
+    </SettingsSection>
   );
 }

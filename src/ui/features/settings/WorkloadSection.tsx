@@ -9,10 +9,10 @@ import { MAX_NODES } from '../../../scenario/limits';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
 import { paramValuesToDrafts, isSameParamValue } from './paramFormValues';
 import { ParamsSection } from './SettingsSections';
 import type { WorkloadOption, SettingsFormModel } from './useSettingsForm';
+import { SettingsSection, SettingsSelect } from './settingsParts';
 
 interface Props {
   readonly offered: readonly WorkloadOption[];
@@ -24,14 +24,8 @@ export function WorkloadSection({ offered, form }: Props): ReactNode {
   const { state, change } = form;
   const entry = offered.find(({ of }) => of.id === state.workload);
   return (
-    <section
-      className="stack stack--loose stack--start setup__part"
-      aria-label={t('workload.title')}
-    >
-      <h3>{t('workload.title')}</h3>
-      <Select
-        layout="row"
-        className="setup__line"
+    <SettingsSection title={t('workload.title')}>
+      <SettingsSelect
         label={t('workload.kind')}
         hint={entry?.of.idea ?? t('workload.noneIdea')}
         value={state.workload}
@@ -42,7 +36,7 @@ export function WorkloadSection({ offered, form }: Props): ReactNode {
         onChange={(workload) => change({ workload })}
       />
       {entry !== undefined && <WorkloadParams entry={entry} form={form} />}
-    </section>
+    </SettingsSection>
   );
 }
 
