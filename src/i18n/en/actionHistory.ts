@@ -41,7 +41,6 @@ export const actionHistoryTexts: { readonly [key: string]: string } = {
   'whom.rest': 'the remaining nodes',
 
   'done.title': 'Your actions',
-  'done.details': 'Back to details',
   'done.none':
     'No actions yet. Anything you do to nodes or messages is listed here, where you can edit it later.',
   'done.help':

@@ -1,7 +1,6 @@
 /** English texts for the "What happens next?" panel. Loaded with that panel. */
 export const pendingEventTexts = {
   'choosing.title': 'What happens next?',
-  'choosing.details': 'Back to details',
   'choosing.held':
     'Events are on hold at {{time}}. Click the one that should happen next, or use the arrow keys and Enter, or press 1–9.',
   'choosing.off': 'Nothing is on hold. Events happen as scheduled.',

@@ -1,5 +1,5 @@
 /** A form that schedules a command at any time in the run: `Crash` `the leader` at `1,500 ms`. */
-import type { FormEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
@@ -9,8 +9,7 @@ import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { useApp } from '../../state/context/appContext';
 import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickNodeActions';
-import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
-import type { ParsedCommandTime } from './parseCommandTime';
+import { useCommandTimeField } from './useCommandTimeField';
 
 const HEAL = 'heal';
 
@@ -19,29 +18,20 @@ interface Props {
 }
 
 export function AddCommandForm({ onAdd }: Props): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
   const { session } = useApp();
   const id = useId();
-  const parseTime = useCommandTimeParser();
   const [actionId, setActionId] = useState<string>('crash');
   const [target, setTarget] = useState<NodeId>('');
-  const [typed, setTyped] = useState<string | null>(null);
-  const [error, setError] = useState<Extract<ParsedCommandTime, { ok: false }> | null>(null);
   const available = QUICK_ACTIONS.filter(
     (one) => one.id !== 'request' || acceptsClientRequests(session),
   );
   const chosen = available.find((one) => one.id === actionId);
   const node = session.world.ids.includes(target) ? target : null;
   const action: CommandAction = chosen?.createCommand(session, node) ?? { do: 'heal' };
-  const text = typed ?? formatExactTime(session.playhead.us, i18n.language);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    const parsed = parseTime(text);
-    setError(parsed.ok ? null : parsed);
-    if (!parsed.ok) return;
-    setTyped(null);
-    onAdd(createManualCommandAtMs(action, parsed.us / 1000), parsed.us);
-  };
+  const { field, submit } = useCommandTimeField(t('done.when'), session.playhead.us, (us) =>
+    onAdd(createManualCommandAtMs(action, us / 1000), us),
+  );
   return (
     <section aria-labelledby={id}>
       <h3 id={id}>{t('done.add')}</h3>
@@ -69,15 +59,7 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
           />
         )}
         <span>{t('done.at')}</span>
-        <CommandTimeField
-          label={t('done.when')}
-          text={text}
-          error={error}
-          onType={(next) => {
-            setTyped(next);
-            setError(null);
-          }}
-        />
+        {field}
         <Button submits variant="primary">
           {t('done.addIt')}
         </Button>

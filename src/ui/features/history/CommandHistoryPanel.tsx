@@ -24,19 +24,6 @@ import './history.css';
 
 registerUiTranslations(actionHistoryTexts);
 
-export function CommandHistoryPanelHeader(): ReactNode {
-  const { stores } = useApp();
-  const { t } = useTranslation();
-  return (
-    <>
-      <h2 className="done__title">{t('done.title')}</h2>
-      <Button label={t('done.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
-        {t('panel.why')}
-      </Button>
-    </>
-  );
-}
-
 /** React keys for commands, which stay the same when a command is rescheduled. */
 const commandIds = new WeakMap<Command, number>();
 let lastId = 0;

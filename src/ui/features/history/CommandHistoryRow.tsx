@@ -1,7 +1,7 @@
 /** One command in the History panel: its time, description and outcome. */
 import { Ban, X } from 'lucide-react';
-import type { FormEvent, ReactNode } from 'react';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
 import { describeEvent } from '../../../narration/stepCaptions';
@@ -13,8 +13,7 @@ import { Chip } from '../../components/Chip';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { formatCommand } from '../../lib/labels/formatCommand';
-import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
-import type { ParsedCommandTime } from './parseCommandTime';
+import { useCommandTimeField } from './useCommandTimeField';
 
 interface Props {
   readonly record: CommandRecord;
@@ -64,38 +63,20 @@ function TimeEditor({
   onMove,
   what,
 }: Props & { readonly what: string }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
   const { us } = record;
-  const parseTime = useCommandTimeParser();
-  const [typed, setTyped] = useState<string | null>(null);
-  const [error, setError] = useState<Extract<ParsedCommandTime, { ok: false }> | null>(null);
-  const field = useRef<HTMLInputElement>(null);
+  const label = t('done.time', { what });
+  const { field, ref, submit, isEdited } = useCommandTimeField(label, us, (next) => {
+    if (next !== us) onMove(next);
+  });
   // Reordering the list makes the browser drop focus, so restore it.
   useEffect(() => {
-    if (isMoved) field.current?.focus();
-  }, [isMoved, us]);
-  const formatted = formatExactTime(us, i18n.language);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    const parsed = parseTime(typed ?? formatted);
-    setError(parsed.ok ? null : parsed);
-    if (!parsed.ok) return;
-    setTyped(null);
-    if (parsed.us !== us) onMove(parsed.us);
-  };
+    if (isMoved) ref.current?.focus();
+  }, [ref, isMoved, us]);
   return (
     <form className="done__when" noValidate onSubmit={submit}>
-      <CommandTimeField
-        ref={field}
-        label={t('done.time', { what })}
-        text={typed ?? formatted}
-        error={error}
-        onType={(text) => {
-          setTyped(text);
-          setError(null);
-        }}
-      />
-      {typed !== null && typed !== formatted && (
+      {field}
+      {isEdited && (
         <Button submits variant="outlined" aria-label={t('done.moveIt', { what })}>
           {t('done.move')}
         </Button>

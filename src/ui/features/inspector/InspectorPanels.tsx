@@ -14,12 +14,12 @@ import { TabList, TabPanel, Tabs } from '../../components/Tabs';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
 import { pendingEventTexts } from '../../../i18n/en/pendingEvents';
-import { PropertyChecksPanel, ViolationPanelHeader } from './PropertyChecksPanel';
+import { PropertyChecksPanel } from './PropertyChecksPanel';
 import { EventsPanel } from './EventsPanel';
 import { NodeDetailsPanel } from './NodeDetailsPanel';
 import { OverviewPanel } from './OverviewPanel';
-import { CommandHistoryPanelHeader, CommandHistoryPanel } from '../history/CommandHistoryPanel';
-import { ManualSchedulingHeader, ManualSchedulingPanel } from './ManualSchedulingPanel';
+import { CommandHistoryPanel } from '../history/CommandHistoryPanel';
+import { ManualSchedulingPanel } from './ManualSchedulingPanel';
 import { RuleExplanationPanel } from './RuleExplanationPanel';
 import './panels.css';
 
@@ -34,12 +34,16 @@ const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }
   { id: 'checks', Content: PropertyChecksPanel },
 ];
 
-/** The panels that replace the inspector's tabs and have their own header. */
-const MODES: {
-  readonly [id: string]: { readonly Head: () => ReactNode; readonly Content: () => ReactNode };
-} = {
-  choosing: { Head: ManualSchedulingHeader, Content: ManualSchedulingPanel },
-  done: { Head: CommandHistoryPanelHeader, Content: CommandHistoryPanel },
+/** A panel that replaces the inspector's tabs with its title and a button back to one of them. */
+interface ModePanel {
+  readonly titleKey: string;
+  readonly back: PanelId;
+  readonly Content: ComponentType;
+}
+
+const MODES: { readonly [id: string]: ModePanel } = {
+  choosing: { titleKey: 'choosing.title', back: 'why', Content: ManualSchedulingPanel },
+  done: { titleKey: 'done.title', back: 'why', Content: CommandHistoryPanel },
 };
 
 /** Heights of the bottom sheet on narrow screens. One button cycles through them. */
@@ -63,13 +67,19 @@ export function InspectorPanels(props: {
     };
   }, [height]);
   const isTallest = height === HEIGHTS.length - 1;
-  const mode =
-    open === 'violation' ? { Head: ViolationPanelHeader, Content: Violation } : MODES[open];
+  const show = (panel: PanelId): void => stores.view.setState({ panel });
+  const mode: ModePanel | undefined =
+    open === 'violation'
+      ? { titleKey: 'checks.how', back: 'checks', Content: Violation }
+      : MODES[open];
   const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? OverviewPanel;
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
   const head = (
     <div className="panel__head">
-      {mode ? <mode.Head /> : <h2 className="visually-hidden">{t('app.panels')}</h2>}
+      <h2 className={mode ? 'done__title' : 'visually-hidden'}>
+        {t(mode?.titleKey ?? 'app.panels')}
+      </h2>
+      {mode && <Button onPress={() => show(mode.back)}>{t(`panel.${mode.back}`)}</Button>}
       {!mode && <TabList label={t('app.panels')} tabs={tabs} />}
       <span className="panel__sizes">
         <Button
@@ -106,7 +116,7 @@ export function InspectorPanels(props: {
     );
   }
   return (
-    <Tabs selected={open} onSelect={(panel) => stores.view.setState({ panel })}>
+    <Tabs selected={open} onSelect={show}>
       {head}
       <TabPanel id={open} className="panel__body">
         {body}

@@ -24,19 +24,6 @@ const KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];
 /** The maximum number of pending events listed. Any more are shown only as a count. */
 const MAX_ROWS = 120;
 
-export function ManualSchedulingHeader(): ReactNode {
-  const { stores } = useApp();
-  const { t } = useTranslation();
-  return (
-    <>
-      <h2 className="done__title">{t('choosing.title')}</h2>
-      <Button label={t('choosing.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
-        {t('panel.why')}
-      </Button>
-    </>
-  );
-}
-
 export function ManualSchedulingPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();

@@ -74,18 +74,6 @@ export function PropertyChecksPanel(): ReactNode {
   );
 }
 
-/** The header of the panel that "How did this happen?" opens, with the way back to this one. */
-export function ViolationPanelHeader(): ReactNode {
-  const { stores } = useApp();
-  const { t } = useTranslation();
-  return (
-    <>
-      <h2 className="done__title">{t('checks.how')}</h2>
-      <Button onPress={() => stores.view.setState({ panel: 'checks' })}>{t('panel.checks')}</Button>
-    </>
-  );
-}
-
 /** Explains why two nodes can appear as leader while the safety properties still hold. */
 function ConflictingLeadersNote(): ReactNode {
   const { t } = useTranslation();
