@@ -6,9 +6,7 @@ import { useStore } from 'zustand';
 import { answerGradingTexts } from '../../../i18n/en/answerGrading';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LoadedLesson } from '../../../lessons';
-import { loadBuiltInLesson, readLesson, readLessonText } from '../../../lessons';
-import { decodeTextFile } from '../../../scenario/decodeTextFile';
-import { MAX_SCENARIO_FILE_BYTES } from '../../../scenario/limits';
+import { loadBuiltInLesson, readLesson } from '../../../lessons';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
 import { getLessonAsWritten } from '../../state/stores/lessonStore';
@@ -23,6 +21,7 @@ import { gradingStore, setLessonToGrade } from './gradingStore';
 import { HomeworkGradingForm } from './HomeworkGradingForm';
 import { homeworkGradingStore } from './homeworkGradingStore';
 import { TaskAnswersForm } from './TaskAnswersForm';
+import { readLessonFile } from '../lesson-file/readLessonFile';
 import './answers.css';
 import './homeworkGrading.css';
 
@@ -92,17 +91,18 @@ export function GradingDialog(): ReactNode {
   const homework = useHomework(shown);
   const hasSubmission = useStore(homeworkGradingStore, ({ text }) => text !== '');
   const [error, setError] = useState('');
-  const openLessonFile = async (file: File): Promise<string | null> => {
-    const bytes = await file.slice(0, MAX_SCENARIO_FILE_BYTES + 1).arrayBuffer();
-    const text = decodeTextFile(new Uint8Array(bytes));
-    const read = text.ok ? await readLessonText(text.value) : text;
-    if (!read.ok) return formatProblems(read.problems.slice(0, 3));
+  const openLessonFile = async (file: File): Promise<void> => {
+    const read = await readLessonFile(file);
+    if (!read.ok) {
+      const reason = formatProblems(read.problems.slice(0, 3));
+      return setError(t('answers.unreadable', { name: file.name, reason }));
+    }
+    setError('');
     const title = read.value.lesson.title;
     setLessonToGrade(
       { id: `grading ${file.name}`, title, load: () => Promise.resolve(read.value) },
       true,
     );
-    return null;
   };
   return (
     <div className="stack answers">
@@ -121,15 +121,7 @@ export function GradingDialog(): ReactNode {
         />
         <FileButton
           label={t(homework === null ? 'answers.openLesson' : 'answers.openHomework')}
-          onChoose={([file]) =>
-            void openLessonFile(file)
-              .catch(String)
-              .then((reason) =>
-                setError(
-                  reason === null ? '' : t('answers.unreadable', { name: file.name, reason }),
-                ),
-              )
-          }
+          onChoose={([file]) => void openLessonFile(file)}
         />
       </div>
       {error !== '' && <p role="alert">{error}</p>}

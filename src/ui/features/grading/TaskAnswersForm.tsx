@@ -24,6 +24,7 @@ import {
 import { FileButton, handleFileDrop } from '../../components/FileInput';
 import { TextField } from '../../components/TextField';
 import { formatProblems } from '../../lib/labels/formatProblems';
+import { failWithReadError } from '../lesson-file/readLessonFile';
 
 interface Props {
   readonly lessons: readonly GradableLesson[];
@@ -45,16 +46,14 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
     lesson.load().then(gradePastedAnswers, () => setFailed(true));
   };
   const openFile = async (file: File): Promise<void> => {
-    const showFileError = (reason: string): void =>
-      setFileNote(t('answers.unreadable', { name: file.name, reason }));
-    let bytes: ArrayBuffer;
-    try {
-      bytes = await file.slice(0, MAX_ANSWERS_FILE_BYTES + 1).arrayBuffer();
-    } catch (error) {
-      return showFileError(error instanceof Error ? error.message : String(error));
+    const decoded = await file
+      .slice(0, MAX_ANSWERS_FILE_BYTES + 1)
+      .arrayBuffer()
+      .then((bytes) => decodeAnswersFile(new Uint8Array(bytes)), failWithReadError);
+    if (!decoded.ok) {
+      const reason = formatProblems(decoded.problems);
+      return setFileNote(t('answers.unreadable', { name: file.name, reason }));
     }
-    const decoded = decodeAnswersFile(new Uint8Array(bytes));
-    if (!decoded.ok) return showFileError(formatProblems(decoded.problems));
     setFileNote(formatProblems(decoded.notes));
     setPastedAnswersText(decoded.value);
     startGrading();

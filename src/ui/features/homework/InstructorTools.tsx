@@ -4,8 +4,6 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons';
-import { readLessonText } from '../../../lessons';
-import { readUploadedFile } from '../../state/persistence/readUploadedFile';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import {
   getHomeworkIdentity,
@@ -15,6 +13,7 @@ import {
 } from '../../state/stores/ownHomework';
 import { FileButton } from '../../components/FileInput';
 import { HomeworkActions } from './HomeworkActions';
+import { readLessonFile } from '../lesson-file/readLessonFile';
 import './instructorTools.css';
 
 interface Props {
@@ -42,8 +41,7 @@ function FileRequest({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = useTranslation();
   const [error, setError] = useState('');
   const check = async (file: File): Promise<void> => {
-    const text = await readUploadedFile(file);
-    const read = text.ok ? await readLessonText(text.value) : text;
+    const read = await readLessonFile(file);
     if (read.ok && getHomeworkIdentity(read.value.lesson) === getHomeworkIdentity(lesson))
       markOwnHomework(lesson);
     else setError(t('instructor.otherFile', { name: file.name }));
@@ -52,10 +50,7 @@ function FileRequest({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <details className="disclosure note instructor-request">
       <summary>{t('instructor.title')}</summary>
       <p>{t('instructor.needsFile')}</p>
-      <FileButton
-        label={t('instructor.chooseFile')}
-        onChoose={([file]) => void check(file).catch((reason: unknown) => setError(String(reason)))}
-      />
+      <FileButton label={t('instructor.chooseFile')} onChoose={([file]) => void check(file)} />
       {error !== '' && <p role="alert">{error}</p>}
     </details>
   );

@@ -5,6 +5,7 @@ import { generateRandomId } from '../../lib/randomId';
 import { openLessonEditorPanel } from '../../state/actions/editorActions';
 import type { App } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { markOwnHomework } from '../../state/stores/ownHomework';
 import { openGrading } from '../homework/HomeworkActions';
 import { previewLesson } from '../lesson/openLessonInstance';
 import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLauncher';
@@ -13,11 +14,11 @@ import { loadDraft } from './draftStorage';
 import { listStoredDrafts } from './draftSummaries';
 import { buildPlayableLesson } from './buildLesson';
 import { deleteStoredDraft, draftStore, getDraftProgressId } from './draftStoreInstance';
-import { createHomeworkDraft } from './lessonDraft';
-import { openLessonFileInEditor } from './openLessonFile';
+import { lessonToDraft, createHomeworkDraft } from './lessonDraft';
 import { exportPanelStore } from './pickerStore';
 import { previewStudentStore } from './previewInstance';
 import { addReadyMadeQuestion } from './sceneGroupEdits';
+import { readLessonFile } from '../lesson-file/readLessonFile';
 
 function showEditor(app: App, showsExport: boolean): void {
   exportPanelStore.setState({ isOpen: showsExport });
@@ -91,6 +92,13 @@ export async function createReadyMadeHomework(
   showEditor(app, false);
 }
 
+/** Shows the error page, and keeps the current draft, if the file cannot be read. */
 export async function openDraftFile(app: App, file: File): Promise<void> {
-  if (await openLessonFileInEditor(file)) showEditor(app, false);
+  const read = await readLessonFile(file);
+  if (!read.ok) return pageStore.setState({ loadError: { from: 'file', problems: read.problems } });
+  const { lesson } = read.value;
+  draftStore.begin(lessonToDraft(lesson));
+  draftStore.markSavedAsFile();
+  if (lesson.mode === 'homework') markOwnHomework(lesson);
+  showEditor(app, false);
 }

@@ -8,7 +8,7 @@ import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import type { Result } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
-import { failWithReadError } from './ExamControls';
+import { failWithReadError } from '../lesson-file/readLessonFile';
 
 export interface RosterFile {
   readonly name: string;

@@ -3,8 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { worksheetTexts } from '../../../i18n/en/worksheet';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { Problem, Result } from '../../../scenario/types';
-import { failWithProblem } from '../../../scenario/validationProblems';
+import type { Problem } from '../../../scenario/types';
 import { TextField } from '../../components/TextField';
 import { ProgressBar } from '../../components/ProgressBar';
 import { formatProblem, formatProblems } from '../../lib/labels/formatProblems';
@@ -20,10 +19,6 @@ export function parseCount(text: string, max: number): number | null {
   const count = Number(text);
   return Number.isInteger(count) && count >= 1 && count <= max ? count : null;
 }
-
-/** Reading can fail if, for example, the file was deleted after it was chosen. */
-export const failWithReadError = (error: unknown): Result<never> =>
-  failWithProblem('', error instanceof Error ? error.message : String(error), '');
 
 export function ProblemList({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
   return <p role="alert">{formatProblems(problems.slice(0, 3))}</p>;

@@ -3,22 +3,17 @@ import type { ComponentType, ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LoadedLesson } from '../../../lessons';
-import { readLesson, readLessonText } from '../../../lessons';
+import { readLesson } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
 import { FileButton } from '../../components/FileInput';
 import { useApp } from '../../state/context/appContext';
-import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
-import { ProblemList, failWithReadError } from './ExamControls';
+import { ProblemList } from './ExamControls';
 import { QuizExportForm } from './QuizExportForm';
 import { WorksheetForm } from './WorksheetForm';
 import { requestedLessonStore } from './worksheetLauncher';
-
-async function readLessonFile(file: File): Promise<Result<LoadedLesson>> {
-  const text = await (await loadLinkCodec()).readUploadedFile(file);
-  return text.ok ? readLessonText(text.value) : text;
-}
+import { failWithReadError, readLessonFile } from '../lesson-file/readLessonFile';
 
 interface Props {
   readonly Form: ComponentType<{ readonly loaded: LoadedLesson }>;
@@ -59,9 +54,7 @@ function ExamDialog({ Form }: Props): ReactNode {
           <div className="row row--loose">
             <FileButton
               label={t('worksheet.chooseLesson')}
-              onChoose={([file]) =>
-                void readLessonFile(file).catch(failWithReadError).then(setLesson)
-              }
+              onChoose={([file]) => void readLessonFile(file).then(setLesson)}
             />
           </div>
         </>
