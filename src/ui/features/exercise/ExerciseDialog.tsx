@@ -1,7 +1,7 @@
 /** The "New exercise" form, which turns a textbook question into an ordinary scenario. */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -43,6 +43,7 @@ import type { ExerciseStart } from './openExercise';
 import { openExercise } from './openExercise';
 import { GRID_KINDS, ServerGrid } from './ServerGrid';
 import { TopologyFields } from './TopologyFields';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 import './exerciseDialog.css';
 
 registerUiTranslations(exerciseFormTexts);
@@ -53,17 +54,8 @@ const TIMINGS = ['textbook', 'realistic'] as const;
 
 /** Returns null while the algorithm loads, and if loading failed. */
 function useAlgorithm(id: string): Algorithm | null {
-  const [loaded, setLoaded] = useState<Algorithm | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    // Submitting loads the algorithm again, and reports a failure.
-    loadAlgorithmWithProperties(id).then(
-      (algorithm) => isCurrent && setLoaded(algorithm),
-      () => isCurrent && setLoaded(null),
-    );
-    return () => void (isCurrent = false);
-  }, [id]);
-  return loaded?.id === id ? loaded : null;
+  // Submitting loads the algorithm again, and reports a failure.
+  return useAsyncValue(useCallback(() => loadAlgorithmWithProperties(id).catch(() => null), [id]));
 }
 
 /** Builds the scenario. Gaps in logs are found here, because only the grid can have them. */

@@ -1,6 +1,6 @@
 /** Exports a time range as an animation, and shows the format choice, duration and progress. */
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
@@ -21,19 +21,7 @@ import {
 import { MAX_ANIMATION_SECONDS } from './animationFrames';
 import type { ExportRange } from './useExportRange';
 import { getStageViewSettings } from './getStageViewSettings';
-
-/** Returns the animation formats that this browser can encode. */
-function useSupportedFormats(): readonly AnimationFormat[] {
-  const [formats, setFormats] = useState<readonly AnimationFormat[]>(['gif']);
-  useEffect(() => {
-    let isMounted = true;
-    void getSupportedAnimationFormats().then((found) => isMounted && setFormats(found));
-    return () => {
-      isMounted = false;
-    };
-  }, []);
-  return formats;
-}
+import { useAsyncValue } from '../../lib/useAsyncValue';
 
 interface Props {
   readonly look: ExportTheme;
@@ -46,7 +34,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
   const { session, stores } = app;
   const making = useStore(animationExportStore, (state) => state.making);
   const pace = useStore(stores.player, (state) => state.pace);
-  const formats = useSupportedFormats();
+  const formats = useAsyncValue(getSupportedAnimationFormats) ?? (['gif'] as const);
   const [chosen, setChosen] = useState<AnimationFormat | null>(null);
   const kind = chosen ?? formats[0] ?? 'gif';
   const { fromUs, toUs, seconds } = range;

@@ -1,6 +1,6 @@
 /** The grading dialog: the teacher chooses a lesson, and then grades its homework or its task answers. */
 import type { ReactNode } from 'react';
-import { useEffect, useMemo, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { answerGradingTexts } from '../../../i18n/en/answerGrading';
@@ -22,6 +22,7 @@ import { HomeworkGradingForm } from './HomeworkGradingForm';
 import { homeworkGradingStore } from './homeworkGradingStore';
 import { TaskAnswersForm } from './TaskAnswersForm';
 import { readLessonFile } from '../lesson-file/readLessonFile';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 import './answers.css';
 import './homeworkGrading.css';
 
@@ -68,19 +69,9 @@ function useGradableLessons(): readonly GradableLesson[] {
 
 /** Returns the lesson once it has loaded, if it is a homework. */
 function useHomework(lesson: GradableLesson | undefined): LoadedLesson | null {
-  const [last, setLast] = useState<{ of: GradableLesson; loaded: LoadedLesson } | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    lesson?.load().then(
-      (loaded) => isCurrent && setLast({ of: lesson, loaded }),
-      // The form for task answers stays, and reports the failure when it loads the lesson again.
-      () => null,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [lesson]);
-  return last?.of === lesson && last?.loaded.lesson.mode === 'homework' ? last.loaded : null;
+  // After a failure the form for task answers stays, and reports it when it loads the lesson again.
+  const loaded = useAsyncValue(useCallback(async () => lesson?.load().catch(() => null), [lesson]));
+  return loaded?.lesson.mode === 'homework' ? loaded : null;
 }
 
 export function GradingDialog(): ReactNode {

@@ -1,7 +1,7 @@
 /** Shows which servers would vote for a candidate at the playhead, and why. */
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type {
@@ -16,23 +16,17 @@ import type { LogRow } from '../../../session/logGrid';
 import { useApp } from '../../state/context/appContext';
 import { Select } from '../../components/Select';
 import { Table } from '../../components/Table';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 
 /** Returns the predictor once it has loaded. A failure to load goes to the error boundary. */
 export function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredictor | null {
-  const [predictor, setPredictor] = useState<VotePredictor | null>(null);
-  useEffect(() => {
-    load?.().then(
-      ({ votePredictor }) => {
-        registerUiTranslations(votePredictor.texts);
-        setPredictor(votePredictor);
-      },
-      (error: unknown) =>
-        setPredictor(() => {
-          throw error;
-        }),
-    );
+  const loadWithTexts = useCallback(async () => {
+    if (load === undefined) return null;
+    const { votePredictor } = await load();
+    registerUiTranslations(votePredictor.texts);
+    return votePredictor;
   }, [load]);
-  return predictor;
+  return useAsyncValue(loadWithTexts);
 }
 
 interface Props {

@@ -2,7 +2,7 @@
  * Hooks for the Settings form's state: the available options, the initial and current values, and
  * the effect of applying them.
  */
-import { useEffect, useMemo, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import type { ProgramLoadOptions } from '../../../scenario/programPolicy';
 import type { Scenario } from '../../../scenario/types';
@@ -28,6 +28,7 @@ import { scenarioToRunSetupFields, parseRunSetupFields } from './runSetupFormFie
 import type { SettingsFormSpec } from './timerSwitches';
 import { clearUngivenTimeouts, getSettingsFormSpec } from './timerSwitches';
 import { mapValues } from '../../../lib/mapValues';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 
@@ -62,19 +63,11 @@ export function useSettingsOptions({
   program,
   programOptions,
 }: Scenario): SettingsOptions | 'failed' | null {
-  const [options, setOptions] = useState<SettingsOptions | 'failed' | null>(null);
-  useEffect(() => {
-    let isMounted = true;
-    const handleLoaded = (found: SettingsOptions | null): void => {
-      if (isMounted) setOptions(found ?? 'failed');
-    };
-    loadSettingsOptions(id, program, { ...programOptions, language }).then(handleLoaded, () =>
-      handleLoaded(null),
-    );
-    return () => {
-      isMounted = false;
-    };
+  const load = useCallback(async () => {
+    const loading = loadSettingsOptions(id, program, { ...programOptions, language });
+    return (await loading.catch(() => null)) ?? ('failed' as const);
   }, [id, language, program, programOptions]);
+  const options = useAsyncValue(load, true);
   // The algorithm can change while the panel is open.
   return options === 'failed' || options?.baseAlgorithm.id === id ? options : null;
 }
