@@ -1,6 +1,7 @@
 /** Text to copy, such as a share link. If the browser blocks copying, the user copies it from the field. */
 import type { ReactNode, Ref } from 'react';
 import { useRef, useState } from 'react';
+import { Check, Copy } from 'lucide-react';
 import { copyFieldToClipboard } from '../lib/clipboard';
 import './formField.css';
 
@@ -31,12 +32,14 @@ export function CopyField({ label, isHidden = false, ...props }: CopyFieldProps)
   );
 }
 
-/** Spread `field` on a `CopyField`. The result of copying is forgotten when `value` changes. */
+/** Spread `field` on a `CopyField`, and `button` on a `Button`. The result of copying is forgotten when `value` changes. */
 export function useCopyField(value: string) {
   const ref = useRef<CopyFieldElement>(null);
   const [last, setLast] = useState<{ readonly value: string; readonly isCopied: boolean }>();
   const result = last?.value === value ? last.isCopied : null;
   const copy = (): void =>
     void copyFieldToClipboard(ref.current).then((isCopied) => setLast({ value, isCopied }));
-  return { field: { ref, value }, copy, isCopied: result === true, isBlocked: result === false };
+  const isCopied = result === true;
+  const button = { icon: isCopied ? Check : Copy, onPress: copy };
+  return { field: { ref, value }, button, isCopied, isBlocked: result === false };
 }

@@ -1,5 +1,5 @@
 /** The grading results, with one row per answer that opens its run, and CSV export. */
-import { Check, CircleHelp, Copy, X } from 'lucide-react';
+import { Check, CircleHelp, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
@@ -127,15 +127,10 @@ function Result({ answer: { solved, task, link } }: { readonly answer: GradedAns
 function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] }): ReactNode {
   const { t } = useTranslation();
   const rows = makeAnswerLinksAbsolute(answers, getUrlWithFragment(''));
-  const { field, copy, isCopied, isBlocked } = useCopyField(formatGradedAnswersCsv(rows));
+  const { field, button, isCopied, isBlocked } = useCopyField(formatGradedAnswersCsv(rows));
   return (
     <div className="row">
-      <Button
-        variant="outlined"
-        label={t('answers.copy')}
-        icon={isCopied ? Check : Copy}
-        onPress={copy}
-      >
+      <Button variant="outlined" {...button}>
         {t(isCopied ? 'answers.copied' : 'answers.copy')}
       </Button>
       <ExportButton

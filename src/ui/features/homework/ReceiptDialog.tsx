@@ -9,6 +9,7 @@ import type { SubmittedAnswer } from '../../../lessons/homework/submission';
 import { decodeSubmission } from '../../../lessons/homework/submission';
 import { Button } from '../../components/Button';
 import { Table } from '../../components/Table';
+import { ProblemList } from '../../components/ProblemList';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
@@ -33,13 +34,7 @@ export function ReceiptDialog(): ReactNode {
   // Grading the open homework would show the student its answers.
   const canGrade = active === null || !isKeyWithheld(active);
   const submission = decodeSubmission(text);
-  if (!submission.ok) {
-    return submission.problems.map(({ problem, hint }) => (
-      <p key={problem} role="alert">
-        {problem} {hint}
-      </p>
-    ));
-  }
+  if (!submission.ok) return <ProblemList problems={submission.problems} />;
   const { lesson, studentId, name, createdAtMs, answers } = submission.value;
   const details = [
     [t('receipt.lesson'), lesson],

@@ -6,7 +6,7 @@ import type { LoadedLessonScene } from '../../../lessons';
 import { formatResponse, hasDominantAnswer, startSamplingAnswerSpread } from '../../../lessons';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getTemplateSignature } from './checkDraft';
-import { ProblemList } from './ProblemList';
+import { ProblemList } from '../../components/ProblemList';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 import { Table } from '../../components/Table';
 
@@ -75,7 +75,7 @@ export function AnswerSpreadTable({ scene }: { readonly scene: LoadedLessonScene
         ))}
       </Table>
       {top !== undefined && hasDominantAnswer(spread.value) && (
-        <p className="note error-text strong writing__wrong">
+        <p className="error-text">
           {t('writing.dominant', { answer: top.answer, percent: toPercent(top.count) })}
         </p>
       )}

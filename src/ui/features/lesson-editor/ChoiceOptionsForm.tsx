@@ -74,7 +74,7 @@ export function ChoiceOptionsForm({ scene, ask, preview, hasRun = true }: Props)
           />
         ))}
       </ol>
-      <p className={count === 1 ? 'note' : 'note error-text strong writing__wrong'} role="status">
+      <p className={count === 1 ? 'note' : 'error-text'} role="status">
         {t(isManual ? 'writing.tickHint' : statusKey, { count })}
       </p>
       {options.length < MAX_ANSWER_OPTIONS && (

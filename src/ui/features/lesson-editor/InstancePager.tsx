@@ -15,7 +15,7 @@ import type { DraftScene } from './lessonDraft';
 import { LessonTextField } from './LessonTextField';
 import { isDraftSceneOnStage } from './openSceneOnStage';
 import { formatCorrectAnswer, previewStudentStore, showInstance } from './previewInstance';
-import { ProblemList } from './ProblemList';
+import { ProblemList } from '../../components/ProblemList';
 import { useEditorTexts } from './useEditorTexts';
 
 const MAX_SKIPPED_STUDENTS = 200;

@@ -14,7 +14,7 @@ import { ExportButton } from '../notices/ExportButton';
 import { useDraftCheck } from './checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
 import { LessonTextField } from './LessonTextField';
-import { ProblemList } from './ProblemList';
+import { ProblemList } from '../../components/ProblemList';
 import { getQuestionNumber, sumPoints } from './sceneGroupEdits';
 import { draftStore, updateDraftTitle } from './draftStoreInstance';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';

@@ -148,11 +148,7 @@ function ComputedAnswerForm({
         }}
       />
       {correct !== undefined && (
-        <p
-          className={
-            correct === null ? 'note error-text strong writing__wrong' : 'writing__correct'
-          }
-        >
+        <p className={correct === null ? 'error-text' : 'writing__correct'}>
           {t(varies ? 'writing.correctInInstance' : 'writing.correct', {
             answer: formatCorrectAnswer(correct, ask),
           })}

@@ -18,7 +18,7 @@ import { BLANK_OPTIONS } from './ChoiceOptionsForm';
 import { draftStore, getSceneDisplayTitle } from './draftStoreInstance';
 import type { DraftScene } from './lessonDraft';
 import { closePicker, pickerStore } from './pickerStore';
-import { ProblemList } from './ProblemList';
+import { ProblemList } from '../../components/ProblemList';
 import { playInstance, showInstance } from './previewInstance';
 import {
   addAlternative,

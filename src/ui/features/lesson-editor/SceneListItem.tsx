@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import type { DraftCheck } from './checkDraft';
-import { ProblemList } from './ProblemList';
+import { ProblemList } from '../../components/ProblemList';
 import { getQuestionNumber, listPool, retitleScene, sumPoints } from './sceneGroupEdits';
 import { draftStore } from './draftStoreInstance';
 import type { DraftScene } from './lessonDraft';

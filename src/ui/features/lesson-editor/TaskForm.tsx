@@ -49,7 +49,7 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
         onChange={(next) => change({ goal: next })}
       />
       {isSolved && (
-        <p className="note error-text strong writing__wrong" role="status">
+        <p className="error-text" role="status">
           {t('writing.solvesItself')}
         </p>
       )}

@@ -13,7 +13,7 @@ import { updateDraftScene } from './draftStoreInstance';
 import { InstancePager } from './InstancePager';
 import type { DraftScene } from './lessonDraft';
 import { PoolField } from './PoolField';
-import { ProblemList } from './ProblemList';
+import { ProblemList } from '../../components/ProblemList';
 import type { LessonScenePreview } from './simulateScenePreview';
 import { TemplateFields } from './TemplateFields';
 

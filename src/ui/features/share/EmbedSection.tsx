@@ -2,7 +2,6 @@
  * The Share dialog section with the HTML for embedding this run in another site, and the embed's
  * options.
  */
-import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -119,17 +118,12 @@ export function EmbedSection({ link }: { readonly link: string }): ReactNode {
 function EmbedCode({ link }: { readonly link: string }): ReactNode {
   const { t } = useTranslation();
   const code = buildEmbedCode(new URL(`./embed.html${link}`, location.href).href, document.title);
-  const { field, copy, isCopied, isBlocked } = useCopyField(code);
+  const { field, button, isCopied, isBlocked } = useCopyField(code);
   return (
     <>
       <CopyField {...field} label={t('frame.code')} rows={4} />
       <div className="row">
-        <Button
-          variant="outlined"
-          label={t('frame.copy')}
-          icon={isCopied ? Check : Copy}
-          onPress={copy}
-        >
+        <Button variant="outlined" {...button}>
           {isCopied ? t('share.copied') : t('frame.copy')}
         </Button>
         <p className="note" role="status">

@@ -2,7 +2,7 @@
  * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
  * copying, the link is selected so that the user can copy it.
  */
-import { BookPlus, Check, Copy, Download } from 'lucide-react';
+import { BookPlus, Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,6 +19,7 @@ import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { CopyField, useCopyField } from '../../components/CopyField';
+import { ProblemList } from '../../components/ProblemList';
 import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
@@ -79,12 +80,7 @@ export function ShareDialog(): ReactNode {
           ))}
         </>
       )}
-      {link?.ok === false &&
-        link.problems.map(({ path, problem, hint }) => (
-          <p key={path + problem} role="alert">
-            {problem} {hint}
-          </p>
-        ))}
+      {link?.ok === false && <ProblemList problems={link.problems} />}
       {link?.ok === true && <EmbedSection link={link.value} />}
       <FileSection />
       <section className="stack divided">
@@ -106,17 +102,12 @@ export function ShareDialog(): ReactNode {
 
 function LinkField({ address }: { readonly address: string }): ReactNode {
   const { t, i18n } = useTranslation();
-  const { field, copy, isCopied, isBlocked } = useCopyField(address);
+  const { field, button, isCopied, isBlocked } = useCopyField(address);
   const length = address.length.toLocaleString(i18n.language);
   return (
     <div className="share__link">
       <CopyField {...field} label={t('share.link')} />
-      <Button
-        variant="primary"
-        label={t('share.copy')}
-        icon={isCopied ? Check : Copy}
-        onPress={copy}
-      >
+      <Button variant="primary" {...button}>
         {isCopied ? t('share.copied') : t('share.copy')}
       </Button>
       <p className="note share__length" role="status">
