@@ -50,7 +50,7 @@ export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
   const { t } = useTranslation();
   if ('not' in goal) {
     return (
-      <div className="stack stack--tight goal__turned">
+      <div className="stack stack--tight indented">
         <strong>{t('goal.not')}</strong>
         <GoalConditionTree
           {...props}
@@ -66,7 +66,7 @@ export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
   const negate = onNegate ?? ((): void => onChange({ not: goal }));
   if (getGoalOperator(goal) !== null) {
     return (
-      <div className="stack goal__joined">
+      <div className={level > 0 ? 'stack indented' : 'stack'}>
         <GoalLines {...props} />
         <div className="row goal__tail">
           {isNegated && <NegateButton isNegated reason={null} onNegate={negate} />}
@@ -122,7 +122,7 @@ function ConditionRow(props: ConditionRowProps): ReactNode {
       <div className="row row--tight">
         <ConditionSentence goal={goal} isNew={goal === newLine} onChange={onChange} />
       </div>
-      <div className="row muted goal__ways">
+      <div>
         <Button
           label={t('goal.more')}
           icon={Ellipsis}
@@ -169,7 +169,7 @@ interface AddProps {
 export function AddConditionButtons({ label, reasons, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
   return (
-    <div className="row row--tight muted goal__add" role="group" aria-label={label}>
+    <div className="row row--tight muted" role="group" aria-label={label}>
       <span aria-hidden>{label}</span>
       {GOAL_OPERATORS.map((operator) => (
         <Button
@@ -212,7 +212,7 @@ function GoalLines(props: GoalConditionTreeProps): ReactNode {
               onChange={(next) => onChange(combineGoals(next, lines))}
             />
           )}
-          {at > 1 && <strong className="goal__joint">{t(`goal.joint.${operator}`)}</strong>}
+          {at > 1 && <strong>{t(`goal.joint.${operator}`)}</strong>}
           <GoalConditionTree
             {...props}
             goal={line}

@@ -8,7 +8,6 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnswerOption, ChoiceQuestion } from '../../../lessons';
 import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
-import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { Checkbox, Radio } from '../../components/Checkbox';
 import { getNewLeaderCondition } from './suggestExercises';
@@ -148,7 +147,6 @@ function AnswerSection({
           label={t('writing.answer', { number })}
           placeholder={t('writing.answer', { number })}
           value={option.text}
-          maxLength={MAX_DESCRIPTION_CODE_POINTS}
           onType={(text) => onChange({ text }, true)}
         />
         <Button
@@ -173,7 +171,6 @@ function AnswerSection({
           <LessonTextField
             label={t('writing.because')}
             value={option.because ?? ''}
-            maxLength={MAX_DESCRIPTION_CODE_POINTS}
             onType={(because) => onChange({ because }, true)}
           />
           <PlaceholderPreview text={option.because ?? ''} preview={preview} />

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { hasVariants } from '../../../lessons';
-import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { Button } from '../../components/Button';
 import { useDraftCheck } from './checkDraft';
@@ -34,7 +33,7 @@ export function DraftSceneList(): ReactNode {
   return (
     <div className="column writing__body">
       {isEmpty && <p>{t('writing.begin')}</p>}
-      <ol ref={list} className="writing__scenes" aria-label={t('writing.scenes')}>
+      <ol ref={list} aria-label={t('writing.scenes')}>
         {scenes.map((scene, at) => (
           <SceneListItem
             key={scene.key}
@@ -73,7 +72,6 @@ export function DraftSceneList(): ReactNode {
         <LessonTextField
           label={t('writing.instructions')}
           value={draft.about ?? ''}
-          maxLength={MAX_DESCRIPTION_CODE_POINTS}
           onType={(about) => draftStore.change((now) => ({ ...now, about }), 'about the lesson')}
         />
       )}
@@ -81,7 +79,6 @@ export function DraftSceneList(): ReactNode {
         <LessonTextField
           label={t('writing.end')}
           value={end}
-          maxLength={MAX_DESCRIPTION_CODE_POINTS}
           onType={(text) =>
             draftStore.change((now) => ({ ...now, end: text }), 'end of the lesson')
           }

@@ -104,9 +104,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
           {ungraded.length > 0 && t('writing.ungradedScenes', { titles: ungraded.join(', ') })}
         </p>
       )}
-      {hasVariants({ v: 1, ...draft }) && (
-        <p className="callout writing__caution">{t('writing.changeWarning')}</p>
-      )}
+      {hasVariants({ v: 1, ...draft }) && <p className="callout">{t('writing.changeWarning')}</p>}
       <Button icon={Library} onPress={() => void modes.showPage('teach')}>
         {t('writing.others')}
       </Button>

@@ -4,11 +4,7 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { listAnswerSpecs } from '../../../lessons';
-import {
-  MAX_DESCRIPTION_CODE_POINTS,
-  MAX_LABEL_CODE_POINTS,
-  MAX_NOTES_CODE_POINTS,
-} from '../../../scenario/limits';
+import { MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { generateRandomId } from '../../lib/randomId';
 import type { DraftCheck } from './checkDraft';
@@ -72,7 +68,6 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
       <LessonTextField
         label={t('writing.say')}
         value={say}
-        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(text) => updateDraftScene(key, { say: text }, 'say')}
       />
       <PlaceholderPreview text={say} preview={preview} instance={played} />

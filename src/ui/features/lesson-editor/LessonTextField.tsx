@@ -3,21 +3,23 @@ import type { ReactNode } from 'react';
 import type { TextFieldProps } from '../../components/TextField';
 import { TextField } from '../../components/TextField';
 import { sanitizeLessonText } from './lessonDraft';
+import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 
 interface Props extends Omit<TextFieldProps, 'onChange'> {
-  readonly maxLength: number;
   readonly singleLine?: boolean;
   readonly onType: (text: string) => void;
 }
 
 export function LessonTextField({ singleLine = false, onType, ...props }: Props): ReactNode {
+  const { maxLength = MAX_DESCRIPTION_CODE_POINTS } = props;
   return (
     <TextField
       {...props}
       {...(singleLine ? { autoComplete: 'off' } : { multiline: true })}
       layout="column"
       dir="auto"
-      onChange={(text) => onType(sanitizeLessonText(text, props.maxLength))}
+      maxLength={maxLength}
+      onChange={(text) => onType(sanitizeLessonText(text, maxLength))}
     />
   );
 }

@@ -12,7 +12,6 @@ import type {
 } from '../../../lessons';
 import { computeAnswer, computeCorrectResponse, getQuestionType } from '../../../lessons';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
-import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { NumberField } from '../../components/TextField';
@@ -70,7 +69,6 @@ export function QuestionForm(props: Props): ReactNode {
       <LessonTextField
         label={t('writing.question')}
         value={ask.text}
-        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(text) => updateDraftScene(scene, { ask: { ...ask, text } }, 'ask')}
       />
       <PlaceholderPreview text={ask.text} preview={preview} instance={instance} />
@@ -169,7 +167,6 @@ function ComputedAnswerForm({
       <LessonTextField
         label={t('writing.because')}
         value={because}
-        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(text) => updateDraftScene(scene, { ask: { ...ask, because: text } }, 'ask')}
       />
       <PlaceholderPreview text={because} preview={preview} instance={instance} />

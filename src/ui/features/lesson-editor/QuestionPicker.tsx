@@ -45,7 +45,7 @@ export function QuestionPicker(): ReactNode {
   return (
     <div className="column writing__body">
       {target !== undefined && (
-        <p className="callout writing__caution">
+        <p className="callout">
           {t('writing.chooseAlternative', { title: getSceneDisplayTitle(target) })}{' '}
           {parts.length > 0 && t('writing.alternativeParts', { count: parts.length + 1 })}
         </p>

@@ -56,7 +56,7 @@ export function SceneGoalField({ scene, label, goal, preview, onChange }: Props)
     );
   }
   return (
-    <div className="stack stack--tight writing__field">
+    <div className="stack stack--tight">
       <p className="note">{label}</p>
       <ShowSceneButton scene={scene} label={t('writing.choose')} />
     </div>

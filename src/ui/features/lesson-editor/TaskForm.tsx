@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonTask } from '../../../lessons';
-import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { evaluateGoal } from '../../../session/goalEvaluation';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
@@ -38,7 +37,6 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
       <LessonTextField
         label={t('writing.taskText')}
         value={text}
-        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ text: newText }, true)}
       />
       <SceneGoalField
@@ -70,13 +68,11 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
       <LessonTextField
         label={t('writing.hint')}
         value={hint}
-        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ hint: newText }, true)}
       />
       <LessonTextField
         label={t('writing.because')}
         value={done}
-        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ done: newText }, true)}
       />
       <PointsField scene={scene} kind="task" points={task.points} />

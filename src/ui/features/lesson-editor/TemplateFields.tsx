@@ -52,7 +52,7 @@ export function TemplateFields({ vary, options, onChange }: Props): ReactNode {
         const { key, label } = option;
         const value = vary[key];
         return (
-          <li key={key}>
+          <li key={key} className="row">
             <Checkbox
               label={label}
               checked={value !== undefined}
@@ -79,7 +79,7 @@ function ValueFields({ option: { key, label, value, kinds }, onChange }: ValuePr
   if (kinds !== undefined) {
     const chosen = kinds.filter((kind) => ([value].flat() as readonly unknown[]).includes(kind));
     return (
-      <div className="writing__kinds" role="group" aria-label={label}>
+      <div className="row row--loose writing__kinds" role="group" aria-label={label}>
         {kinds.map((kind) => (
           <Checkbox
             key={kind}

@@ -1,7 +1,6 @@
 /** Edits a multiple-choice question that is not about a run. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { BLANK_OPTIONS, ChoiceOptionsForm } from './ChoiceOptionsForm';
 import { DeleteSceneButton } from './DeleteSceneButton';
 import { updateDraftScene } from './draftStoreInstance';
@@ -21,7 +20,6 @@ export function TextOnlyQuestionForm({ scene }: { readonly scene: DraftScene }):
         <LessonTextField
           label={t('writing.question')}
           value={ask.text}
-          maxLength={MAX_DESCRIPTION_CODE_POINTS}
           onType={(text) => updateDraftScene(key, { ask: { ...ask, text } }, 'ask')}
         />
         <ChoiceOptionsForm scene={key} ask={ask} preview={null} hasRun={false} />
