@@ -9,6 +9,7 @@ import {
   TextField,
   useSlottedContext,
 } from 'react-aria-components';
+import './listRow.css';
 import './combobox.css';
 
 export interface ComboboxOption {
@@ -52,7 +53,7 @@ export function Combobox(props: ComboboxProps): ReactNode {
     (options.find(({ id }) => id === highlighted?.dataset['key']) ?? options[0])?.onAction();
   };
   return (
-    <div className="combobox" onKeyDownCapture={handleKey}>
+    <div className="stack stack--loose combobox" onKeyDownCapture={handleKey}>
       <Autocomplete inputValue={query} onInputChange={onQueryChange}>
         <TextField aria-label={label} autoFocus>
           <Input
@@ -66,7 +67,7 @@ export function Combobox(props: ComboboxProps): ReactNode {
         {/* Remounting highlights the first option after any edit. React Aria alone does so only after typing. */}
         <OptionList key={`${query} ${options[0]?.id}`} label={listLabel} options={options} />
       </Autocomplete>
-      {options.length === 0 && <p className="combobox__empty">{emptyText}</p>}
+      {options.length === 0 && <p className="muted">{emptyText}</p>}
     </div>
   );
 }
@@ -87,7 +88,7 @@ function OptionList({ label, options }: Pick<ComboboxProps, 'label' | 'options'>
         <ListBoxItem
           key={id}
           id={id}
-          className="combobox__option"
+          className="list-row combobox__option"
           textValue={text}
           onAction={onAction}
           render={(domProps, { isFocused }) => (
@@ -95,7 +96,7 @@ function OptionList({ label, options }: Pick<ComboboxProps, 'label' | 'options'>
           )}
         >
           <span>
-            {text} {detail !== '' && <span className="combobox__detail">{detail}</span>}
+            {text} {detail !== '' && <span className="muted">{detail}</span>}
           </span>
           {shortcut !== '' && <kbd aria-hidden>{shortcut}</kbd>}
         </ListBoxItem>

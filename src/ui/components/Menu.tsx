@@ -162,7 +162,11 @@ export function Submenu({
         <Text slot="label">{label}</Text>
         <ChevronRight size={16} aria-hidden />
       </AriaMenuItem>
-      <Popover className="menu-popover" offset={0} placement={isNarrow ? 'bottom end' : 'end top'}>
+      <Popover
+        className="floating menu-popover"
+        offset={0}
+        placement={isNarrow ? 'bottom end' : 'end top'}
+      >
         <AriaMenu className="menu" render={(domProps) => <MenuElement {...domProps} />}>
           {children}
         </AriaMenu>
@@ -186,7 +190,7 @@ export function MenuPopover(props: MenuPopoverProps): ReactNode {
   return (
     <MenuTrigger isOpen onOpenChange={onClose}>
       <Popover
-        className="menu-popover"
+        className="floating menu-popover"
         aria-label={label}
         aria-labelledby=""
         triggerRef={triggerRef}

@@ -91,7 +91,7 @@ export function Select<const Value>(props: SelectProps<Value>): ReactNode {
         </Button>
       </FieldParts>
       <Popover
-        className="menu-popover select__popover"
+        className="floating menu-popover select__popover"
         getTargetRect={getZoomCorrectedBoundingRect}
         offset={4}
         // The popover is outside a zoomed panel, but its text should be as large as the button's.

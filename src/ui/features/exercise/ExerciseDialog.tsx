@@ -141,8 +141,8 @@ export function ExerciseDialog(): ReactNode {
         void submit('answer');
       }}
     >
-      <p className="note exercise__hint">{t('exercise.intro')}</p>
-      {isRunUnsupported && <p className="note exercise__hint">{t('exercise.unsupported')}</p>}
+      <p className="note">{t('exercise.intro')}</p>
+      {isRunUnsupported && <p className="note">{t('exercise.unsupported')}</p>}
       {replaced !== null && (
         <Button variant="outlined" className="exercise__restore" onPress={restoreReplacedDraft}>
           {t('exercise.restore')}

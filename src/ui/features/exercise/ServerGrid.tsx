@@ -138,7 +138,7 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
         {t(`exercise.grid.${kind}`)}
       </span>
       <div className="stack stack--tight">
-        <p id={`${id}-hint`} className="note exercise__hint">
+        <p id={`${id}-hint`} className="note">
           {t(`exercise.gridHint.${kind}`, { unit })}{' '}
           {others.includes('terms') && t('exercise.gridHint.auto')}
         </p>

@@ -99,7 +99,7 @@ export function ChoiceField<Value extends string>(props: {
           ),
         )}
         {props.hint !== undefined && (
-          <span id={`${id}-hint`} className="note exercise__hint">
+          <span id={`${id}-hint`} className="note">
             {props.hint}
           </span>
         )}

@@ -57,11 +57,11 @@ export function GradedAnswersTable({
 function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
   const app = useApp();
   const { t, i18n } = useTranslation();
-  const { by, note, task, solved, event, atMs, acts, why, link, columns = {} } = answer;
+  const { by, note, task, event, atMs, acts, why, link, columns = {} } = answer;
   const details = Object.values(columns).filter((cell) => !note.includes(cell));
   const author = by || note || t('answers.nobody');
   return (
-    <tr data-solved={solved}>
+    <tr>
       <th scope="row">
         {link === '' ? (
           <bdi>{author}</bdi>

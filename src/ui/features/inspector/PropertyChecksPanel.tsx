@@ -52,15 +52,12 @@ export function PropertyChecksPanel(): ReactNode {
   );
   const time = formatTime(session.frontier.us, i18n.language);
   return (
-    <div className="checks">
+    <div className="stack stack--loose stack--start checks">
       <ConflictingLeadersNote />
-      {isBugHidden && (
-        <p className="checks__rivals">{t('checks.bugIntact', { property: bug?.property })}</p>
-      )}
+      {isBugHidden && <p>{t('checks.bugIntact', { property: bug?.property })}</p>}
       {sections.filter(hasViolations).map(renderSection)}
       <Button
         variant="outlined"
-        className="checks__break"
         icon={Hammer}
         iconSize={16}
         onPress={() => pageStore.setState({ dialog: 'breakIt' })}
@@ -69,7 +66,7 @@ export function PropertyChecksPanel(): ReactNode {
       </Button>
       <Deviations />
       {sections.filter((section) => !hasViolations(section)).map(renderSection)}
-      <p className="muted checks__aside checks__end">{t('checks.upTo', { time })}</p>
+      <p className="muted">{t('checks.upTo', { time })}</p>
     </div>
   );
 }
@@ -82,7 +79,7 @@ function ConflictingLeadersNote(): ReactNode {
   const conflict = describeLeaderConflict(session, session.playhead.event);
   if (conflict === null) return null;
   return (
-    <p className="checks__rivals">
+    <p>
       <GlossaryText text={say(conflict)} /> {t('checks.rivals')}
     </p>
   );
@@ -93,13 +90,13 @@ function Deviations(): ReactNode {
   const { deviations } = useApp().session;
   if (deviations.length === 0) return null;
   return (
-    <section className="checks__section">
+    <section>
       <h3>
         <Info size={18} aria-hidden />
         {t('checks.deviations')}
       </h3>
       {deviations.map(({ key, text, us }) => (
-        <p key={key} className="muted checks__aside">
+        <p key={key} className="muted">
           <GlossaryText
             text={t('checks.deviation', { time: formatTime(us, i18n.language), text })}
           />
@@ -118,14 +115,14 @@ function Section({ section }: { readonly section: PropertyResultSection }): Reac
   const cause = hasBug && verdict !== 'lesson' ? 'switchedOn' : verdict;
   const meaning = verdict === 'holds' || category === 'simulator' ? category : cause;
   return (
-    <section className={`checks__section checks__section--${verdict}`}>
+    <section className={`checks__section--${verdict}`}>
       <h3>
         {Icon !== null && <Icon size={18} aria-hidden />}
         {verdict === 'holds'
           ? t(`category.${category}`)
           : t(`checks.${status}`, { category: t(`category.${category}`), count })}
       </h3>
-      <p className="muted checks__aside">{t(`checks.means.${meaning}`)}</p>
+      <p className="muted">{t(`checks.means.${meaning}`)}</p>
       {groups.map((group) => (
         <Group key={`${group.assumed} ${group.assumes}`} group={group} />
       ))}
@@ -137,14 +134,14 @@ function Group({ group }: { readonly group: PropertyResultGroup }): ReactNode {
   const { t } = useTranslation();
   const { assumes, assumed, findings: results } = group;
   return (
-    <div className="indented checks__group">
-      <ul>
+    <div className="stack stack--tight indented checks__group">
+      <ul className="stack">
         {results.map((result) => (
           <CheckLine key={result.id} finding={result} />
         ))}
       </ul>
       {(assumed || assumes !== '') && (
-        <p className="muted checks__aside">
+        <p className="note">
           {assumes === '' ? t('checks.noAssumptions') : t('checks.assumes', { what: assumes })}
         </p>
       )}
@@ -201,7 +198,7 @@ function ViolationDetails(props: {
   const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
   return (
     <>
-      <p className="muted check__why checks__aside">
+      <p className="muted check__why">
         {t('checks.rule', { claim: statement })}
         {result.unmet !== '' && ` ${t('checks.unmet', { why: result.unmet })}`}
       </p>

@@ -46,7 +46,7 @@ export function RuleExplanationPanel(): ReactNode {
         {step === null ? <p>{t('why.start')}</p> : <EventSummary step={step} />}
       </div>
       {groups.map((group) => (
-        <section key={group} className="why__group">
+        <section key={group}>
           <h3>{group}</h3>
           {rules
             .filter((rule) => rule.group === group)
@@ -140,7 +140,7 @@ function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): Reac
             {t('why.event', { event: event + 1, time: formatTime(step.event.us, i18n.language) })}
           </p>
         )}
-        <p>
+        <p className="strong">
           {id === undefined
             ? t('why.noRule')
             : t('why.rule', { rule: id, place: place + 1, count: applied.length })}
@@ -164,9 +164,9 @@ function AlgorithmAssumptions(): ReactNode {
   return (
     <>
       {lists.map(({ title, keys }) => (
-        <section key={title} className="why__group">
+        <section key={title}>
           <h3>{title}</h3>
-          <ul className="bullets why__about">
+          <ul className="stack bullets">
             {keys.map((key) => (
               <li key={key}>
                 <GlossaryText text={t(key, { ns })} />
