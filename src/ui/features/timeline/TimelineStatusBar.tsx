@@ -122,6 +122,7 @@ function SelectedEventDetails({
           <Button
             key={sent}
             className="timeline__message"
+            aria-label={words}
             onPress={() => selectTimelineMessage(app, sent)}
           >
             {words}
