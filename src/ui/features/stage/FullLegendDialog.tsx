@@ -22,11 +22,11 @@ export function FullLegendDialog({ children }: { readonly children: ReactNode })
   );
   return (
     <div className="stack stack--loose full-legend">
-      <h3>{t('fullLegend.current')}</h3>
+      {rows.length > 0 && <h3>{t('fullLegend.current')}</h3>}
       <LegendRows rows={rows} />
       <h3>{t('fullLegend.leaderBar')}</h3>
       {children}
-      <details className="disclosure">
+      <details className="disclosure" open={rows.length === 0}>
         <summary>{t('fullLegend.others')}</summary>
         <LegendRows rows={others} />
       </details>
