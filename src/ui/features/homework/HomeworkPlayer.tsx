@@ -104,7 +104,7 @@ function StudentStatus({
     return (
       <p className="lesson__status">
         <span>{t('student.preview')}</span>
-        <Button className="lesson__see" onPress={() => exitLesson(app)}>
+        <Button variant="link" onPress={() => exitLesson(app)}>
           {t('student.endPreview')}
         </Button>
       </p>
@@ -113,7 +113,7 @@ function StudentStatus({
   return (
     <p className="lesson__status">
       <span>{t('student.current', { id: activeLesson.instance?.key })}</span>
-      <Button className="lesson__see" onPress={onChange}>
+      <Button variant="link" onPress={onChange}>
         {t('student.change')}
       </Button>
     </p>
@@ -154,7 +154,7 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
         value={response}
         onChange={(value) => saveWork(scene, { response: value ?? undefined })}
       />
-      <p className="lesson__quiet">{isSaved && t('student.saved')}</p>
+      <p className="note">{isSaved && t('student.saved')}</p>
     </form>
   );
 }

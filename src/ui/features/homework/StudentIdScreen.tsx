@@ -96,7 +96,7 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
         value={typedName ?? (isSameStudent ? current.name : '')}
         onChange={setTypedName}
       />
-      <div className="lesson__row">
+      <div className="row">
         <Button submits variant="primary">
           {startLabel}
         </Button>
@@ -104,7 +104,7 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
           {t('student.cancel')}
         </Button>
       </div>
-      <p className="lesson__quiet">{t('student.private')}</p>
+      <p className="note">{t('student.private')}</p>
     </form>
   );
 }

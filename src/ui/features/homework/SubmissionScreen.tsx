@@ -129,7 +129,7 @@ function AnswerRow({
   return (
     <li>
       <Icon size={20} aria-hidden />
-      <Button className="lesson__see" onPress={() => goToLessonScene(app, at)}>
+      <Button variant="link" onPress={() => goToLessonScene(app, at)}>
         {title}
       </Button>
       <span dir="auto">
@@ -163,7 +163,7 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
   };
   return (
     <>
-      <div className="lesson__row">
+      <div className="row">
         <Button variant="primary" icon={Copy} onPress={() => void copy()}>
           {t('student.copy')}
         </Button>

@@ -43,7 +43,7 @@ export function OverviewFormulas(): ReactNode {
       counts: t(one.types ? 'formulas.someTypes' : 'formulas.allTypes', { counts: one.counts }),
     });
   return (
-    <details className="formulas" open={isExercise}>
+    <details className="disclosure formulas" open={isExercise}>
       <summary>
         <h3>{t('formulas.title', { inputs: formatFormulaInputs(formulas[0]) })}</h3>
       </summary>

@@ -90,10 +90,7 @@ function Recap({
           <ul aria-labelledby="lesson-missed">
             {missed.map(({ name, at }) => (
               <li dir="auto" key={at}>
-                <Button
-                  className="lesson__see"
-                  onPress={() => goToLessonScene(app, at, scenes.length)}
-                >
+                <Button variant="link" onPress={() => goToLessonScene(app, at, scenes.length)}>
                   {name}
                 </Button>
               </li>

@@ -38,7 +38,7 @@ export function PracticeStatus({
           ? t('lesson.practice')
           : t('lesson.tally', { right: results.filter(Boolean).length, all: results.length })}
       </span>
-      <Button className="lesson__see" onPress={() => void modes.followLink('#practice')}>
+      <Button variant="link" onPress={() => void modes.followLink('#practice')}>
         {t('lesson.topics')}
       </Button>
     </p>

@@ -48,7 +48,7 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
       )}
       {isOpen && ask.options !== undefined && <Options run={run} options={ask.options} />}
       {isOpen && ask.options !== undefined && !isSheetShown(activeLesson) && (
-        <p className="lesson__quiet">{t('lesson.choose')}</p>
+        <p className="note">{t('lesson.choose')}</p>
       )}
       {phase === 'plays' && response !== null && !isChecked && (
         <p dir="auto" className="lesson__chosen">
@@ -91,7 +91,7 @@ function ExerciseFollowUps({ activeLesson, run }: Pick<Props, 'activeLesson' | '
   };
   if (run.scene.scene.textOnly) return null;
   return (
-    <div className="lesson__row">
+    <div className="row">
       {run.scene.scenario.timing === 'textbook' && (
         <Button
           variant="outlined"
@@ -206,7 +206,7 @@ function Feedback({ activeLesson: { at, response }, run, ask }: Props): ReactNod
       {correct !== null && (
         <Explanation answer={describeAnswer(run, correct, true)} at={at} isCorrect />
       )}
-      {isChanged && <p className="lesson__quiet">{t('lesson.changed')}</p>}
+      {isChanged && <p className="note">{t('lesson.changed')}</p>}
     </>
   );
 }
@@ -249,7 +249,7 @@ function Explanation({ answer, at, isCorrect = false }: ExplanationProps): React
         </ul>
       )}
       {explainingScene >= 0 && explainingScene !== at && (
-        <Button className="lesson__see" onPress={() => goToLessonScene(app, explainingScene, at)}>
+        <Button variant="link" onPress={() => goToLessonScene(app, explainingScene, at)}>
           {t('lesson.see', { title: see })}
         </Button>
       )}

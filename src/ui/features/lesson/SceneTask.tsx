@@ -73,7 +73,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
         )}
       </div>
       {(most !== undefined || count > 0) && (
-        <p className="lesson__quiet">
+        <p className="note">
           {t(most === undefined ? 'lesson.acts' : 'lesson.actsOf', { count, most })}
         </p>
       )}
@@ -96,7 +96,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
         )}
       </div>
       {canSubmit && (hasStarted || isDone) && !showsSubmission && (
-        <Button className="lesson__see" onPress={() => setSubmitting(true)}>
+        <Button variant="link" onPress={() => setSubmitting(true)}>
           {submitLabel}
         </Button>
       )}
@@ -105,7 +105,8 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
       )}
       {(isAssigned || showsSubmission) && (
         <Button
-          className="lesson__see lesson__teachers"
+          variant="link"
+          className="lesson__teachers"
           onPress={() => pageStore.setState({ dialog: 'answers' })}
         >
           {t('lesson.answers')}

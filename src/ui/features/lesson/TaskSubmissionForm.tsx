@@ -12,6 +12,7 @@ import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 import { Button } from '../../components/Button';
+import { TextField } from '../../components/TextField';
 import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';
 import { answerGradingTexts } from '../../../i18n/en/answerGrading';
@@ -90,19 +91,17 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
   };
   const isCopyBlocked = did === 'refused';
   return (
-    <section className="lesson__answer" aria-label={t('answer.copy')}>
-      <label htmlFor={id}>{t('answer.name')}</label>
-      <div className="lesson__row">
-        <input
+    <section className="stack divided lesson__answer" aria-label={t('answer.copy')}>
+      <div className="row">
+        <TextField
+          label={t('answer.name')}
           dir="auto"
-          id={id}
-          className="field"
           autoComplete="name"
           {...(storedName !== '' && { list: `${id}-stored` })}
           maxLength={NAME_CHARACTERS_MAX}
           value={name}
-          onChange={({ target }) => {
-            const typed = target.value.replace(/\p{Cc}/gu, ' ');
+          onChange={(text) => {
+            const typed = text.replace(/\p{Cc}/gu, ' ');
             setName(typed);
             typedName = typed;
             writeLocalStorage('name', typed);
@@ -121,7 +120,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
           {t(did === 'copied' ? 'answer.copied' : 'answer.copy')}
         </Button>
       </div>
-      <p className="lesson__quiet" role="status">
+      <p className="note" role="status">
         {isCopyBlocked
           ? t('answer.byHand')
           : did !== '' && did !== 'copied'

@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { LANGUAGE_NAMES, PROGRAM_LANGUAGES } from '../../../lib/programLanguage';
 import { PYTHON_STUB } from '../../../programs/examples';
+import { TextField } from '../../components/TextField';
 import { FileInput } from '../../components/FileInput';
 import { DropdownButton, MenuChoices, MenuItem, MenuSection } from '../../components/Menu';
 import { downloadText } from '../../lib/download';
@@ -94,20 +95,23 @@ function FileMenuItems({ onOpenFile, onRename }: ItemsProps): ReactNode {
 function NameField({ name, onDone }: { name: string; onDone: () => void }): ReactNode {
   const { t } = useTranslation();
   const field = useRef<HTMLInputElement>(null);
+  const [text, setText] = useState(name);
   useEffect(() => field.current?.select(), []);
   const finishByKey = (event: KeyboardEvent<HTMLInputElement>): void => {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
-    if (event.key === 'Escape') event.currentTarget.value = name;
+    if (event.key === 'Escape') flushSync(() => setText(name));
     flushSync(() => field.current?.blur());
     document.querySelector<HTMLElement>('.code-toolbar__file')?.focus();
   };
   return (
-    <input
+    <TextField
       ref={field}
-      className="field"
-      aria-label={t('editor.name')}
-      defaultValue={name}
+      label={t('editor.name')}
+      hideLabel
+      layout="row"
+      value={text}
+      onChange={setText}
       maxLength={80}
       spellCheck={false}
       onKeyDown={finishByKey}

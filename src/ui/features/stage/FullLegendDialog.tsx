@@ -1,7 +1,7 @@
 /** The Full legend dialog, which explains every symbol in the cluster view and the leader bar. */
 import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { LegendIcon } from '../../../render/LegendIcon';
 import { LEGEND_ENTRY_ORDER } from '../../../scene/buildLegend';
 import { useApp } from '../../state/context/appContext';
@@ -13,7 +13,9 @@ import './fullLegend.css';
 export function FullLegendDialog({ children }: { readonly children: ReactNode }): ReactNode {
   const { t } = useTranslation();
   const { leadershipRule } = useApp().session.algorithm;
-  const { rows } = useStore(fullLegendStore);
+  const [{ rows }] = useState(fullLegendStore.getState);
+  // The Help menu opens this dialog without rows, and must not get those of an earlier picture.
+  useEffect(() => fullLegendStore.setState({ rows: [] }), []);
   const others = LEGEND_ENTRY_ORDER.filter((key) => !rows.some(({ icon }) => icon.of === key)).map(
     (key): LegendRow => ({
       icon: { of: key, initial: undefined, dots: true },
