@@ -226,7 +226,7 @@ test(
     const learn = await new LearnPage(conclave).open();
     await expect(learn.nextCard).toContainText('scene 5 of 21');
     await learn.next.click();
-    await expect(lesson.panel).toContainText('Crash n2,');
+    await expect(lesson.panel).toContainText('Press Crash leader.');
     await new FirstScreen(conclave).crashLeader.click();
     await expect(lesson.panel).toContainText('Done.', PLAYBACK);
     await expect(lesson.nameField).toHaveCount(0);

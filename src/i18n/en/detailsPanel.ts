@@ -32,6 +32,7 @@ export const detailsPanelTexts = {
   'overview.undecided': 'undecided',
   'overview.status': 'Status',
   'overview.inProgress': 'in progress',
+  'overview.lost': 'Leader lost at',
   'overview.started': 'Started at',
   'overview.timesTip':
     'After a fault, an election counts from the loss of the leader, so it includes the time to notice.',
@@ -47,7 +48,7 @@ export const detailsPanelTexts = {
   'overview.nodesOfKind': '{{kind}} nodes',
   'overview.node': 'Node',
   'overview.role': 'Role',
-  'overview.follows': 'Known leader',
+  'overview.follows': 'Its leader',
   'overview.crashed': 'crashed',
   'overview.staleRole': 'stale {{role}}',
   'overview.paused': '{{role}} (paused)',

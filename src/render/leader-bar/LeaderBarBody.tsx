@@ -129,7 +129,7 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
           x={x}
           y={band - 4 * (row + 1)}
           width={width}
-          height={3}
+          height={2}
           data-tip={translateSentence(t, 'strip.believes', { node })}
         />
       ))}

@@ -14,11 +14,13 @@ import { MenuButton } from '../menus/MenuButton';
 import { ActionButton } from './ActionButton';
 import { chooseNodesToPartitionOff } from './chooseNodesToPartitionOff';
 
-/**
- * The buttons that inject and repair faults. `offersRestart` is false while the adjacent suggestion
- * already has a Restart button.
- */
-export function FaultButtons({ offersRestart }: { readonly offersRestart: boolean }): ReactNode {
+interface Props {
+  /** False while the adjacent suggestion already has a Restart button. */
+  readonly offersRestart: boolean;
+  readonly isCrashPrimary?: boolean;
+}
+
+export function FaultButtons({ offersRestart, isCrashPrimary }: Props): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
   useSessionTick();
@@ -38,6 +40,7 @@ export function FaultButtons({ offersRestart }: { readonly offersRestart: boolea
       <FaultButton
         label={t('faults.crash')}
         tip={t('faults.crashTip')}
+        variant={isCrashPrimary ? 'primary' : 'outlined'}
         icon={PowerOff}
         reasonKey={crash.appliesTo(session, null) ? null : 'faults.noLeader'}
         onPress={() => controls.intervene(crash, null)}

@@ -23,9 +23,9 @@ export function ExploreBanner(): ReactNode {
   if (session.algorithm.bug !== undefined)
     return <BugBannerWithActions>{button}</BugBannerWithActions>;
   return (
-    <div className="bug-banner" role="note">
+    <div className="row bug-banner" role="note">
       <p>{t('story.exploring')}</p>
-      <div className="bug-banner__actions">{button}</div>
+      <div className="row bug-banner__actions">{button}</div>
     </div>
   );
 }

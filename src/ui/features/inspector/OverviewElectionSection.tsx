@@ -61,12 +61,16 @@ function Outcome({ election }: { readonly election: Election }): ReactNode {
   const { playhead, world } = useApp().session;
   const { startUs, endEvent, endUs, winner } = election;
   const hasEnded = endEvent !== null && endUs !== null && endEvent < playhead.event;
+  const isAfterLoss = election.opener === null && startUs > 0;
   const facts = [
     // An election can be open while a leader is shown above, which "undecided" would contradict.
     !hasEnded && world.leaderships.length > 0
       ? { label: t('overview.status'), value: t('overview.inProgress') }
       : { label: t('overview.winner'), value: hasEnded ? winner : t('overview.undecided') },
-    { label: t('overview.started'), value: formatTime(startUs, i18n.language) },
+    {
+      label: t(isAfterLoss ? 'overview.lost' : 'overview.started'),
+      value: formatTime(startUs, i18n.language),
+    },
     {
       label: t(hasEnded ? 'overview.duration' : 'overview.elapsed'),
       value: formatTime((hasEnded ? endUs : playhead.us) - startUs, i18n.language),

@@ -12,6 +12,7 @@ import {
 } from '../../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../../scene/leader-bar/leaderBarTypes';
 import { hasRounds } from '../../../narration/rounds';
+import type { RunView } from '../../../session/types';
 
 /**
  * A leader bar segment this wide fits any label. Narrower segments are checked again each time they
@@ -64,6 +65,12 @@ export function useVisibleTimeSpan(): number {
 const THROTTLE_FACT_COUNT = 2000;
 const THROTTLE_MS = 250;
 
+/** An exercise ends as its leader is established. Nothing changes after that, so its answer fills the rest of the bar. */
+function getKnownUs(run: RunView, spanUs: number): number {
+  const isSettled = hasRounds(run) && run.ended?.reason === 'quiet';
+  return isSettled && run.playhead.event >= run.frontier.event ? spanUs : run.frontier.us;
+}
+
 /** Recomputes the layout only when the run produces something new to show. */
 export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLayout {
   const { session, frames } = useApp();
@@ -75,12 +82,15 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
     return frames.on(
       'after',
       ({ wallMs }) => {
-        const { revision, facts, leadershipPeriods, elections, frontier, ended } = session;
+        const { revision, facts, leadershipPeriods, elections, ended } = session;
         // A label appears once the bar segment for a leader, or for a period without one, is wide
         // enough to hold it.
         const last = leadershipPeriods[leadershipPeriods.length - 1];
         const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
-        const visiblePx = Math.min(MAX_LABEL_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);
+        const visiblePx = Math.min(
+          MAX_LABEL_PX,
+          ((getKnownUs(session, spanUs) - sinceUs) / spanUs) * widthPx,
+        );
         const widthStep = Math.floor(visiblePx / LABEL_CHECK_STEP_PX);
         const now = [
           revision,
@@ -110,7 +120,7 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
       canBothLead: (leadershipPeriods) => isSplitBrain(session, leadershipPeriods),
       moments: getKeyEventMarkers(session),
       spanUs,
-      frontierUs: session.frontier.us,
+      frontierUs: getKnownUs(session, spanUs),
       widthPx,
       hasRounds: hasRounds(session),
       nodes: session.world.candidates,
@@ -132,7 +142,7 @@ export function usePlayheadRefs(spanUs: number, widthPx: number) {
         () => {
           const scale = widthPx / spanUs;
           const at = Math.min(widthPx, session.playhead.us * scale);
-          const end = Math.min(widthPx, session.frontier.us * scale);
+          const end = Math.min(widthPx, getKnownUs(session, spanUs) * scale);
           known.current?.setAttribute('width', String(end));
           pale.current?.setAttribute('x', String(at));
           pale.current?.setAttribute('width', String(Math.max(0, widthPx - at)));

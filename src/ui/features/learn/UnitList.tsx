@@ -2,6 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { createStore, useStore } from 'zustand';
 import { Button } from '../../components/Button';
@@ -53,7 +54,10 @@ function UnitRow({ unit: { title, summary, topics }, number, next }: UnitRowProp
         <button
           type="button"
           aria-expanded={isOpen}
-          onClick={() => toggledStore.setState({ [title]: !isOpen })}
+          onClick={({ currentTarget }) => {
+            flushSync(() => toggledStore.setState({ [title]: !isOpen }));
+            currentTarget.closest('li')?.scrollIntoView({ block: 'nearest' });
+          }}
         >
           <span className="unit__number">
             {state === 'complete' && <CrownIcon />}

@@ -15,6 +15,7 @@ import { listStoredDrafts } from './draftSummaries';
 import { buildPlayableLesson } from './buildLesson';
 import { deleteStoredDraft, draftStore, getDraftProgressId } from './draftStoreInstance';
 import { lessonToDraft, createHomeworkDraft } from './lessonDraft';
+import { openSceneOnStage } from './openSceneOnStage';
 import { exportPanelStore } from './pickerStore';
 import { previewStudentStore } from './previewInstance';
 import { addReadyMadeQuestion } from './sceneGroupEdits';
@@ -90,6 +91,7 @@ export async function createReadyMadeHomework(
   }
   draftStore.begin(draft);
   showEditor(app, false);
+  await openSceneOnStage(app, draft.scenes[0]!);
 }
 
 /** Shows the error page, and keeps the current draft, if the file cannot be read. */

@@ -72,11 +72,13 @@ function Recap({
     .filter((one) => one.trim());
   const asked = scenes.flatMap(({ ask, title: name }, at) => (ask ? [{ name, at }] : []));
   const missed = asked.filter(({ at }) => tried[at] !== true);
+  const skipped = asked.filter(({ at }) => !(at in tried)).length;
   return (
     <>
       {asked.length > 0 && (
         <p className="lesson__ask">
           {t('lesson.score', { right: asked.length - missed.length, all: asked.length })}
+          {skipped > 0 && ` ${t('lesson.skipped', { skipped })}`}
         </p>
       )}
       {paragraphs.map((text, index) => (

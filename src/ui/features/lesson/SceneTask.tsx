@@ -49,6 +49,8 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const showsSubmission = isSubmitting || (isDone && isAssigned);
   const submitLabel = t(isDone ? 'answer.submit' : 'answer.unfinished');
   const [layout, comparison] = [useLessonLayout(), useComparison()];
+  // In any other task, a primary button would suggest a solution.
+  const namesCrashButton = task.text.includes(t('faults.crash'));
   const status = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if ((isDone || met || isHinted || (isOver && hasStarted)) && status.current !== null)
@@ -60,7 +62,9 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
         <p dir="auto" className="lesson__ask" id="lesson-task">
           <LessonText text={run.fill(task.text)} />
         </p>
-        {layout === 'focused' && comparison === null && <FaultButtons offersRestart />}
+        {layout === 'focused' && comparison === null && (
+          <FaultButtons offersRestart isCrashPrimary={namesCrashButton && !hasStarted} />
+        )}
         {!isDone && hint !== undefined && (
           <Button
             className="lesson__hint"

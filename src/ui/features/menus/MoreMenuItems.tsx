@@ -28,6 +28,7 @@ export function MoreMenuItems(): ReactNode {
     <>
       {showsRun && <RunItems />}
       <MenuSection label={t('menus.page')}>
+        <PageActionMenuItem action="lessons" />
         <PageActionMenuItem action="palette" />
         <Submenu label={t('title.view')} icon={Moon}>
           <ViewMenuItems />
