@@ -32,7 +32,7 @@ export const detailsPanelTexts = {
   'overview.undecided': 'undecided',
   'overview.status': 'Status',
   'overview.inProgress': 'in progress',
-  'overview.lost': 'Leader lost at',
+  'overview.inDoubt': 'Leader in doubt from',
   'overview.started': 'Started at',
   'overview.timesTip':
     'After a fault, an election counts from the loss of the leader, so it includes the time to notice.',

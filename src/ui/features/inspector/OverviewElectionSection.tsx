@@ -61,14 +61,13 @@ function Outcome({ election }: { readonly election: Election }): ReactNode {
   const { playhead, world } = useApp().session;
   const { startUs, endEvent, endUs, winner } = election;
   const hasEnded = endEvent !== null && endUs !== null && endEvent < playhead.event;
-  const isAfterLoss = election.opener === null && startUs > 0;
   const facts = [
     // An election can be open while a leader is shown above, which "undecided" would contradict.
     !hasEnded && world.leaderships.length > 0
       ? { label: t('overview.status'), value: t('overview.inProgress') }
       : { label: t('overview.winner'), value: hasEnded ? winner : t('overview.undecided') },
     {
-      label: t(isAfterLoss ? 'overview.lost' : 'overview.started'),
+      label: t(startUs > 0 ? 'overview.inDoubt' : 'overview.started'),
       value: formatTime(startUs, i18n.language),
     },
     {
@@ -107,6 +106,7 @@ function MessageCounts(props: {
   const format = (count: number): string => formatNumber(count, 0, i18n.language);
   const period = election < 0 ? 'run' : isLatest ? 'latest' : 'earlier';
   const otherTypes = [...other].map(([type, count]) => `${type}\u00a0${format(count)}`);
+  const breakdown = t(`overview.other.${period}`, { types: otherTypes.join(', ') || format(0) });
   return (
     <>
       {election >= 0 && (
@@ -127,14 +127,10 @@ function MessageCounts(props: {
           </table>
         </div>
       )}
-      <details>
-        <summary className="overview__other">
-          <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>
-        </summary>
-        <p className="note">
-          {t(`overview.other.${period}`, { types: otherTypes.join(', ') || format(0) })}
-        </p>
-      </details>
+      <p className="overview__other" data-tip={breakdown}>
+        <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>
+      </p>
+      <p className="visually-hidden">{breakdown}</p>
     </>
   );
 }
