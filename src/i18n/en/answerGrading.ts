@@ -12,7 +12,7 @@ export const answerGradingTexts = {
 
   'answers.needsHomework': 'To grade the homework submission, open the file that you handed out.',
   'answers.intro':
-    'After a task in a lesson, students can copy a link to their answer and send it to you. Paste their links here, or open a CSV, HTML, email or text file. To grade a homework, open its file.',
+    'After a task in a lesson, students can copy a link to their answer and send it to you. Paste their links here, or open a CSV, HTML, email or text file. To grade a homework, choose Open lesson file.',
   'answers.file': 'Open answers file',
   'answers.unreadable': '{{name}} could not be opened. {{reason}}',
   'answers.missing_one': '{{count}} answer is missing',

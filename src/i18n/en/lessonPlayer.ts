@@ -62,7 +62,7 @@ export const lessonPlayerTexts = {
   'lesson.end': 'Lesson complete',
   'lesson.endSaid': 'You have finished “{{title}}”.',
   'lesson.score': 'Correct on the first try: {{right}} of {{all}}.',
-  'lesson.skipped': 'Skipped: {{skipped}}.',
+  'lesson.skipped': 'Questions skipped: {{skipped}}.',
   'lesson.lookAgain': 'Scenes to review:',
   'lesson.more': 'All lessons',
   'lesson.backTo.simulate': 'Back to the editor',

@@ -46,7 +46,7 @@ const paxos = createExampleFactory('paxos', { untilMs: 140 });
 const zookeeper = createExampleFactory('zookeeper', { untilMs: 3000, params: { careful: true } });
 
 export const BUG_EXAMPLES: { readonly [bug: string]: BugExample } = {
-  'vote-not-durable': raft(/does not write the vote to disk/, 3, [
+  'vote-not-durable': raft(/does not save the vote/, 3, [
     cut(1, 'n1', 'n3'),
     timeout(1, 'n1'),
     crash(15, 'n2'),

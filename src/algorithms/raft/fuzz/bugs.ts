@@ -82,14 +82,13 @@ export const voteNotDurable = defineBug({
       ],
       caption: {
         ...RV4.caption,
-        first: '{{node}} votes for {{from}} in term {{term}}, but does not write the vote to disk.',
+        first: '{{node}} votes for {{from}} in term {{term}}, but does not save the vote.',
       },
     },
     RS1: {
       caption: {
         ...rules.RS1.caption,
-        nothing:
-          '{{node}} restarts and finds nothing on its disk. It starts in term {{term}} and remembers no vote.',
+        nothing: '{{node}} restarts in term {{term}} and remembers no vote.',
       },
     },
   },

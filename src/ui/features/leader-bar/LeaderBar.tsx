@@ -26,6 +26,7 @@ import {
   formatTime,
   formatNumber,
 } from '../../../i18n/formatNumbersAndTimes';
+import { isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { LoopMarkers } from './LoopMarkers';
 import type { ScrubState } from './useScrubbing';
@@ -39,7 +40,7 @@ import {
 import { formatPhrase } from '../../../narration/phraseFormat';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
-const COMPACT_BREAKPOINT_PX = 400;
+const getCompactBreakpointPx = (): number => (isSmallPage() ? 400 : 300);
 
 function useLeaderBarFormatters(): LeaderBarFormatters {
   const { t, i18n } = useTranslation();
@@ -63,7 +64,7 @@ export function LeaderBar(): ReactNode {
   // Fall back to the window width, so that the height does not change when the bar is first
   // measured.
   const rows =
-    (widthPx || window.innerWidth) < COMPACT_BREAKPOINT_PX
+    (widthPx || window.innerWidth) < getCompactBreakpointPx()
       ? COMPACT_LEADER_BAR_ROWS
       : TALL_LEADER_BAR_ROWS;
   const picture = useLeaderBarLayout(spanUs, widthPx);

@@ -134,7 +134,7 @@ function HomeworkCard(): ReactNode {
   const [title, action] = [t('teach.homeworkTitle'), t('teach.setUp')];
   return (
     <PlanCard
-      cover="franklin"
+      cover="itai-rodeh"
       eyebrow={t('teach.homework')}
       title={title}
       lines={[t('teach.homeworkAbout')]}
