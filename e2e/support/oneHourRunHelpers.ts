@@ -65,7 +65,7 @@ export async function timeLeaderBarSeeks(
   for (const fraction of fractions) {
     const x = Math.round(box.x + fraction * box.width);
     const fromMs = Date.now();
-    await page.mouse.click(x, box.y + 14);
+    await page.mouse.click(x, box.y + box.height / 2);
     const wantedMs = ((x - box.x) / box.width) * spanMs;
     await expect.poll(() => conclave.ms(), { intervals: [0, 10] }).toBeCloseTo(wantedMs, -1);
     durations.push(Date.now() - fromMs);
