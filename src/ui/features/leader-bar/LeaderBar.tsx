@@ -40,7 +40,8 @@ import {
 import { formatPhrase } from '../../../narration/phraseFormat';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
-const getCompactBreakpointPx = (): number => (isSmallPage() ? 400 : 300);
+const getCompactBreakpointPx = (isMeasured: boolean): number =>
+  isMeasured && !isSmallPage() ? 300 : 400;
 
 function useLeaderBarFormatters(): LeaderBarFormatters {
   const { t, i18n } = useTranslation();
@@ -64,7 +65,7 @@ export function LeaderBar(): ReactNode {
   // Fall back to the window width, so that the height does not change when the bar is first
   // measured.
   const rows =
-    (widthPx || window.innerWidth) < getCompactBreakpointPx()
+    (widthPx || window.innerWidth) < getCompactBreakpointPx(widthPx > 0)
       ? COMPACT_LEADER_BAR_ROWS
       : TALL_LEADER_BAR_ROWS;
   const picture = useLeaderBarLayout(spanUs, widthPx);
