@@ -198,6 +198,8 @@ export const STEPS: { readonly [name: string]: Step } = {
     // Homework turns the shortcuts off.
     isPossible: (tab) => tab.mode !== 'homework' && tab.mode !== 'practice',
     changesRun: true,
+    // Code reopens the link of the run that it last showed.
+    restoresView: true,
     run: async (tab, id) => {
       await tab.modes.runCommand('Write your own algorithm');
       await addNoteToProgram(tab, id);

@@ -131,7 +131,7 @@ export function composeApp(session: Session): ComposedApp {
     },
   };
   const navigation: PageNavigation = createPageNavigation(app, autosave);
-  keepSimulateRun(app);
+  keepSimulateRun(app, autosave);
 
   const start = async (): Promise<void> => {
     seekToEndOfFirstElection(session);

@@ -5,6 +5,7 @@ import { launchComparison } from '../features/compare/comparisonLauncher';
 import type { App } from '../state/context/appContext';
 import { getComparison } from '../state/context/currentMode';
 import { getSessionUser } from '../state/modes/modeTransitions';
+import type { RunAutosave } from '../state/persistence/runAutosave';
 import type { ComparedRun } from '../state/stores/comparedRunType';
 import type { PlaybackSpeed } from '../state/stores/playerStore';
 import type { ViewState } from '../state/stores/runViewSettingsStore';
@@ -45,19 +46,23 @@ function rewind({ controls, stores }: App, { scenario, pace, messages }: KeptRun
   return isRewound;
 }
 
-async function showAgain(app: App, run: KeptRun, isRewound: boolean): Promise<void> {
+async function showAgain(app: App, run: KeptRun, isRewound: boolean, onShown: () => void): Promise<void> {
   const { withCommands, scenario, place, beside } = run;
   if (getSessionUser(app.mode.getState()) !== 'simulate') return;
   if (isRewound) app.mode.send({ type: 'openRun', scenario, cause: 'revise' });
   else await app.runAccess.openAtPosition(withCommands, place, 'keep', [], 'revise');
-  app.controls.changed('edited');
+  onShown();
   if (beside.length === 0) return;
   await launchComparison(app, beside, true);
-  app.controls.changed('edited');
+  onShown();
 }
 
-export function keepSimulateRun(app: App): void {
+export function keepSimulateRun(app: App, autosave: RunAutosave): void {
   let kept: KeptRun | null = null;
+  const onShown = (): void => {
+    autosave.restored();
+    app.controls.changed('moved');
+  };
   app.mode.onTransition((mode, next, { type }) => {
     const [from, to] = [getSessionUser(mode), getSessionUser(next)];
     if (from === to) return null;
@@ -69,7 +74,7 @@ export function keepSimulateRun(app: App): void {
       const isRewound = rewind(app, run);
       // The transition has to finish before another one can start.
       if (to === 'simulate' && type !== 'openRun')
-        queueMicrotask(() => void showAgain(app, run, isRewound));
+        queueMicrotask(() => void showAgain(app, run, isRewound, onShown));
       else if (type === 'openEditor' && !isRewound)
         queueMicrotask(
           () =>

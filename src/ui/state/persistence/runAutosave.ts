@@ -14,6 +14,8 @@ export interface RunAutosave extends UrlSync {
   flush(): Promise<void>;
   /** Call when the user has come back to the run from another page. Adds a history entry. */
   returned(): void;
+  /** Call when a run that was set aside is open again. That is not a change by the user. */
+  restored(): void;
   /** Puts the run into a URL that names nothing yet. */
   fillEmptyUrl(): void;
   /** Writes nothing while `open` loads what the URL names, because the open run is then another one. */
@@ -101,6 +103,10 @@ export function createRunAutosave(
       hasReturned = true;
       sync.opened();
       sync.flush();
+    },
+    restored: () => {
+      hasReturned = true;
+      sync.edited();
     },
     fillEmptyUrl: () => {
       if (window.location.hash.length <= 1) sync.edited();
