@@ -8,6 +8,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
+import { algorithm as ring } from '../algorithms/ring/index';
 import { algorithmRegistry } from '../algorithms/registry';
 import { qualifyRaftLeaderInCaption } from '../algorithms/shared/qualifyRaftLeaderInCaption';
 import type { Algorithm } from '../engine/protocol';
@@ -59,6 +60,13 @@ describe('captions match what happened in the run', async () => {
     restoreLeaderWording,
   );
   defineCaptionAccuracyTest('bully with generic captions', 12, withoutRuleSentences(bully));
+
+  it.each([
+    ['a leader steps down in the instant of its election', ring, 'words-811382291'],
+    ['only a paused node knows a leader', raft, 'words-811382176'],
+  ])('when %s', (_, algorithm, seed) => {
+    expect(verifyTrialCaptions(algorithm, seed).wrong).toEqual([]);
+  });
 });
 
 describe('the caption verifier', () => {

@@ -131,7 +131,10 @@ function describeEstablishedLeader(
   run: RunView,
   summary: SimultaneousFactsSummary,
 ): KeyEventDescription | null {
-  const leadership = summary.seated.at(-1);
+  // A node can become the leader and step down again within one instant.
+  const leadership = summary.seated.findLast((one) =>
+    summary.after.some((claim) => claim.node === one.node),
+  );
   if (leadership === undefined) return null;
   const { node, attempt } = leadership;
   const total = run.world.candidates.length;

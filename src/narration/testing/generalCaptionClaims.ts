@@ -532,7 +532,10 @@ const stateClaims: readonly CaptionStatementCheck[] = [
     words: globalRegex(`${N} is due to time out first`),
     holds: (context, node = '') =>
       getNodeSnapshot(context.now, node).up &&
-      getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).leader === null),
+      // A paused node cannot time out, whatever it believes.
+      getLiveMembers(context)
+        .map((id) => getNodeSnapshot(context.now, id))
+        .every(({ leader, paused }) => paused || leader === null),
   },
   {
     words: globalRegex(`^There is no master\\. After a restart, ${L} cannot vote`),
