@@ -191,6 +191,17 @@ describe('the stored run', () => {
     expect(stored.get('conclave.work')).toBe(work);
   });
 
+  it('survives closing a lesson over a run that was only opened', async () => {
+    const work = await storeWork();
+    const { app, close } = await openTab(await createRunLink(BULLY));
+    openLesson(app, await loadLesson(), 'week', 0);
+    await settle();
+    leaveLesson(app);
+    await settle();
+    close();
+    expect(stored.get('conclave.work')).toBe(work);
+  });
+
   it('is replaced by a change, but not when an older tab only moves its playhead', async () => {
     await storeWork();
     const { app } = await openTab();
