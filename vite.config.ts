@@ -80,6 +80,16 @@ function createFontPreloadPlugin(): Plugin {
   };
 }
 
+/** Without these groups, each set of modules that lazy chunks share would be a request of its own. */
+const CHUNK_GROUPS = [
+  { name: 'first', tags: ['$initial' as const] },
+  {
+    name: 'kit',
+    test: /node_modules[\\/](@?react-(aria|stately)|lucide-react)|ui[\\/]components[\\/]/,
+  },
+  { name: 'syllabus', test: /catalog[\\/]syllabus|library[\\/]Thumbnail/ },
+];
+
 const createSiteConfig = (): ViteUserConfig => ({
   base: './',
   // An unknown URL returns 404 instead of falling back to index.html.
@@ -103,10 +113,7 @@ const createSiteConfig = (): ViteUserConfig => ({
     reportCompressedSize: false,
     // `npm run size` enforces the actual limit, on the compressed size. The thumbnails compress to a sixteenth.
     chunkSizeWarningLimit: 2500,
-    // Keeps what the entry point imports statically in one chunk, however many lazy chunks share its modules.
-    rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
-    },
+    rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },
   },
   worker: { format: 'es', plugins: () => [createMeteredWasmPlugin()] },
   test: {
