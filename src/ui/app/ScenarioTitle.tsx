@@ -1,6 +1,6 @@
 /**
  * Shows the scenario's name in the top bar and the browser tab. Clicking the name opens the
- * scenario's description. If the scenario has no name, a description of the app is shown.
+ * scenario's description.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -31,9 +31,8 @@ export function ScenarioTitle(): ReactNode {
     );
   if (name === undefined) {
     return (
-      <h1 className="top-bar__subject">
-        <span className="visually-hidden">{t('app.name')}: </span>
-        {t('app.subject')}
+      <h1 className="visually-hidden">
+        {t('app.name')}: {t('app.subject')}
       </h1>
     );
   }

@@ -36,7 +36,9 @@ export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactN
     <header className="top-bar">
       <p className="top-bar__brand">
         <CrownIcon />
-        <span>{t('app.name')}</span>
+        <span>
+          {t('app.name')} <small>{t('app.subject')}</small>
+        </span>
       </p>
       <nav aria-label={t('app.pages')}>
         {PAGES.map(([page, Icon]) => (

@@ -46,7 +46,12 @@ function rewind({ controls, stores }: App, { scenario, pace, messages }: KeptRun
   return isRewound;
 }
 
-async function showAgain(app: App, run: KeptRun, isRewound: boolean, onShown: () => void): Promise<void> {
+async function showAgain(
+  app: App,
+  run: KeptRun,
+  isRewound: boolean,
+  onShown: () => void,
+): Promise<void> {
   const { withCommands, scenario, place, beside } = run;
   if (getSessionUser(app.mode.getState()) !== 'simulate') return;
   if (isRewound) app.mode.send({ type: 'openRun', scenario, cause: 'revise' });
