@@ -55,7 +55,7 @@ export class ClusterAppearance {
         background,
         node: getPaint('.node-disc'),
         link: getPaint('.stage-link'),
-        name: getPaint('.label-name'),
+        name: getPaint('.node-id'),
       };
     });
   }

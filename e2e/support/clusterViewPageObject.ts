@@ -25,9 +25,7 @@ export class ClusterView {
     this.page = page;
     this.resetZoom = conclave.button('Reset zoom');
     this.toolbars = page.getByRole('toolbar', { name: /^Actions for/ });
-    this.heartbeatLabels = stage
-      .getByText(/^(AppendEntries(Reply)?|AER?)\b/)
-      .locator('visible=true');
+    this.heartbeatLabels = stage.getByText(/^AppendEntries(Reply)?\b/).locator('visible=true');
     this.serviceLeaders = stage.getByRole('button', { name: /^s\d: Raft leader/ });
     this.legend = page.getByRole('list', { name: 'Legend', exact: true });
     this.fullLegendButton = conclave.button('Full legend');
@@ -39,9 +37,9 @@ export class ClusterView {
     return this.conclave.stage.locator(`[data-label="${id}"]`);
   }
 
-  /** The node's name within its label. */
+  /** The ID inside the node. */
   name(id: string): Locator {
-    return this.label(id).getByText(id, { exact: true });
+    return this.conclave.node(id).getByText(id, { exact: true });
   }
 
   /** An entry in the full legend's section about the leader bar. */

@@ -124,10 +124,9 @@ export async function measureCluster(
   return page.evaluate(() => {
     const nodes = [...document.querySelectorAll<SVGGraphicsElement>('[data-node]')].map((node) => {
       const { a: scale, e: x, f: y } = node.getScreenCTM()!;
-      const disc = node.querySelector<SVGCircleElement>('.node-disc')!.r.baseVal.value * 2 * scale;
-      // A candidate is drawn as a smaller disc inside its vote ring.
-      const ring = node.querySelector('.votes')!.getBoundingClientRect().width;
-      return { id: node.dataset['node']!, x, y, diameter: Math.max(disc, ring) };
+      // A square node is as large as the circle that it replaces, so measure what takes the click.
+      const radius = node.querySelector<SVGCircleElement>('.node-hit')!.r.baseVal.value - 4;
+      return { id: node.dataset['node']!, x, y, diameter: 2 * radius * scale };
     });
     const { x, y, width, height } = document
       .querySelector('svg[role=group]')!
@@ -259,30 +258,21 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
   // Check the nodes in the cluster view.
   const nodes = [...document.querySelectorAll('[data-node]')].map((element) => {
     const at = (element as SVGGraphicsElement).getScreenCTM() ?? new DOMMatrix();
-    const drawn = [...element.querySelectorAll('circle')].filter((circle) => {
-      const { fill, stroke } = getComputedStyle(circle);
-      const isPainted = !/^(none|transparent|rgba\(0, 0, 0, 0\))$/.test(fill) || stroke !== 'none';
-      return isVisible(circle) && isPainted && !circle.hasAttribute('cx');
-    });
-    const radii = drawn.map((circle) => circle.r.baseVal.value);
-    const r = (radii.length === 0 ? 0 : Math.min(...radii)) * Math.abs(at.a);
+    const r =
+      (element.querySelector<SVGRectElement>('.node-disc')!.width.baseVal.value / 2) *
+      Math.abs(at.a);
     return { id: element.getAttribute('data-node') ?? '', x: at.e, y: at.f, r };
   });
   const labels = textBoxes.filter(({ kind }) => kind === 'label');
   const pills = textBoxes.filter(({ kind }) => kind === 'pill');
-  const names = labels.filter(({ text }) => nodes.some(({ id }) => id === text));
-  // In a large cluster, nodes that are not involved in the action are deliberately labeled in a
-  // small font.
-  const isSmallLabel = (name: TextBox): boolean =>
-    name.of.querySelector('.label-name.is-small') !== null;
-  for (const { text, px } of names.filter(
-    (name) => name.px < sizes.names - 0.05 && !isSmallLabel(name),
-  )) {
-    // Match by font size as well as text, because a node's name also appears in smaller labels such
-    // as `follows n1`.
-    const isName = labels.find((one) => one.text === text && one.px >= sizes.names - 0.05);
-    if (isName === undefined)
-      faults.push(`too small: the name ${text} has ${px} px of ${sizes.names}`);
+  const names = textBoxes.filter(
+    ({ text, of }) => text === (of.getAttribute('data-node') ?? of.getAttribute('data-label')),
+  );
+  for (const { id, r } of nodes) {
+    const px = names.find(({ text }) => text === id)?.px ?? 0;
+    // An ID is as large as its node allows.
+    const minPx = Math.min(sizes.names, Math.floor((r * 1.5) / (0.65 * Math.max(2.4, id.length))));
+    if (px < minPx - 0.05) faults.push(`too small: the name ${id} has ${px} px of ${minPx}`);
   }
   const frame = stage?.getBoundingClientRect();
   for (const { id, x, y, r } of nodes) {

@@ -26,7 +26,7 @@ export type SemanticColor = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
 export interface MessageStyle {
   /** Translation key of the label drawn on the message. */
   readonly word: string;
-  /** One or two letters shown when there is no room for the label. */
+  /** One or two letters for diagrams that have no room for the label. */
   readonly initial: string;
   readonly shape: MessageShape;
   readonly color: SemanticColor;
@@ -40,7 +40,7 @@ export interface MessageStyle {
 }
 
 /**
- * The icon for a kind of node, drawn when the node has no role symbol. `server` is an ordinary
+ * The shape and icon of a kind of node. `server` is an ordinary
  * candidate, `store` is a service replica, and `client` uses a service. `person` is a customer,
  * `bank` is a resource whose operations must not be repeated, and `gateway` is a server that
  * answers users.
@@ -150,6 +150,7 @@ export type NodeDecoration =
   /**
    * A value that the node holds, such as its ring ID or lock number. `swallowed` is the last value
    * that the node discarded. `spent` is true if the value was revoked without the node knowing.
+   * The text with the key `<label>.name`, such as "wave", is drawn before the value.
    */
   | {
       readonly kind: 'token';
@@ -159,7 +160,7 @@ export type NodeDecoration =
       readonly label?: string;
       /** True if the value is the node's own name, so that it is not drawn a second time. */
       readonly isName?: boolean;
-      /** True if a node that is too small for both shows the value instead of its role icon. */
+      /** Has no effect: a label with little space always prefers the value to the role. */
       readonly overIcon?: boolean;
     }
   /** A line to the node that this node watches, such as its predecessor in a ZooKeeper queue. */

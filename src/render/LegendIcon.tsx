@@ -5,20 +5,11 @@
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendSymbolIds';
-import { TALLY_EXAMPLE, formatBelievedLeader } from '../scene/formatNodeLabelTexts';
-import { buildMessageDotPath } from './messageDotPaths';
-import {
-  NODE_KIND_ICON_PATHS,
-  buildBelievedLeaderArrowPath,
-  buildQuorumNotchPath,
-} from './nodeIconPaths';
-import {
-  ROLE_ICON_PATHS,
-  STATUS_ICON_PATHS,
-  buildArcPath,
-  buildMessageDropPath,
-} from './stageSvgPaths';
-import { buildLegendPillPath, buildPillIconPath } from './messagePillPaths';
+import { TALLY_EXAMPLE } from '../scene/formatNodeLabelTexts';
+import { buildHeartPath, buildMessageDotPath } from './messageDotPaths';
+import { buildCrownPath, buildQuorumNotchPath, getNodeShape } from './nodeIconPaths';
+import { STATUS_ICON_PATHS, buildArcPath, buildMessageDropPath } from './stageSvgPaths';
+import { buildMessagePillPath, buildPillIconPath } from './messagePillPaths';
 import { buildEyeIconPath } from './connectionPainter';
 
 const TOP_ANGLE = -Math.PI / 2;
@@ -26,12 +17,9 @@ const TOP_ANGLE = -Math.PI / 2;
 /** Width of a legend icon that has no label, in px. */
 const ICON_WIDTH = 28;
 const LABELED_ICON_WIDTH = 36;
-const NO_LEADER_TEXT = formatBelievedLeader({ leader: null }, true);
 
 export function getLegendIconWidth(key: LegendKey, initial = ''): number {
   if (key === 'tally' || key === 'agreed') return 6.5 * TALLY_EXAMPLE.length + 5;
-  if (key === 'unknown') return getLegendIconWidth('belief', NO_LEADER_TEXT);
-  if (key === 'belief' || key === 'different') return Math.max(ICON_WIDTH, 8 * initial.length + 12);
   if (key === 'queue') return LABELED_ICON_WIDTH;
   return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length + 20);
 }
@@ -42,20 +30,12 @@ function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode 
     <g className={`pill pill--${shape} tone-${tone}`}>
       <path
         className="pill-outline"
-        d={
-          plain
-            ? buildLegendPillPath(shape, 26, 14)
-            : buildLegendPillPath(shape, getLegendIconWidth(shape, initial) - 2, 18)
-        }
+        d={buildMessagePillPath(shape, plain ? 18 : getLegendIconWidth(shape, initial) - 8, 18)}
       />
       {plain ? (
-        <path
-          className="pill-sign"
-          transform="translate(-3 0) scale(0.8)"
-          d={buildPillIconPath(shape, 24)}
-        />
+        <path className="pill-sign" d={buildPillIconPath(shape, 18, 18)} />
       ) : (
-        <text className="pill-word pill-word--key" x={-4.5} y={4.5}>
+        <text className="pill-word pill-word--key" y={4.5}>
           {initial}
         </text>
       )}
@@ -63,11 +43,18 @@ function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode 
   );
 }
 
-function renderDisc(inside: ReactNode, name = ''): ReactNode {
+function renderNode(name: string, kind: NodeKindGlyph = 'server'): ReactNode {
   return (
     <g className={`node ${name}`}>
-      <circle className="node-disc" r={8} />
-      {inside}
+      <rect className="node-disc" {...getNodeShape(kind, 8)} />
+    </g>
+  );
+}
+
+function renderCrown(name: string): ReactNode {
+  return (
+    <g className={`node is-crowned ${name}`} transform="translate(0 24)">
+      <path className="node-crown" d={buildCrownPath(18)} />
     </g>
   );
 }
@@ -81,29 +68,6 @@ function renderRing(name: string, fraction: number): ReactNode {
         d={buildArcPath(7, TOP_ANGLE, TOP_ANGLE + 2 * Math.PI * fraction)}
       />
     </g>
-  );
-}
-
-function renderGlyph(
-  name: 'crown' | 'hand' | 'electing' | 'waiting' | 'crashed',
-  scale = 0.5,
-): ReactNode {
-  return (
-    <path
-      className={`node-glyph glyph-${name}`}
-      transform={`scale(${scale})`}
-      d={ROLE_ICON_PATHS[name]}
-    />
-  );
-}
-
-function renderNodeKind(what: NodeKindGlyph): ReactNode {
-  return renderDisc(
-    <path
-      className="node-glyph glyph-kind"
-      transform="scale(0.45)"
-      d={NODE_KIND_ICON_PATHS[what]}
-    />,
   );
 }
 
@@ -121,76 +85,45 @@ function renderLease(danger: boolean): ReactNode {
   );
 }
 
-/** Longer text does not fit in an icon's disc and is drawn without the disc. */
-const MAX_CHARS_IN_DISC = 1;
-
-function renderPlate(text: string, className = ''): ReactNode {
-  const word = (
-    <text className={`node-plate ${className}`} y={4}>
+function renderText(text: string, className = ''): ReactNode {
+  return (
+    <text className={`label-text ${className}`} fontSize={13} textAnchor="middle" y={4.5}>
       {text}
     </text>
-  );
-  return text.length <= MAX_CHARS_IN_DISC ? renderDisc(word) : word;
-}
-
-function renderStruckChip(): ReactNode {
-  return (
-    <g className="chip">
-      <path className="chip-box" d="M-8 -7H8V7H-8Z" />
-      <path className="chip-strike" d="M-7 5L7 -6" />
-    </g>
   );
 }
 
 function renderStatusSymbol(what: keyof typeof STATUS_ICON_PATHS): ReactNode {
   return (
-    <g>
+    <g className={`sign--${what}`}>
       <circle className="sign-disc" r={9} />
-      <path className={`sign sign--${what}`} d={STATUS_ICON_PATHS[what]} />
+      <path className="sign" d={STATUS_ICON_PATHS[what]} />
     </g>
   );
 }
 
-function renderTally(): ReactNode {
-  const width = getLegendIconWidth('tally') - 2;
-  return (
-    <g>
-      <rect className="tally" x={-width / 2} y={-9} width={width} height={18} />
-      <text className="tally-word" y={4.5}>
-        {TALLY_EXAMPLE}
-      </text>
-    </g>
-  );
-}
-
-function renderBelief(text: string, className = ''): ReactNode {
-  const left = 0.5 - getLegendIconWidth('belief', text) / 2;
-  return (
-    <g>
-      <path className="belief-arrow" d={buildBelievedLeaderArrowPath(left, 0)} />
-      <text className={`belief-word ${className}`} x={left + 12} y={4.5}>
-        {text}
-      </text>
-    </g>
-  );
-}
+const renderCross = (): ReactNode => (
+  <path className="stage-break" d={buildMessageDropPath('loss')} />
+);
 
 const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNode } = {
-  leader: () => renderDisc(renderGlyph('crown', 0.55), 'is-seated'),
-  claims: () => renderDisc(renderGlyph('crown', 0.55)),
-  elected: () => renderDisc(renderGlyph('crown', 0.55), 'is-elected'),
-  split: () => renderDisc(renderGlyph('crown', 0.55), 'is-seated is-split'),
-  agreed: renderTally,
-  tally: renderTally,
-  backs: () => (
-    <g className="chip chip--backs">
-      <path className="chip-box" d="M-9 -7H9V7H-9Z" />
+  leader: () => renderCrown('is-seated'),
+  claims: () => renderCrown(''),
+  elected: () => renderCrown('is-elected'),
+  split: () => renderNode('is-crowned is-seated is-split'),
+  agreed: () => renderText(TALLY_EXAMPLE),
+  tally: () => renderText(TALLY_EXAMPLE),
+  asking: () => renderNode('is-asking'),
+  electing: () => renderNode('is-asking'),
+  waiting: () => renderNode('is-waiting'),
+  keeps: () => renderNode('is-keeping'),
+  acting: () => (
+    <g className="node is-acting">
+      <circle className="node-halo" r={8} />
     </g>
   ),
-  asking: () => renderDisc(renderGlyph('hand', 0.55), 'is-asking'),
-  electing: () => renderDisc(renderGlyph('electing', 0.65), 'is-asking'),
-  waiting: () => renderDisc(renderGlyph('waiting')),
-  keeps: () => renderDisc(null, 'is-keeping'),
+  follows: () => <path className="follows" d="M-13 0H13" />,
+  followsStale: () => <path className="follows follows--stale" d="M-13 0H13" />,
   countdown: () => renderRing('', 0.7),
   votes: () => (
     <g className="votes">
@@ -211,11 +144,9 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   arc: () => renderRing('node-ring--arc', 0.6),
   lease: () => renderLease(false),
   danger: () => renderLease(true),
-  token: (text) => renderPlate(text || '7'),
-  spent: () => renderPlate('7', 'is-spent'),
-  swallowed: renderStruckChip,
-  door: () => renderPlate('7'),
-  refused: renderStruckChip,
+  token: (text) => renderText(text || '7'),
+  spent: () => renderText('7', 'label-value is-alarm'),
+  door: () => renderText('7'),
   queue: () => (
     <g>
       <rect className="place-disc" x={-16} y={-9} width={32} height={18} rx={9} />
@@ -244,45 +175,35 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
       <path className="ring-head" d="M13 0L5 4V-4Z" />
     </g>
   ),
-  'kind.server': () => renderNodeKind('server'),
-  'kind.store': () => renderNodeKind('store'),
-  'kind.client': () => renderNodeKind('client'),
-  'kind.person': () => renderNodeKind('person'),
-  'kind.bank': () => renderNodeKind('bank'),
-  'kind.gateway': () => renderNodeKind('gateway'),
+  'kind.server': () => renderNode('', 'server'),
+  'kind.store': () => renderNode('', 'store'),
+  'kind.client': () => renderNode('', 'client'),
+  'kind.person': () => renderStatusSymbol('person'),
+  'kind.bank': () => renderStatusSymbol('bank'),
+  'kind.gateway': () => renderStatusSymbol('gateway'),
   cut: () => <path className="stage-link stage-link--cut" d="M-13 0H-4M4 0H13M-4 -5V5M4 -5V5" />,
-  writing: () => (
-    <g className="node is-writing">
-      <circle className="node-disc" r={8} />
-    </g>
-  ),
-  different: (leader = '') => renderBelief(leader, 'is-different'),
-  unknown: () => renderBelief(NO_LEADER_TEXT),
-  belief: (leader = '') => renderBelief(leader),
+  writing: () => renderNode('is-writing'),
   request: (initial) => renderPill('request', 'ask', initial),
   grant: (initial) => renderPill('grant', 'yes', initial),
   refusal: (initial) => renderPill('refusal', 'no', initial),
   answer: (initial) => renderPill('answer', 'quiet', initial),
   announce: (initial) => renderPill('announce', 'lead', initial),
   routine: (initial) => renderPill('routine', 'quiet', initial),
-  tick: () => <path className="tick tone-quiet" d="M-5 0H5" />,
-  broken: () => (
-    <path className="stage-break stage-break--tear" d={buildMessageDropPath('tear', 0)} />
+  heartbeat: () => (
+    <g>
+      <circle className="tick tick--heartbeat" r={9} />
+      <path className="heart heart--inner" d={buildHeartPath({ x: 0, y: 0 }, 10)} />
+    </g>
   ),
-  lost: () => (
-    <path className="stage-break stage-break--loss" d={buildMessageDropPath('loss', 0)} />
-  ),
+  tick: () => <circle className="tick" r={4.5} />,
+  broken: renderCross,
+  lost: renderCross,
   tear: () => <path className="stage-tear-edge" d="M-6 -8L-2 -3L-6 2L-2 8M2 -8L6 -3L2 2L6 8" />,
   oneWay: () => <path className="stage-link stage-link--open" d="M-9 0H9M4 -5L9 0L4 5" />,
   ground: () => <circle className="stage-ground stage-ground--0" r={8} />,
   apart: () => <circle className="stage-ground stage-ground--apart" r={8} />,
-  crashed: () => renderDisc(renderGlyph('crashed'), 'is-down'),
-  paused: () => (
-    <g>
-      <circle className="pause-disc" r={8} />
-      <path className="pause-bars" d="M-3 -4V4M3 -4V4" />
-    </g>
-  ),
+  crashed: () => renderStatusSymbol('crashed'),
+  paused: () => renderStatusSymbol('paused'),
   held: () => renderStatusSymbol('held'),
   fast: () => renderStatusSymbol('fast'),
   slow: () => renderStatusSymbol('slow'),

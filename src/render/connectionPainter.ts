@@ -1,32 +1,18 @@
 /**
- * Paints the lines that show relationships between nodes: ring successors, tree edges, client connections and
- * watch subscriptions. Lines of one style share one SVG path.
+ * Paints the lines that show relationships between nodes: followers, ring successors, tree edges,
+ * client connections and watch subscriptions. Lines of one style share one SVG path.
  */
 import { trimSegment } from '../scene/geometry';
 import type { Point, RingSuccessorArrow, StageScene, ConnectionLineMark } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
+import { buildArrowheadPath } from './stageSvgPaths';
 
 const n = roundToTenth;
-/** Arrowhead length, in px. */
-const ARROWHEAD_SIZE = 9;
 
 const formatPoint = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
 
-/** Builds an arrowhead at `tip` for a line that comes from `from`. */
-function buildArrowheadPath(from: Point, tip: Point, size = ARROWHEAD_SIZE): string {
-  const dx = tip.x - from.x;
-  const dy = tip.y - from.y;
-  const length = Math.hypot(dx, dy) || 1;
-  const ux = (dx / length) * size;
-  const uy = (dy / length) * size;
-  const back = { x: tip.x - ux, y: tip.y - uy };
-  const left = { x: back.x - uy * 0.5, y: back.y + ux * 0.5 };
-  const right = { x: back.x + uy * 0.5, y: back.y - ux * 0.5 };
-  return `M${formatPoint(tip)}L${formatPoint(left)}L${formatPoint(right)}Z`;
-}
-
-function buildLinePath({ start, end }: RingSuccessorArrow): string {
+function buildLinePath({ start, end }: RingSuccessorArrow | ConnectionLineMark): string {
   return `M${formatPoint(start)}L${formatPoint(end)}`;
 }
 
@@ -56,6 +42,8 @@ export function buildEyeIconPath(x: number, y: number): string {
 }
 
 export class ConnectionPainter {
+  private readonly follows: CachedSvgElement;
+  private readonly followsStale: CachedSvgElement;
   private readonly steps: CachedSvgElement;
   private readonly closed: CachedSvgElement;
   private readonly heads: CachedSvgElement;
@@ -67,6 +55,8 @@ export class ConnectionPainter {
 
   constructor(make: SvgElementFactory, parent: CachedSvgElement) {
     const part = (name: string): CachedSvgElement => appendSvgChild(make, parent, 'path', name);
+    this.follows = part('follows');
+    this.followsStale = part('follows follows--stale');
     this.steps = part('ring-step');
     this.closed = part('ring-step ring-step--closed');
     this.heads = part('ring-head');
@@ -87,31 +77,26 @@ export class ConnectionPainter {
       heads += buildArrowheadPath(step.start, step.end);
       if (step.bothWays) heads += buildArrowheadPath(step.end, step.start);
     }
-    let ties = '';
-    let sights = '';
-    let ends = '';
-    let eyes = '';
-    let tree = '';
-    for (const tie of scene.ties) {
-      if (tie.kind === 'parent') {
-        tree += buildTreeArrowPath(tie);
-        continue;
-      }
-      if (tie.kind === 'tie') {
-        ties += buildCurvePath(tie);
-        continue;
-      }
-      sights += buildCurvePath(tie);
-      ends += buildArrowheadPath(tie.bend, tie.end, 8);
-      eyes += buildWatcherEyePath(tie);
-    }
     this.steps.set('d', steps);
     this.closed.set('d', closed);
     this.heads.set('d', heads);
-    this.ties.set('d', ties);
-    this.sights.set('d', sights);
-    this.ends.set('d', ends);
-    this.eyes.set('d', eyes);
-    this.tree.set('d', tree);
+    const join = (
+      kind: ConnectionLineMark['kind'],
+      build: (tie: ConnectionLineMark) => string,
+    ): string =>
+      scene.ties
+        .filter((tie) => tie.kind === kind)
+        .map(build)
+        .join('');
+    this.follows.set('d', join('follows', buildLinePath));
+    this.followsStale.set('d', join('followsStale', buildLinePath));
+    this.ties.set('d', join('tie', buildCurvePath));
+    this.sights.set('d', join('sight', buildCurvePath));
+    this.ends.set(
+      'd',
+      join('sight', ({ bend, end }) => buildArrowheadPath(bend, end, 8)),
+    );
+    this.eyes.set('d', join('sight', buildWatcherEyePath));
+    this.tree.set('d', join('parent', buildTreeArrowPath));
   }
 }

@@ -3,6 +3,7 @@
  * all messages of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
+import { getMessageAnchor } from '../scene/messageRoutes';
 import type { MessageDrawingData, Point } from '../scene/types';
 import { roundToTenth } from './cachedSvgElements';
 
@@ -112,40 +113,22 @@ export function buildMessageDotPath(
   return `M${n(x)} ${n(y)}${getCachedPath(shape, size, angle, buildRelativeDotPath)}`;
 }
 
-/**
- * Builds the short stroke that represents a routine request, aligned with its direction of travel.
- */
-export function buildRoutineMessageTickPath(
-  x: number,
-  y: number,
-  angle: number,
-  length: number,
-): string {
-  return `M${n(x)} ${n(y)}${getCachedPath('tick', length, angle, buildRelativeTickPath)}`;
+/** Builds a heart that is `size` px wide. */
+export function buildHeartPath({ x, y }: Point, size: number): string {
+  return `M${n(x)} ${n(y)}${getCachedPath('heart', size, 0, buildRelativeHeartPath)}`;
 }
 
-function buildRelativeTickPath(_: string, angle: number, length: number): string {
-  const c = Math.cos(angle) * length;
-  const s = Math.sin(angle) * length;
-  return `m${n(-c / 2)} ${n(-s / 2)}l${n(c)} ${n(s)}`;
-}
-
-function buildLinePath(from: Point, x: number, y: number): string {
-  return `M${n(from.x)} ${n(from.y)}L${n(x)} ${n(y)}`;
+function buildRelativeHeartPath(_style: string, _angle: number, size: number): string {
+  const [side, lobe] = [n(size * 0.42), n(size * 0.28)];
+  const arc = `a${lobe} ${lobe} 0 0 1 ${side}`;
+  return `m0 ${n(size * 0.48)}l${-side} ${-side}${arc} ${n(-side * 0.9)}${arc} ${n(side * 0.9)}z`;
 }
 
 /** Builds the line behind a message, `px` long. Pass Infinity to reach back to the sender. */
-export function buildMessageTrailPath(
-  { leaves, lineX, lineY, angle }: MessageDrawingData,
-  px: number,
-): string {
-  if (px === Infinity) return buildLinePath(leaves, lineX, lineY);
-  const x = lineX - Math.cos(angle) * px;
-  const y = lineY - Math.sin(angle) * px;
-  return buildLinePath({ x, y }, lineX, lineY);
-}
-
-/** Builds the line ahead of a message, up to the receiver or to the partition that blocks it. */
-export function buildMessageRemainingRoutePath({ aim, lineX, lineY }: MessageDrawingData): string {
-  return buildLinePath(aim, lineX, lineY);
+export function buildMessageTrailPath(mark: MessageDrawingData, px: number): string {
+  const { x, y } = getMessageAnchor(mark);
+  const { leaves, angle } = mark;
+  const start =
+    px === Infinity ? leaves : { x: x - Math.cos(angle) * px, y: y - Math.sin(angle) * px };
+  return `M${n(start.x)} ${n(start.y)}L${n(x)} ${n(y)}`;
 }

@@ -2,17 +2,20 @@
  * Paints in-flight and dropped messages. SVG elements are reused, and shapes of one style share a
  * path, so 500 messages cost only a few DOM writes.
  */
+import { PILL_SIGN_WIDTH, hasPillSign } from '../scene/messagePillSizes';
+import { getMessageAnchor } from '../scene/messageRoutes';
 import type { MessageDropMark, MessageDrawingData, StageScene } from '../scene/types';
-import {
-  buildMessageRemainingRoutePath,
-  buildMessageDotPath,
-  buildMessageTrailPath,
-  buildRoutineMessageTickPath,
-} from './messageDotPaths';
+import { buildMessageDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
-import { STATUS_ICON_PATHS, buildMessageDropPath } from './stageSvgPaths';
-import { buildMessagePillPath, buildPillIconPath, getPillTextOffset } from './messagePillPaths';
+import {
+  STATUS_ICON_PATHS,
+  buildArrowheadPath,
+  buildCirclePath,
+  buildMessageDropPath,
+  buildPolylinePath,
+} from './stageSvgPaths';
+import { PILL_ARROW_PATH, buildMessagePillPath, buildPillIconPath } from './messagePillPaths';
 
 const n = roundToTenth;
 
@@ -22,6 +25,8 @@ interface PillElements {
   readonly copy: CachedSvgElement;
   readonly outline: CachedSvgElement;
   readonly sign: CachedSvgElement;
+  /** Points toward the receiver on a pill that has neither a text nor a sign. */
+  readonly arrow: CachedSvgElement;
   readonly word: CachedSvgElement;
   /** The hourglass badge shown while the user holds back the message. */
   readonly held: CachedSvgElement;
@@ -29,7 +34,7 @@ interface PillElements {
 
 /** Radius of the hourglass badge on a message that the user holds back, in px. */
 const HELD_BADGE_RADIUS = 9;
-/** A message label narrower than this (px) shows only an initial and gets a smaller badge. */
+/** A message label narrower than this (px) gets a smaller badge. */
 const NARROW_PILL_WIDTH = 46;
 /** A duplicated message is drawn with a second outline, offset by this many px. */
 const DUPLICATE_OFFSET = 4;
@@ -69,6 +74,7 @@ export class MessagePainter {
   private readonly batches = new Map<string, Map<number, PathBatch>>();
   private readonly allBatches: PathBatch[] = [];
   private readonly lines: CachedSvgElement;
+  private readonly ticks: CachedSvgElement;
   private readonly small: CachedSvgElement;
   private readonly pills: SvgElementPool<PillElements>;
   private readonly breaks: SvgElementPool<DropElement>;
@@ -79,6 +85,7 @@ export class MessagePainter {
     over: CachedSvgElement,
   ) {
     this.lines = appendSvgChild(make, under, 'g');
+    this.ticks = appendSvgChild(make, under, 'g');
     this.small = appendSvgChild(make, under, 'g');
     const pills = appendSvgChild(make, under, 'g');
     this.pills = new SvgElementPool(() => {
@@ -88,6 +95,7 @@ export class MessagePainter {
         copy: appendSvgChild(make, root, 'path', 'pill-outline pill-copy').show(false),
         outline: appendSvgChild(make, root, 'path', 'pill-outline'),
         sign: appendSvgChild(make, root, 'path', 'pill-sign'),
+        arrow: appendSvgChild(make, root, 'path', 'pill-arrow').set('d', PILL_ARROW_PATH),
         word: appendSvgChild(make, root, 'text', 'pill-word').set('y', 5),
         held: createHeldBadge(make, root),
       };
@@ -106,38 +114,55 @@ export class MessagePainter {
     for (const mark of scene.messages) {
       const cell = isCrowded ? getGridCell(mark) : 0;
       if (mark.form === 'tick') {
-        this.add(this.small, `tick tone-${mark.color}`, buildTickPath(mark), cell);
+        // Without a line, a heart would not show where it comes from.
+        if (scene.detail === 'words' && !isOnConnectionLine(scene, mark))
+          this.add(this.lines, 'tail--ahead', buildFullTrailPath(mark));
+        this.paintTick(mark, scene.detail === 'dots', cell);
         continue;
       }
-      if (mark.heldBack)
-        this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildFullTrailPath(mark));
+      if (mark.heldBack) this.add(this.lines, 'tail--ahead', buildFullTrailPath(mark));
       else this.paintLine(mark, shown);
       if (mark.form === 'pill') this.paintPill(mark);
       else
         this.add(this.small, `dot dot--${mark.shape} tone-${mark.color}`, buildDotPath(mark), cell);
     }
     this.pills.end();
+    if (scene.breaks.length <= MAX_MESSAGES_WITH_ROUTE)
+      for (const mark of scene.breaks)
+        this.add(this.lines, 'tail--ahead', buildPolylinePath([mark.leaves, mark]));
     for (const batch of this.allBatches) batch.path.set('d', batch.d);
     this.breaks.begin();
     for (const mark of scene.breaks) this.paintBreak(mark);
     this.breaks.end();
   }
 
+  private paintTick(mark: MessageDrawingData, isSmall: boolean, cell: number): void {
+    const { isHeartbeat, w } = mark;
+    if (isHeartbeat && isSmall) return this.add(this.small, 'heart', buildHeartPath(mark, w), cell);
+    this.add(
+      this.ticks,
+      isHeartbeat ? 'tick tick--heartbeat' : 'tick',
+      buildCirclePath(mark, w / 2),
+      cell,
+    );
+    if (isHeartbeat)
+      this.add(this.small, 'heart heart--inner', buildHeartPath(mark, w * 0.54), cell);
+  }
+
   private paintLine(mark: MessageDrawingData, shown: number): void {
     if (shown > MAX_MESSAGES_WITH_TRAIL) return;
     const tail = shown > MAX_MESSAGES_WITH_FULL_TRAIL ? SHORT_TRAIL_LENGTH : Infinity;
-    this.add(this.lines, `tail tone-${mark.color}`, buildMessageTrailPath(mark, tail));
-    if (shown > MAX_MESSAGES_WITH_ROUTE) return;
-    this.add(
-      this.lines,
-      `tail tail--ahead tone-${mark.color}`,
-      buildMessageRemainingRoutePath(mark),
-    );
+    const weight = shown > MAX_MESSAGES_WITH_ROUTE ? ' tail--thin' : '';
+    this.add(this.lines, `tail${weight} tone-${mark.color}`, buildMessageTrailPath(mark, tail));
+    if (shown > MAX_MESSAGES_WITH_ROUTE && mark.form !== 'pill') return;
+    const anchor = getMessageAnchor(mark);
+    this.add(this.lines, 'tail--ahead', buildPolylinePath([mark.aim, anchor]));
+    this.add(this.lines, `tail-head tone-${mark.color}`, buildArrowheadPath(anchor, mark.aim));
   }
 
   private paintPill(mark: MessageDrawingData): void {
     const pill = this.pills.next();
-    const outline = buildMessagePillPath(mark);
+    const outline = buildMessagePillPath(mark.shape, mark.w, mark.h);
     const state = (mark.held ? ' is-held' : '') + (mark.picked ? ' is-picked' : '');
     pill.root
       .set('class', `pill pill--${mark.shape} tone-${mark.color}${state}`)
@@ -148,14 +173,17 @@ export class MessagePainter {
       pill.copy.set('d', outline).set('transform', back);
     }
     pill.outline.set('d', outline);
-    pill.sign.set('d', buildPillIconPath(mark.shape, mark.w));
+    pill.sign.set('d', buildPillIconPath(mark.shape, mark.w, mark.h));
+    pill.arrow
+      .show(mark.text === '' && !hasPillSign(mark.shape))
+      .set('transform', `rotate(${n((mark.angle * 180) / Math.PI)})`);
     pill.held
       .show(mark.heldBack)
       .set(
         'transform',
         `translate(${n(mark.w / 2 - 3)} ${n(-mark.h / 2)}) scale(${mark.w < NARROW_PILL_WIDTH ? 0.7 : 1})`,
       );
-    pill.word.set('x', getPillTextOffset(mark.shape, mark.w)).text(mark.text);
+    pill.word.set('x', hasPillSign(mark.shape) ? PILL_SIGN_WIDTH / 2 : 0).text(mark.text);
   }
 
   private add(layer: CachedSvgElement, className: string, d: string, cell = 0): void {
@@ -171,23 +199,25 @@ export class MessagePainter {
   }
 
   private paintBreak(mark: MessageDropMark): void {
-    const degrees = (mark.angle * 180) / Math.PI;
+    const degrees = mark.kind === 'blocked' ? (mark.angle * 180) / Math.PI : 0;
     this.breaks
       .next()
       .root.set('class', `stage-break stage-break--${mark.kind}`)
       .set('transform', `translate(${n(mark.x)} ${n(mark.y)}) rotate(${n(degrees)})`)
-      .set('d', buildMessageDropPath(mark.kind, mark.age))
+      .set('d', buildMessageDropPath(mark.kind))
       .set('opacity', String(Math.round(100 * Math.min(1, 2 - 2 * mark.age)) / 100));
   }
 }
 
-/** Builds a line from a held message all the way back to its sender. */
-function buildFullTrailPath(mark: MessageDrawingData): string {
-  return buildMessageTrailPath(mark, Infinity);
+function isOnConnectionLine({ ties }: StageScene, { from, to }: MessageDrawingData): boolean {
+  return ties.some(
+    (tie) => (tie.from === from && tie.to === to) || (tie.from === to && tie.to === from),
+  );
 }
 
-function buildTickPath({ x, y, angle, w }: MessageDrawingData): string {
-  return buildRoutineMessageTickPath(x, y, angle, w);
+/** Builds a line from a message all the way back to its sender. */
+function buildFullTrailPath(mark: MessageDrawingData): string {
+  return buildMessageTrailPath(mark, Infinity);
 }
 
 /** Builds a message dot. A duplicated message gets a second, smaller dot behind it. */
@@ -202,8 +232,8 @@ function buildDotPath({ shape, x, y, angle, w, copy }: MessageDrawingData): stri
 
 /** Creates a small disc with an hourglass symbol. */
 function createHeldBadge(make: SvgElementFactory, root: CachedSvgElement): CachedSvgElement {
-  const held = appendSvgChild(make, root, 'g', 'held-mark').show(false);
+  const held = appendSvgChild(make, root, 'g', 'held-mark sign--held').show(false);
   appendSvgChild(make, held, 'circle', 'sign-disc').set('r', HELD_BADGE_RADIUS);
-  appendSvgChild(make, held, 'path', 'sign sign--held').set('d', STATUS_ICON_PATHS.held);
+  appendSvgChild(make, held, 'path', 'sign').set('d', STATUS_ICON_PATHS.held);
   return held;
 }

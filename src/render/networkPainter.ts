@@ -1,5 +1,5 @@
 /**
- * Paints the network behind the nodes: the cluster's circle, the links and any partition. Links in
+ * Paints the network behind the nodes: the paper of a full mesh, the links and any partition. Links in
  * the same state share one SVG path, which is rewritten only when the links change.
  */
 import { getMessageLaneNormal } from '../scene/messagePaths';
@@ -16,9 +16,6 @@ interface TintElement {
 
 /** Half the width of the gap in a cut link, in px. */
 const CUT_HALF_GAP = 9;
-const STUB_LENGTH = 34;
-/** Idle links are drawn fainter when there are more links than this. */
-const FADE_LINKS_ABOVE = 15;
 
 function interpolate(from: Point, to: Point, fraction: number): Point {
   return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
@@ -39,25 +36,6 @@ function buildCutLinkPath(link: NetworkLinkMark): string {
   const bar = (at: Point): string =>
     buildSegmentPath({ x: at.x - nx, y: at.y - ny }, { x: at.x + nx, y: at.y + ny });
   return buildSegmentPath(link.from, p) + bar(p) + buildSegmentPath(q, link.to) + bar(q);
-}
-
-/**
- * Draws a link that crosses a partition as a short stub at each node. The partition gap already
- * shows the break.
- */
-function buildStubPaths(link: NetworkLinkMark): string {
-  const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
-  const stub = STUB_LENGTH / length;
-  return (
-    buildSegmentPath(
-      link.from,
-      interpolate(link.from, link.to, Math.min(stub, link.partitionLineAt * 0.7)),
-    ) +
-    buildSegmentPath(
-      interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.partitionLineEnd) * 0.7)),
-      link.to,
-    )
-  );
 }
 
 /**
@@ -104,15 +82,15 @@ function buildCutDirectionPath(link: NetworkLinkMark): string {
 }
 
 export class NetworkPainter {
-  private readonly table: CachedSvgElement;
+  private readonly paper: CachedSvgElement;
   private readonly tints: SvgElementPool<TintElement>;
+  private readonly tearFibers: CachedSvgElement;
   private readonly tearArea: CachedSvgElement;
   private readonly tearEdges: CachedSvgElement;
   private readonly idle: CachedSvgElement;
   private readonly altered: CachedSvgElement;
   private readonly picked: CachedSvgElement;
   private readonly cut: CachedSvgElement;
-  private readonly stubs: CachedSvgElement;
   private readonly open: CachedSvgElement;
   private readonly crossed: CachedSvgElement;
   private readonly stroke: CachedSvgElement;
@@ -120,28 +98,33 @@ export class NetworkPainter {
   private tearKey = '';
 
   constructor(make: SvgElementFactory, under: CachedSvgElement, over: CachedSvgElement) {
-    this.table = appendSvgChild(make, under, 'ellipse', 'stage-table');
+    this.paper = appendSvgChild(make, under, 'rect', 'stage-paper');
+    this.tearFibers = appendSvgChild(make, under, 'path', 'stage-tear-fibers');
+    this.tearEdges = appendSvgChild(make, under, 'path', 'stage-tear-edge');
+    this.tearArea = appendSvgChild(make, under, 'path', 'stage-tear');
     const tints = appendSvgChild(make, under, 'g');
     this.tints = new SvgElementPool(() => ({ root: appendSvgChild(make, tints, 'circle') }));
-    this.idle = appendSvgChild(make, under, 'path', 'stage-link');
+    this.idle = appendSvgChild(make, under, 'path', 'stage-link stage-link--edge');
     this.altered = appendSvgChild(make, under, 'path', 'stage-link stage-link--altered');
     this.picked = appendSvgChild(make, under, 'path', 'stage-link stage-link--picked');
     this.cut = appendSvgChild(make, under, 'path', 'stage-link stage-link--cut');
-    this.stubs = appendSvgChild(make, under, 'path', 'stage-link stage-link--stub');
     this.open = appendSvgChild(make, under, 'path', 'stage-link stage-link--open');
-    this.tearArea = appendSvgChild(make, under, 'path', 'stage-tear');
-    this.tearEdges = appendSvgChild(make, under, 'path', 'stage-tear-edge');
     this.crossed = appendSvgChild(make, under, 'path', 'stage-crossed');
     this.stroke = appendSvgChild(make, over, 'path', 'stage-stroke');
   }
 
   paint(scene: StageScene): void {
-    const { x, y, radius, wide } = scene.table;
-    this.table
-      .set('cx', x)
-      .set('cy', y)
-      .set('rx', radius * wide)
-      .set('ry', radius);
+    this.paper.show(scene.paper !== null);
+    if (scene.paper !== null) {
+      const { x, y, w, h, rx, ry } = scene.paper;
+      this.paper
+        .set('x', x)
+        .set('y', y)
+        .set('width', w)
+        .set('height', h)
+        .set('rx', rx)
+        .set('ry', ry);
+    }
     this.paintTints(scene);
     this.paintPartitionLine(scene);
     if (this.links !== scene.links) {
@@ -171,19 +154,17 @@ export class NetworkPainter {
 
   private paintPartitionLine(scene: StageScene): void {
     const { tear } = scene;
-    const key =
-      tear === null
-        ? ''
-        : tear.lines.map(([a, b]) => `${n(a.x)},${n(a.y)},${n(b.x)},${n(b.y)}`).join(' ');
+    const key = JSON.stringify(tear);
     if (key === this.tearKey) return;
     this.tearKey = key;
-    const outline = tear === null ? { area: '', edges: '' } : buildPartitionGapPaths(tear);
+    const outline =
+      tear === null ? { area: '', edges: '' } : buildPartitionGapPaths(tear, scene.table);
     this.tearArea.set('d', outline.area);
+    this.tearFibers.set('d', outline.edges);
     this.tearEdges.set('d', outline.edges);
   }
 
   private paintLinks(scene: StageScene): void {
-    let stub = '';
     let idle = '';
     let cut = '';
     let open = '';
@@ -192,22 +173,18 @@ export class NetworkPainter {
     for (const link of scene.links) {
       if (link.picked) picked += buildSegmentPath(link.from, link.to);
       if (link.state === 'whole' && link.altered) altered += buildSegmentPath(link.from, link.to);
-      else if (link.state === 'whole') idle += buildSegmentPath(link.from, link.to);
-      else if (link.state === 'cut' && link.crossesPartition) stub += buildStubPaths(link);
-      else if (link.state === 'cut') cut += buildCutLinkPath(link);
+      else if (link.state === 'whole')
+        idle += link.isEdge ? buildSegmentPath(link.from, link.to) : '';
+      else if (link.state === 'cut') cut += link.crossesPartition ? '' : buildCutLinkPath(link);
       else {
         open += buildOpenDirectionPath(link);
         cut += buildCutDirectionPath(link);
       }
     }
-    const many = scene.links.length > FADE_LINKS_ABOVE ? ' stage-link--many' : '';
-    this.idle
-      .set('d', idle)
-      .set('class', `stage-link${scene.isGraph ? ' stage-link--edge' : many}`);
+    this.idle.set('d', idle);
     this.altered.set('d', altered);
     this.picked.set('d', picked);
     this.cut.set('d', cut);
-    this.stubs.set('d', stub);
     this.open.set('d', open);
   }
 

@@ -1,27 +1,27 @@
 /**
- * Paints nodes: disc, glyph, number and status badges. Timer rings and vote rings have their own
+ * Paints nodes: shape, ID, crown and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { MIN_RADIUS_FOR_ICON_AND_NUMBER, isNodeNumberVisible } from '../scene/nodeValueLabels';
+import { getNodeIdFontPx, getNodeRadiusWithRing } from '../scene/nodeSizes';
 import type { NodeDrawingData, StageScene } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
-import { NODE_KIND_ICON_PATHS } from './nodeIconPaths';
-import { ROLE_ICON_PATHS, PAUSE_ICON_PATH, STATUS_ICON_PATHS } from './stageSvgPaths';
+import { buildCrownPath, getNodeShape } from './nodeIconPaths';
+import { STATUS_ICON_PATHS } from './stageSvgPaths';
 import { TimerRingPainter } from './timerRingPainter';
-import { VoteRingPainter, getVoteRingWidth } from './voteRingPainter';
+import { VoteRingPainter } from './voteRingPainter';
 
 const n = roundToTenth;
-/** A node with a smaller radius than this (px) is drawn without the generic server icon. */
-const MIN_RADIUS_FOR_SERVER_GLYPH = 17;
-const PLATE_FONT_PX = 14;
-/** A node with at least this radius (px) uses a larger font for the number inside it. */
-const MIN_RADIUS_FOR_LARGE_PLATE = 27;
-const LARGE_PLATE_PX = 18;
-/** Glyph size relative to the node's disc. The crown is slightly larger. */
-const GLYPH_SCALE = 0.68;
-const CROWN_SCALE = 0.7;
-const KIND_GLYPH_SCALE = 0.58;
+/** A stale leader's crown has slipped by this many degrees. */
+const CROWN_TILT = -22;
+
+const BADGE_CORNERS = [
+  [1, 1],
+  [-1, 1],
+  [1, -1],
+] as const;
+
+type Sign = keyof typeof STATUS_ICON_PATHS;
 
 /** Returns the screen reader description of a node. */
 export type NodeAriaLabelFormatter = (node: NodeDrawingData) => string;
@@ -36,21 +36,13 @@ interface NodeElements {
   readonly root: CachedSvgElement;
   readonly hit: CachedSvgElement;
   readonly halo: CachedSvgElement;
-  readonly shade: CachedSvgElement;
   readonly disc: CachedSvgElement;
-  readonly glyph: CachedSvgElement;
-  readonly plate: CachedSvgElement;
+  readonly id: CachedSvgElement;
   readonly ring: TimerRingPainter;
   readonly votes: VoteRingPainter;
-  readonly badge: CachedSvgElement;
-  readonly bars: CachedSvgElement;
-  /** Badge for clock drift or a disk fault. */
-  readonly corner: StatusBadge;
-  /**
-   * The badge shown while the user holds back one of the node's timers. It sits at the end of the
-   * timer's arc.
-   */
-  readonly held: StatusBadge;
+  readonly crown: CachedSvgElement;
+  /** Badges at the lower right, the lower left and the upper right. */
+  readonly badges: readonly StatusBadge[];
   readonly place: CachedSvgElement;
   readonly placeWord: CachedSvgElement;
   /**
@@ -119,16 +111,12 @@ export class NodePainter {
       root,
       hit: part('circle', 'node-hit'),
       halo: part('circle', 'node-halo'),
-      shade: part('circle', 'node-shade').set('cy', 2.5),
-      disc: part('circle', 'node-disc'),
-      glyph: part('path', 'node-glyph'),
-      plate: part('text', 'node-plate'),
       ring: new TimerRingPainter(this.make, root),
       votes: new VoteRingPainter(this.make, root),
-      badge: part('circle', 'pause-disc'),
-      bars: part('path', 'pause-bars'),
-      corner: this.createStatusBadge(root),
-      held: this.createStatusBadge(root),
+      disc: part('rect', 'node-disc'),
+      id: part('text', 'node-id').text(id),
+      crown: part('path', 'node-crown'),
+      badges: BADGE_CORNERS.map(() => this.createStatusBadge(root)),
       place: part('rect', 'place-disc'),
       placeWord: part('text', 'place-word'),
       last: null,
@@ -152,22 +140,25 @@ export class NodePainter {
       parts.ring.paint(node.ring, node.radius);
       return;
     }
-    const votes = getVoteRing(node);
-    const outer = node.radius + Math.max(4, node.radius * 0.36) - 1;
-    const radius = votes === null ? node.radius : Math.max(6, outer - getVoteRingWidth(votes) - 3);
+    const { radius } = node;
+    const outer = getNodeRadiusWithRing(radius);
     parts.root
       .set('transform', `translate(${n(node.x)} ${n(node.y)})`)
       .set('class', getNodeClass(node));
-    parts.hit.set('r', Math.max(13, node.radius + 4));
-    parts.halo.set('r', outer + (votes === null ? 3 : 8));
-    parts.shade.show(node.up).set('r', radius + 0.5);
-    parts.disc.set('r', radius);
-    paintGlyph(parts, node, radius);
-    parts.ring.paint(node.ring, node.radius);
-    parts.votes.paint(votes, outer);
-    paintPause(parts, node);
+    parts.hit.set('r', Math.max(13, radius + 4));
+    parts.halo.set('r', outer + 4);
+    for (const [name, value] of Object.entries(getNodeShape(node.kind, radius)))
+      parts.disc.set(name, value);
+    const fontPx = getNodeIdFontPx(node.id, radius);
+    parts.id
+      .show(fontPx > 0)
+      .set('font-size', fontPx)
+      .set('y', fontPx * 0.34);
+    parts.ring.paint(node.ring, radius);
+    parts.votes.paint(getVoteRing(node), radius, outer);
+    paintCrown(parts, node);
     paintQueuePosition(parts, node);
-    paintStatusBadges(parts, node, outer);
+    paintStatusBadges(parts, node);
     this.updateAria(parts, node);
   }
 
@@ -181,122 +172,89 @@ export class NodePainter {
   }
 }
 
-/**
- * Paints a node's role icon and the number below it. A role with no icon falls back to the icon for
- * the kind of node.
- */
-function paintGlyph({ glyph, plate }: NodeElements, node: NodeDrawingData, radius: number): void {
-  const plain = node.glyph === 'plain' || node.glyph === 'keeps';
-  const small = radius < MIN_RADIUS_FOR_ICON_AND_NUMBER;
-  const shown = isNodeNumberVisible(node, radius) ? node.plate : null;
-  const glyphPath =
-    shown && small
-      ? ''
-      : plain
-        ? node.kind === 'server' && radius < MIN_RADIUS_FOR_SERVER_GLYPH
-          ? ''
-          : NODE_KIND_ICON_PATHS[node.kind]
-        : ROLE_ICON_PATHS[node.glyph];
-  const share = plain ? KIND_GLYPH_SCALE : node.glyph === 'crown' ? CROWN_SCALE : GLYPH_SCALE;
-  const raised = shown && !small;
-  const scale = Math.max(0.45, (radius * share * (raised ? 0.72 : 1)) / 12);
-  const up = raised ? ` translate(0 ${n((-radius * 0.3) / scale)})` : '';
-  glyph
-    .set('d', glyphPath)
-    .set('class', plain ? 'node-glyph glyph-kind' : `node-glyph glyph-${node.glyph}`)
-    .set('transform', `scale(${Math.round(scale * 100) / 100})${up}`);
-  plate.show(shown !== null);
-  if (!shown) return;
-  const large = radius >= MIN_RADIUS_FOR_LARGE_PLATE;
-  plate
-    .set('class', `node-plate${large ? ' is-large' : ''}${shown.spent ? ' is-spent' : ''}`)
-    .set('y', (small ? 0 : radius * 0.48) + (large ? LARGE_PLATE_PX : PLATE_FONT_PX) * 0.36)
-    .text(shown.text);
-}
-
-function paintPause({ badge, bars }: NodeElements, node: NodeDrawingData): void {
-  badge.show(node.paused);
-  bars.show(node.paused);
-  if (!node.paused) return;
-  const size = Math.max(7, node.radius * 0.36);
-  const offset = node.radius * 0.74;
-  badge.set('cx', offset).set('cy', offset).set('r', size);
-  bars
-    .set('d', PAUSE_ICON_PATH)
-    .set('transform', `translate(${n(offset)} ${n(offset)}) scale(${n(size / 9)})`);
+function paintCrown(
+  { crown }: NodeElements,
+  { glyph, radius, stale, superseded }: NodeDrawingData,
+): void {
+  crown.show(glyph === 'crown');
+  if (glyph !== 'crown') return;
+  crown
+    .set('d', buildCrownPath(radius))
+    .set('transform', `rotate(${stale || superseded ? CROWN_TILT : 0})`);
 }
 
 const ORDINAL = new Intl.PluralRules('en', { type: 'ordinal' });
 const ORDINAL_SUFFIXES: { readonly [rule: string]: string } = { one: 'st', two: 'nd', few: 'rd' };
 
 /**
- * Paints the node's queue position at the upper left. An ordinal ("2nd") avoids confusion with the
- * number in the disc.
+ * Paints the node's queue position above it, or below if it has a crown. An ordinal ("2nd") avoids confusion with its ID.
  */
 function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeDrawingData): void {
   const shown = node.place > 0;
   place.show(shown);
   placeWord.show(shown);
   if (!shown) return;
-  // On a small node, the queue position goes above the node, because at the upper left it would
-  // hide most of the node.
-  const isAbove = node.radius < MIN_RADIUS_FOR_ICON_AND_NUMBER;
-  const offset = isAbove ? -node.radius - 9 : -node.radius * 0.8;
+  const offset = node.glyph === 'crown' ? node.radius + 2 : -node.radius - 7;
   const first = node.place === 1 ? ' is-first' : '';
   const word = `${node.place}${ORDINAL_SUFFIXES[ORDINAL.select(node.place)] ?? 'th'}`;
   const width = 7 * word.length + 10;
-  const x = isAbove ? 0 : offset + 10 - width / 2;
   place
     .set('class', `place-disc${first}`)
-    .set('x', n(x - width / 2))
+    .set('x', -width / 2)
     .set('y', n(offset - 10))
     .set('width', width)
     .set('height', 20)
     .set('rx', 10);
   placeWord
     .set('class', `place-word${first}`)
-    .set('x', n(x))
     .set('y', n(offset + 4.7))
     .text(word);
 }
 
-/**
- * Paints a node's badges: clock drift or a disk fault at the lower left, and a held timer at the
- * top.
- */
-function paintStatusBadges(
-  { corner, held }: NodeElements,
-  node: NodeDrawingData,
-  outer: number,
-): void {
-  const sign = node.wiped ? 'wiped' : node.diskStuck ? 'diskStuck' : node.clock;
-  const scale = Math.max(0.6, Math.min(1.15, node.radius / 30));
-  corner.root.show(sign !== null);
-  if (sign !== null) {
-    const offset = node.radius * 0.74;
-    corner.path.set('class', `sign sign--${sign}`).set('d', STATUS_ICON_PATHS[sign]);
-    corner.root.set('transform', `translate(${n(-offset)} ${n(offset)}) scale(${n(scale)})`);
-  }
-  held.root.show(node.heldTimer);
-  if (!node.heldTimer) return;
-  held.path.set('class', 'sign sign--held').set('d', STATUS_ICON_PATHS.held);
-  held.root.set('transform', `translate(0 ${n(-outer)}) scale(${n(scale)})`);
+/** Returns the symbol for each corner: the node's state, its fault, and a held timer or its kind. */
+function listSigns({
+  up,
+  paused,
+  wiped,
+  diskStuck,
+  clock,
+  heldTimer,
+  kind,
+}: NodeDrawingData): readonly (Sign | null)[] {
+  return [
+    paused ? 'paused' : up ? null : 'crashed',
+    wiped ? 'wiped' : diskStuck ? 'diskStuck' : clock,
+    heldTimer ? 'held' : kind in STATUS_ICON_PATHS ? (kind as Sign) : null,
+  ];
 }
 
-/**
- * Returns the ring that shows a candidate's votes, or null. This ring shrinks the node, so the node
- * is fully repainted when it has or just had one.
- */
+function paintStatusBadges({ badges }: NodeElements, node: NodeDrawingData): void {
+  const signs = listSigns(node);
+  const scale = Math.max(0.7, Math.min(1.6, node.radius / 24));
+  const offset = node.radius * 0.78;
+  BADGE_CORNERS.forEach(([x, y], corner) => {
+    const { root, path } = badges[corner] as StatusBadge;
+    const sign = signs[corner];
+    root.show(!!sign);
+    if (!sign) return;
+    path.set('class', 'sign').set('d', STATUS_ICON_PATHS[sign]);
+    root
+      .set('class', `sign--${sign}`)
+      .set('transform', `translate(${n(x * offset)} ${n(y * offset)}) scale(${n(scale)})`);
+  });
+}
+
 function getVoteRing({ ring }: NodeDrawingData) {
   return ring?.kind === 'voters' ? ring : null;
 }
 
-/** True if two nodes' drawing data are shallowly equal, ignoring the `ring` and `label` fields. */
+/** True if two nodes' drawing data are shallowly equal, ignoring timer rings and what the label shows. */
 function isEqualExceptRing(last: NodeDrawingData, node: NodeDrawingData): boolean {
   if (getVoteRing(last) !== null || getVoteRing(node) !== null) return false;
   for (const name in node) {
     const key = name as keyof NodeDrawingData;
-    if (key !== 'ring' && key !== 'label' && last[key] !== node[key]) return false;
+    if (key !== 'ring' && key !== 'label' && key !== 'plate' && last[key] !== node[key])
+      return false;
   }
   return true;
 }
@@ -307,6 +265,9 @@ function getNodeClass(node: NodeDrawingData): string {
   if (node.superseded) name += ' is-superseded';
   else if (node.seated) name += node.split ? ' is-seated is-split' : ' is-seated';
   if (node.elected) name += ' is-elected';
+  if (node.glyph === 'crown') name += ' is-crowned';
+  if (node.glyph === 'waiting') name += ' is-waiting';
+  if (node.isActing) name += ' is-acting';
   if (node.paused) name += ' is-paused';
   if (node.writing) name += ' is-writing';
   if (node.selected) name += ' is-selected';

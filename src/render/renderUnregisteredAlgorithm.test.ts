@@ -112,8 +112,7 @@ describe('toy service algorithm', () => {
     );
     expect(buildStageLegend(scene).legendWords['kind.bank']).toBe('kind.bank');
     expect(scene.links.map(({ a, b }) => `${a}${b}`)).toEqual(['n1n2', 'n1n3', 'n2n3']);
-    expect(getNode(scene, 'n1').label?.belief).toBeNull();
-    expect(getNode(scene, 'n4').label?.belief).toEqual({ leader: null, differs: false });
+    expect(['n1', 'n4'].map((id) => getNode(scene, id).label?.title)).toEqual(['Store', '']);
   });
 
   it('shows remaining time as arcs, which are bold while there is no leader', () => {
@@ -138,9 +137,8 @@ describe('toy service algorithm', () => {
     expect(before.notch).toBeCloseTo(-turn / 4 + (turn * 2) / 3, 9);
     expect(before.filled).toBeCloseTo(-turn / 4, 9);
     const scene = buildSceneAt(ASKED_US + 5000);
-    expect(getTextsByClass(paintScene(scene), 'tally-word')).toEqual(['0 of 3']);
+    expect(getTextsByClass(paintScene(scene), 'label-tally')).toEqual(['0 replies, needs 2']);
     expect(buildStageLegend(scene).legendWords.votes).toBe('word.promises');
-    expect(getTextsByClass(paintScene(scene), 'vote-name')).toEqual(TOY_STORE_NODE_IDS);
   });
 
   it('shrinks a time window arc and removes it when its timer is canceled', () => {
@@ -203,15 +201,15 @@ describe('toy service algorithm', () => {
 
   it('shows tokens, fencing numbers, queues, counters, logs and connections', () => {
     const scene = buildSceneAt(300_000);
-    expect(getNode(scene, 'n4').plate).toEqual({ what: 'token', text: '40', word: '' });
+    expect(getNode(scene, 'n4').plate).toEqual({ what: 'token', text: '40', word: '', name: '' });
     const waits = getNode(scene, 'n5');
     expect(waits).toMatchObject({ place: 2, glyph: 'waiting' });
-    expect(waits.plate?.text).toBe('abcd');
-    expect(waits.label?.chips).toEqual([{ what: 'swallowed', text: '3', alarm: false }]);
+    expect(waits.plate?.text).toBe('abcdefg');
+    expect(waits.label?.chips).toEqual([{ what: 'swallowed', text: 'discarded 3', alarm: false }]);
     const bank = getNode(scene, TOY_BANK_ID);
     expect(bank.plate).toMatchObject({ what: 'door', text: '40' });
     expect(bank.label?.chips).toEqual([
-      { what: 'refused', text: '1', alarm: true },
+      { what: 'refused', text: 'rejected 1', alarm: true },
       { what: 'count', text: 'charged 1', alarm: false },
     ]);
     expect(getNode(scene, 'n1').label?.cells).toEqual({
@@ -229,14 +227,16 @@ describe('toy service algorithm', () => {
       watched.radius * 1.5,
     );
     const svg = paintScene(scene);
-    expect(getTextsByClass(svg, 'node-plate')).toEqual(['40', 'abcd', '40']);
+    const getParts = (part: string) =>
+      getTextsByClass(svg, `label-${part}`).map((text) => text.replace(/,$/, ''));
+    expect(getTextsByClass(svg, 'node-id')).toEqual(scene.nodes.map(({ id }) => id));
+    expect(getParts('value')).toEqual(['40', 'abcdefg', '40']);
     expect(getTextsByClass(svg, 'place-word')).toEqual(['2nd']);
-    expect(getTextsByClass(svg, 'chip-word')).toEqual(['3', '1', 'charged 1']);
-    expect(findVisibleByClass(svg, 'chip-strike')).toHaveLength(2);
+    expect(getParts('chip')).toEqual(['discarded 3', 'rejected 1', 'charged 1']);
     expect(getTextsByClass(svg, 'cell-term').slice(0, 3)).toEqual(['40', '50', '']);
     expect(findVisibleByClass(svg, 'sight')[0]?.attributes.get('d')).toMatch(/^M.*Q/);
     expect(buildStageLegend(scene).legend).toEqual(
-      expect.arrayContaining(['token', 'swallowed', 'door', 'refused', 'queue', 'sight', 'tie']),
+      expect.arrayContaining(['token', 'door', 'queue', 'sight', 'tie']),
     );
   });
 

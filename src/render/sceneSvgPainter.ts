@@ -20,7 +20,7 @@ export function createDomSvgElementFactory(document: Document): SvgElementFactor
 export class StageSvgPainter {
   private readonly root: CachedSvgElement;
   private readonly nodeLayer: CachedSvgElement;
-  private readonly labelLayer: CachedSvgElement;
+  private readonly tieLayer: CachedSvgElement;
   private readonly network: NetworkPainter;
   private readonly connections: ConnectionPainter;
   private readonly messages: MessagePainter;
@@ -42,7 +42,7 @@ export class StageSvgPainter {
     this.nodeLayer = nodes;
     const breaks = layer('layer-breaks', true);
     const labels = layer('layer-words', true);
-    this.labelLayer = labels;
+    this.tieLayer = ties;
     const over = layer('layer-knife', true);
     this.network = new NetworkPainter(make, under, over);
     this.connections = new ConnectionPainter(make, ties);
@@ -56,8 +56,9 @@ export class StageSvgPainter {
     this.network.paint(scene);
     this.connections.paint(scene);
     this.messages.paint(scene);
-    this.nodeLayer.set('class', scene.detail === 'dots' ? 'layer-nodes is-dots' : 'layer-nodes');
-    this.labelLayer.set('class', scene.isGraph ? 'layer-words is-graph' : 'layer-words');
+    const size = scene.detail === 'dots' ? ' is-dots' : '';
+    this.nodeLayer.set('class', `layer-nodes${size}`);
+    this.tieLayer.set('class', `layer-ties${size}`);
     this.nodes.paint(scene);
     this.labels.paint(scene);
   }

@@ -3,7 +3,7 @@
  * the style sheet.
  */
 import { buildJaggedLine } from '../scene/partitionGapGeometry';
-import type { MessageDropKind, NodeRoleIcon, Point, PartitionGapMark } from '../scene/types';
+import type { MessageDropKind, ClusterCircleMark, Point, PartitionGapMark } from '../scene/types';
 import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
@@ -53,19 +53,13 @@ export function buildRingHatchPath(inner: number, outer: number, from: number, t
   return d;
 }
 
-/** Node role icons, in a box from -12 to 12. */
-export const ROLE_ICON_PATHS: { readonly [G in NodeRoleIcon]: string } = {
-  crown: 'M-11 -5.5L-5.6 -1L0 -9.5L5.6 -1L11 -5.5L9 5.5H-9ZM-9 8H9V10H-9Z',
-  hand: 'M-5.4 1.5V-6.2M-1.7 0V-9.4M2 0V-9M5.6 1V-6M-5.4 1L-8.6 -1.6M-5.4 1C-5.4 6 -4 9.4 0.6 9.4C5 9.4 5.6 5.6 5.6 1L-1.7 -1Z',
-  plain: '',
-  waiting: 'M-7.5 0h.01M0 0h.01M7.5 0h.01',
-  electing: 'M-7 0L0 -7L7 0M-7 8L0 1L7 8',
-  keeps: '',
-  crashed: 'M-7 -7L7 7M7 -7L-7 7',
-};
-
 /** Status badge icons, in a box from -6 to 6. */
 export const STATUS_ICON_PATHS = {
+  crashed: 'M-3.6 -3.6L3.6 3.6M3.6 -3.6L-3.6 3.6',
+  paused: 'M-2.4 -3.6V3.6M2.4 -3.6V3.6',
+  person: 'M0 -5.4A2.2 2.2 0 1 1 0 -1A2.2 2.2 0 1 1 0 -5.4M-4.4 4.8C-4.4 0 4.4 0 4.4 4.8Z',
+  bank: 'M-5 -2.4L0 -5.6L5 -2.4ZM-3.4 -2V4M0 -2V4M3.4 -2V4M-5 4.4H5',
+  gateway: 'M-5.4 0H5.4M-3 -2.4L-5.4 0L-3 2.4M3 -2.4L5.4 0L3 2.4',
   /** An hourglass: the message or timer is held until the user releases it. */
   held: 'M-3.6 -4.6H3.6L-3.6 4.6H3.6Z',
   fast: 'M-4.6 -3.6L-1 0L-4.6 3.6M1 -3.6L4.6 0L1 3.6',
@@ -78,54 +72,52 @@ export const STATUS_ICON_PATHS = {
     'M-4.4 -2.6A4.4 1.9 0 1 1 4.4 -2.6A4.4 1.9 0 1 1 -4.4 -2.6V3A4.4 1.9 0 0 0 4.4 3V-2.6M-6 5.6L6 -5.6',
 } as const;
 
-export const PAUSE_ICON_PATH = 'M-3 -4V4M3 -4V4';
-
-/**
- * Builds the icon for a dropped message, centered on the origin and facing right. The icon for a
- * random loss expands as `age` goes from 0 to 1.
- */
-export function buildMessageDropPath(kind: MessageDropKind, age: number): string {
-  const out = 5 + 7 * age;
-  switch (kind) {
-    case 'tear':
-    case 'rim':
-      // A plain cross, because extra strokes at its ends would look like hooks.
-      return 'M-5 -5L5 5M5 -5L-5 5';
-    case 'loss': {
-      let d = '';
-      for (let i = 0; i < 6; i++) {
-        const c = Math.cos((i * Math.PI) / 3 + 0.3);
-        const s = Math.sin((i * Math.PI) / 3 + 0.3);
-        d += `M${n(c * out)} ${n(s * out)}L${n(c * (out + 4))} ${n(s * (out + 4))}`;
-      }
-      return `${d}M-3 3L3 -3`;
-    }
-    case 'blocked':
-      return 'M0 -9V9M5 -9V9';
-  }
+/** Builds the cross at which a dropped message ends, or the barrier that stops a blocked one. */
+export function buildMessageDropPath(kind: MessageDropKind): string {
+  return kind === 'blocked' ? 'M0 -9V9M5 -9V9' : 'M-5.5 -5.5L5.5 5.5M5.5 -5.5L-5.5 5.5';
 }
 
-/**
- * Builds the SVG paths for the gap drawn between the sides of a network partition: its fill and its
- * two jagged edges.
- */
-export function buildPartitionGapPaths(tear: PartitionGapMark): {
-  readonly area: string;
-  readonly edges: string;
-} {
+/** Builds the gap that a network partition tears into the disc: its fill and its ragged edges. */
+export function buildPartitionGapPaths(
+  tear: PartitionGapMark,
+  disc: ClusterCircleMark,
+): { readonly area: string; readonly edges: string } {
+  const isOnDisc = ({ x, y }: Point): boolean =>
+    Math.hypot((x - disc.x) / disc.wide, y - disc.y) <= disc.radius + 2;
   let area = '';
   let edges = '';
   for (const [a, b] of tear.lines) {
-    const middle = buildJaggedLine(a, b, 6, 22);
+    const middle = buildJaggedLine(a, b, 7, 5);
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
     const nx = (-(b.y - a.y) / length) * (tear.width / 2);
     const ny = ((b.x - a.x) / length) * (tear.width / 2);
     const one = middle.map((p) => ({ x: p.x + nx, y: p.y + ny }));
     const two = middle.map((p) => ({ x: p.x - nx, y: p.y - ny }));
-    area += `M${[...one, ...[...two].reverse()].map(formatPoint).join('L')}Z`;
-    edges += `M${one.map(formatPoint).join('L')}M${two.map(formatPoint).join('L')}`;
+    area += `${buildPolylinePath([...one, ...two.toReversed()])}Z`;
+    edges += buildPolylinePath(one.filter(isOnDisc)) + buildPolylinePath(two.filter(isOnDisc));
   }
-  return { area, edges };
+  if (tear.center === null) return { area, edges };
+  // Rounds the corner where the lines meet.
+  const corner = buildCirclePath(tear.center, tear.width / 2);
+  return { area: area + corner, edges: edges + corner };
+}
+
+export function buildCirclePath({ x, y }: Point, radius: number): string {
+  const r = n(radius);
+  return `M${n(x - r)} ${n(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
+}
+
+/** Builds an arrowhead at `tip` for a line that comes from `from`. */
+export function buildArrowheadPath(from: Point, tip: Point, size = 10): string {
+  const dx = tip.x - from.x;
+  const dy = tip.y - from.y;
+  const length = Math.hypot(dx, dy) || 1;
+  const ux = (dx / length) * size;
+  const uy = (dy / length) * size;
+  const back = { x: tip.x - ux, y: tip.y - uy };
+  const left = { x: back.x - uy * 0.5, y: back.y + ux * 0.5 };
+  const right = { x: back.x + uy * 0.5, y: back.y - ux * 0.5 };
+  return `M${formatPoint(tip)}L${formatPoint(left)}L${formatPoint(right)}Z`;
 }
 
 export function buildPolylinePath(points: readonly Point[]): string {

@@ -46,13 +46,16 @@ export class TimerRingPainter {
     const isHidden = ring === null || ring.kind === 'voters';
     this.root.show(!isHidden);
     if (isHidden) return;
-    const radius = nodeRadius + Math.max(3.5, nodeRadius * 0.2);
+    // A lease has two arcs.
+    const radius =
+      nodeRadius +
+      (ring.kind === 'lease' ? Math.max(7, nodeRadius * 0.28) : Math.max(3.5, nodeRadius * 0.2));
     if (radius !== this.radius) this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
     this.radius = radius;
     const steps = Math.round(FULL_TURN * radius) * (nodeRadius < SMALL_NODE_RADIUS ? 1 : 10);
     const share = Math.ceil(getOuterArcFraction(ring) * steps) / steps;
     this.ring.set('class', getRingClass(ring)).set('d', buildArcFromTop(radius, share));
-    this.paintLease(ring, radius - Math.max(3, nodeRadius * 0.12));
+    this.paintLease(ring, radius - 4);
   }
 
   private paintLease(ring: TimerRingMark, radius: number): void {

@@ -10,15 +10,8 @@ import { buildArcPath, buildRingSegmentPath, buildRingHatchPath } from './stageS
 
 const TOP_ANGLE = -Math.PI / 2;
 const FULL_TURN = 2 * Math.PI;
-/** Width of a vote ring that shows the voters' names, in px. */
-const LABELED_RING_WIDTH = 17;
-const PLAIN_RING_WIDTH = 7;
 
 type VoteRingMark = Extract<NodeRingMark, { kind: 'voters' }>;
-
-export function getVoteRingWidth(votes: VoteRingMark): number {
-  return votes.named ? LABELED_RING_WIDTH : PLAIN_RING_WIDTH;
-}
 
 export class VoteRingPainter {
   private readonly root: CachedSvgElement;
@@ -29,13 +22,9 @@ export class VoteRingPainter {
   private readonly track: CachedSvgElement;
   private readonly gauge: CachedSvgElement;
   private readonly notch: CachedSvgElement;
-  private readonly names: CachedSvgElement[] = [];
   private shown = '';
 
-  constructor(
-    private readonly make: SvgElementFactory,
-    parent: CachedSvgElement,
-  ) {
+  constructor(make: SvgElementFactory, parent: CachedSvgElement) {
     this.root = appendSvgChild(make, parent, 'g', 'votes').show(false);
     const part = (name: string): CachedSvgElement => appendSvgChild(make, this.root, 'path', name);
     this.pending = part('vote-pending');
@@ -48,11 +37,11 @@ export class VoteRingPainter {
   }
 
   /** `outer` is the ring's outer radius. */
-  paint(votes: VoteRingMark | null, outer: number): void {
+  paint(votes: VoteRingMark | null, nodeRadius: number, outer: number): void {
     this.root.show(votes !== null);
     if (votes === null) return;
-    const inner = outer - getVoteRingWidth(votes);
-    let key = `${roundToTenth(outer)} ${votes.named} ${votes.notch} `;
+    const inner = nodeRadius + (outer - nodeRadius) * 0.3;
+    let key = `${roundToTenth(outer)} ${votes.notch} `;
     for (const { vote, node } of votes.segments) key += `${node}${vote[0]}`;
     if (this.shown === key) return;
     this.shown = key;
@@ -67,29 +56,13 @@ export class VoteRingPainter {
     this.no.set('d', draw.no);
     this.pending.set('d', draw.pending);
     this.hatch.set('d', strokes);
-    const gaugeRadius = outer - PLAIN_RING_WIDTH / 2;
+    const gaugeRadius = (inner + outer) / 2;
     this.track
       .set('d', votes.crowd ? buildArcPath(gaugeRadius, 0, FULL_TURN) : '')
-      .set('stroke-width', PLAIN_RING_WIDTH);
+      .set('stroke-width', outer - inner);
     this.gauge
       .set('d', votes.crowd ? buildArcPath(gaugeRadius, TOP_ANGLE, votes.filled) : '')
-      .set('stroke-width', PLAIN_RING_WIDTH);
+      .set('stroke-width', outer - inner);
     this.notch.set('d', votes.crowd ? buildQuorumNotchPath(gaugeRadius, votes.notch, 5.5) : '');
-    this.paintNames(votes, (inner + outer) / 2);
-  }
-
-  private paintNames(votes: VoteRingMark, middle: number): void {
-    const named = votes.named ? votes.segments : [];
-    named.forEach((segment, index) => {
-      this.names[index] ??= appendSvgChild(this.make, this.root, 'text', 'vote-name');
-      const angle = (segment.from + segment.to) / 2;
-      this.names[index]
-        .show(true)
-        .set('class', `vote-name vote-name--${segment.vote}`)
-        .set('x', middle * Math.cos(angle))
-        .set('y', middle * Math.sin(angle) + 4.5)
-        .text(segment.node);
-    });
-    for (let i = named.length; i < this.names.length; i++) this.names[i]?.show(false);
   }
 }

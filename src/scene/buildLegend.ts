@@ -2,23 +2,20 @@
  * Finds the symbols that are currently drawn in the cluster view, so that the legend explains
  * exactly those. The results are translation keys, which the UI translates.
  */
-import { getNodeLabelBoxes } from './boundingBoxes';
-import { isNodeNumberVisible } from './nodeValueLabels';
+import { getNodeLabelBoxes } from './nodeLabelLayout';
+import type { LabelPartBox } from './nodeLabelLayout';
 import type { LegendKey } from './legendSymbolIds';
 import type { MessageDrawingData, NodeDrawingData, NodeRingMark, StageScene } from './types';
 
 /** The symbols that the legend explains for one frame of the cluster view. */
 export interface StageLegendContent {
   readonly legend: readonly LegendKey[];
+  /** The symbols that no label names. Only these are listed beside the cluster view. */
+  readonly unlabeled: readonly LegendKey[];
   /** Algorithm-specific text keys that replace the generic legend text. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
-  /** Sample text to draw on each legend icon: a message initial, a number or a node name. */
+  /** Sample text to draw on each legend icon: the value of a message or a node. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
-  /**
-   * For each message shape, maps the initials drawn on it to the translation keys of the full
-   * message names. Set only for shapes that appear with several initials.
-   */
-  readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
   /** True if every node that only claims leadership has been replaced by a newer leader. */
   readonly areClaimsStale?: boolean;
 }
@@ -41,40 +38,29 @@ class LegendCollector {
   readonly keys = new Set<LegendKey>();
   readonly words: TextByLegendKey = {};
   readonly initials: TextByLegendKey = {};
-  /** Collects the initials that are drawn on each message shape, one for each message name. */
-  readonly letters = new Map<LegendKey, Map<string, string>>();
+  readonly unlabeled = new Set<LegendKey>();
 
   /**
    * Adds a symbol to the legend. Symbols that look the same share one entry, which lists all their
    * meanings.
    */
-  add(key: LegendKey, word = ''): void {
+  add(key: LegendKey, word = '', isLabeled = false): void {
     this.keys.add(key);
+    if (!isLabeled) this.unlabeled.add(key);
     const existing = this.words[key];
     if (word === '' || existing?.split(' ').includes(word) === true) return;
     this.words[key] = existing === undefined ? word : `${existing} ${word}`;
   }
 }
 
-/**
- * Adds a message to the legend. An unlabeled message is listed under its name, unless messages with
- * other names have the same shape.
- */
+/** Lists a message that does not show its name under that name. */
 function collectMessage(collector: LegendCollector, mark: MessageDrawingData): void {
-  // All routine messages are drawn as the same short stroke, so they share one legend entry.
-  if (mark.form === 'tick') return collector.add('tick', mark.word);
-  const key = mark.shape;
+  if (mark.form === 'tick')
+    return collector.add(mark.isHeartbeat ? 'heartbeat' : 'tick', mark.word);
   if (mark.heldBack) collector.add('held');
-  // A message that shows its full name needs no legend entry.
   if (mark.word === '') return;
-  collector.keys.add(key);
-  const same = (collector.words[key] ?? mark.word) === mark.word;
-  collector.words[key] = same ? mark.word : '';
-  if (mark.form !== 'pill') return;
-  const letters = collector.letters.get(key) ?? new Map<string, string>();
-  if (![...letters.values()].includes(mark.word)) letters.set(mark.text, mark.word);
-  collector.letters.set(key, letters);
-  collector.initials[key] = same ? (collector.initials[key] ?? mark.text) : '';
+  collector.add(mark.shape, mark.word);
+  collector.initials[mark.shape] ||= mark.text;
 }
 
 function collectRing(collector: LegendCollector, ring: NodeRingMark): void {
@@ -108,41 +94,41 @@ function collectNode(collector: LegendCollector, node: NodeDrawingData): void {
   if (node.clock !== null) collector.add(node.clock);
   if (node.wiped) collector.add('wiped');
   if (node.diskStuck) collector.add('diskStuck');
-  if (!node.up) collector.add('crashed');
-  else if (node.paused) collector.add('paused');
   if (node.writing) collector.add('writing');
-  if (node.glyph === 'crown') collector.add(getCrownLegendKey(node));
-  else if (node.glyph === 'hand') collector.add('asking', node.roleDoes);
-  else if (node.glyph === 'electing') collector.add('electing', node.roleDoes);
-  else if (node.glyph === 'waiting') collector.add('waiting', node.roleDoes);
-  else if (node.glyph === 'keeps') collector.add('keeps', node.roleDoes);
-  if (node.kindWord !== '' && node.glyph === 'plain')
-    collector.add(`kind.${node.kind}`, node.kindWord);
+  if (node.isActing) collector.add('acting');
   if (node.ring !== null) collectRing(collector, node.ring);
-  if (node.plate !== null && isNodeNumberVisible(node, node.radius)) {
-    collector.add(node.plate.what, node.plate.word);
-    if (node.plate.spent) collector.add('spent');
-    if (node.plate.what === 'token') collector.initials.token ??= node.plate.text;
-  }
   if (node.place > 0) collector.add('queue');
-  collectLabel(collector, node);
+  const parts = getNodeLabelBoxes(node);
+  collectRole(
+    collector,
+    node,
+    parts.some(({ what }) => what === 'title'),
+  );
+  for (const part of parts) collectLabelPart(collector, node, part);
 }
 
-function collectLabel(collector: LegendCollector, node: NodeDrawingData): void {
-  if (node.label === null) return;
-  if (node.label.cells !== null) collector.add('cells');
-  for (const chip of node.label.chips)
-    if (chip.what !== 'count') collector.add(chip.what, chip.word);
-  const { tally, belief } = node.label;
-  // A node's label needs a legend entry only if its text is abbreviated.
-  if (!getNodeLabelBoxes(node).some(({ isShort }) => isShort === true)) return;
-  if (tally !== null) collector.add(node.ring?.kind === 'voters' ? 'tally' : 'agreed');
-  else if (belief?.leader === null) collector.add('unknown');
-  else if (belief !== null) {
-    const key = belief.differs ? 'different' : 'belief';
-    collector.add(key);
-    collector.initials[key] ??= belief.leader;
-  }
+function collectRole(collector: LegendCollector, node: NodeDrawingData, hasTitle: boolean): void {
+  const { glyph } = node;
+  if (node.paused) collector.add('paused', '', hasTitle && glyph !== 'crown');
+  // Both leaders of a split brain have the usual title.
+  if (glyph === 'crown') collector.add(getCrownLegendKey(node), '', hasTitle && !node.split);
+  else if (glyph === 'crashed') collector.add(glyph, '', hasTitle);
+  else if (glyph !== 'plain')
+    collector.add(glyph === 'hand' ? 'asking' : glyph, node.roleDoes, hasTitle);
+  else if (node.kindWord !== '') collector.add(`kind.${node.kind}`, node.kindWord, hasTitle);
+}
+
+function collectLabelPart(
+  collector: LegendCollector,
+  { plate, ring }: NodeDrawingData,
+  { what, isShort }: LabelPartBox,
+): void {
+  if (what === 'cells') collector.add('cells');
+  if (what === 'tally' && isShort) collector.add(ring?.kind === 'voters' ? 'tally' : 'agreed');
+  if (what !== 'value' || plate === null) return;
+  collector.add(plate.what, plate.word, !isShort && plate.name !== '');
+  if (plate.spent) collector.add('spent');
+  if (plate.what === 'token') collector.initials.token ??= plate.text;
 }
 
 /** Lists the symbols drawn in one frame of the cluster view, in legend order. */
@@ -160,15 +146,14 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
   for (const mark of scene.breaks) collector.add(mark.kind === 'loss' ? 'lost' : 'broken');
   for (const node of scene.nodes) collectNode(collector, node);
   for (const mark of scene.messages) collectMessage(collector, mark);
-  const mixed = [...collector.letters].filter(([key]) => collector.words[key] === '');
   const claimants = scene.nodes.filter(
     (node) => node.glyph === 'crown' && getCrownLegendKey(node) === 'claims',
   );
   return {
     legend: LEGEND_ENTRY_ORDER.filter((key) => collector.keys.has(key)),
+    unlabeled: LEGEND_ENTRY_ORDER.filter((key) => collector.unlabeled.has(key)),
     legendWords: collector.words,
     legendInitials: collector.initials,
-    legendLetters: Object.fromEntries(mixed),
     areClaimsStale: claimants.length > 0 && claimants.every(({ stale }) => stale),
   };
 }
@@ -177,11 +162,11 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
  * Maximum number of entries in the short legend beside the cluster view. The full legend shows the
  * rest.
  */
-export const MAX_LEGEND_ENTRIES = 5;
+export const MAX_LEGEND_ENTRIES = 4;
 
 /** Returns the highest-priority legend entries, for the short legend beside a still image. */
 export const getMainLegendEntries = (of: StageLegendContent): readonly LegendEntry[] =>
-  getLegendEntries(of).slice(0, MAX_LEGEND_ENTRIES);
+  of.unlabeled.slice(0, MAX_LEGEND_ENTRIES).map((key) => ({ key, of }));
 
 /**
  * Legend entries in order of priority. Leadership symbols come first, and self-explanatory symbols
@@ -192,6 +177,11 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'split',
   'claims',
   'elected',
+  'announce',
+  'request',
+  'grant',
+  'refusal',
+  'answer',
   'parent',
   'asking',
   'electing',
@@ -204,11 +194,9 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'window',
   'sight',
   'arc',
-  'announce',
-  'request',
-  'grant',
-  'refusal',
-  'answer',
+  'heartbeat',
+  'followsStale',
+  'follows',
   'tally',
   'agreed',
   'votes',
@@ -221,15 +209,9 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'held',
   'token',
   'door',
-  'refused',
-  'swallowed',
   'keeps',
   'tick',
   'routine',
-  'different',
-  'belief',
-  'unknown',
-  'backs',
   'wiped',
   'diskStuck',
   'fast',
@@ -242,6 +224,7 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'closed',
   'waiting',
   'writing',
+  'acting',
   'tie',
   'ringStep',
   'kind.store',

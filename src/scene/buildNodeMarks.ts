@@ -20,9 +20,9 @@ import { getTermLabelKey } from '../narration/electionRoundLabels';
 import { isSplitBrain } from '../narration/leaderConflictCaptions';
 import { isNewlyElected } from '../narration/newlyElectedLeader';
 import type { RunView } from '../session/types';
-import type { NodeLabelFormat } from './labelSizes';
+import { formatNodeTitle } from './formatNodeLabelTexts';
 import type { NodeLabelPlacement } from './nodeLabelPlacement';
-import { buildNodeLabelChips, buildNodeNumberMark } from './nodeValueLabels';
+import { buildNodeLabelChips, buildNodeValueMark } from './nodeValueLabels';
 import { findNodeDecoration, buildNodeTimerOrVoteRing } from './timerAndVoteRingMarks';
 import type { NodeLayout } from './nodeLayout';
 import type {
@@ -40,6 +40,8 @@ import type {
 const MAX_LOG_CELLS = 4;
 /** A longer log shows fewer cells, to make room for its last index. */
 const MAX_CELLS_BESIDE_INDEX = 2;
+
+type UnlabeledNode = Omit<NodeDrawingData, 'label'>;
 
 /** Values that are computed once per frame and used to draw every node. */
 export interface NodeDrawingContext {
@@ -65,6 +67,10 @@ export interface NodeDrawingContext {
   readonly held: BlockingLease | null;
   /** True while there is no established leader. */
   readonly racing: boolean;
+  /** True if a line, and not the label, shows which leader a node follows. */
+  readonly hasFollowerLines: boolean;
+  /** The node of the event at the playhead, if there is one. */
+  readonly actor: NodeId | undefined;
 }
 
 /**
@@ -111,7 +117,10 @@ function getMajorityBeliefs({ groups, node }: WorldView): NodeDrawingContext['co
 export function createNodeDrawingContext(
   run: RunView,
   nodes: readonly NodeView[],
+  hasFollowerLines: boolean,
 ): NodeDrawingContext {
+  const { event, us } = run.playhead;
+  const isAtEvent = event > 0 && run.trace.timeUs(event - 1) === us;
   const { presentation } = run.algorithm;
   const world = run.world;
   const periods = (world.paramHistory.at(-1) ?? []).map((params) => presentation.periods(params));
@@ -128,7 +137,7 @@ export function createNodeDrawingContext(
   return {
     run,
     world,
-    us: run.playhead.us,
+    us,
     face: presentation,
     seated: new Set(world.leaderships.map((leadership) => leadership.node)),
     common: getMajorityBeliefs(world),
@@ -137,6 +146,8 @@ export function createNodeDrawingContext(
     countdowns,
     held: findBlockingLease(run),
     racing: world.leaderships.length === 0,
+    hasFollowerLines,
+    actor: isAtEvent ? world.ids[run.trace.actorOf(event - 1)] : undefined,
   };
 }
 
@@ -150,17 +161,18 @@ export function getNodeRoleIcon(context: NodeDrawingContext, node: NodeView): No
 }
 
 /**
- * Returns the data for showing which leader a node follows. Returns null if the node considers
- * itself the leader, because a crown shows that.
+ * Returns the leader that a node's label names. A crown or a line makes that unnecessary, and
+ * knowing no leader is worth saying only if most other nodes know one.
  */
-export function buildBelievedLeaderMark(
+function buildBelievedLeaderMark(
   context: NodeDrawingContext,
   node: NodeView,
 ): BelievedLeaderMark | null {
-  if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
-  const leader = node.belief.leader;
-  const common = context.common.get(node.id);
-  return { leader, differs: common !== undefined && common !== null && leader !== common };
+  const { leader } = node.belief;
+  if (!node.up || !node.candidate || leader === node.id) return null;
+  const common = context.common.get(node.id) ?? null;
+  const differs = common !== null && leader !== common;
+  return differs || (leader !== null && !context.hasFollowerLines) ? { leader, differs } : null;
 }
 
 export function buildLogCells(
@@ -192,9 +204,6 @@ export function hasHeldTimer({ world, us }: NodeDrawingContext, node: NodeView):
   if (!node.up || node.paused || !world.holding.includes('timers')) return false;
   return node.timers.some((timer) => timer.dueUs < us);
 }
-
-/** Smallest node radius, in px, at which names on the vote ring are readable. */
-const MIN_RADIUS_FOR_VOTER_NAMES = 25;
 
 const NO_DECORATIONS: readonly NodeDecoration[] = [];
 
@@ -285,11 +294,6 @@ function formatBadge(context: NodeDrawingContext, node: NodeView, view: StageVie
   return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
 }
 
-/** True if a node label in this format has more than one line. */
-function isMultiline(form: NodeLabelFormat): boolean {
-  return form === 'rows' || form === 'short';
-}
-
 /**
  * True if the node has voted for a candidate. Its label then shows the vote instead of a leader.
  */
@@ -297,34 +301,40 @@ function hasVoted(decorations: readonly NodeDecoration[]): boolean {
   return findNodeDecoration(decorations, 'backs') !== undefined;
 }
 
-/** Builds a node's label with as much content as its format allows. */
+function buildTally(
+  context: NodeDrawingContext,
+  node: NodeView,
+  { ring, elected }: UnlabeledNode,
+): VoteTallyMark | null {
+  if (ring?.kind !== 'voters') return !node.up || elected ? null : countSupport(context, node);
+  const { word, have, need, segments } = ring;
+  return { unit: word === '' ? 'votes' : 'replies', have, need, total: segments.length };
+}
+
 function buildLabelMark(
   context: NodeDrawingContext,
   node: NodeView,
-  point: Point,
-  place: NodeLabelPlacement,
-  words: { readonly badge: string; readonly tally: VoteTallyMark | null },
+  mark: UnlabeledNode,
+  { form, align, dx, dy, w, h }: NodeLabelPlacement,
   decorations: readonly NodeDecoration[],
   view: StageViewOptions,
 ): NodeLabelMark {
-  const { form } = place;
-  const nameOnly = form === 'name' || form === 'small';
-  const rows = isMultiline(form);
-  // A one-line label has space for the vote tally or the term, but not both.
-  const badge = nameOnly || (form === 'line' && words.tally !== null) ? '' : words.badge;
+  const tally = buildTally(context, node, mark);
+  const isVoting =
+    tally !== null ||
+    (node.belief.leader === null && (mark.glyph !== 'plain' || hasVoted(decorations)));
+  const kindName = node.candidate || mark.kindWord === '' ? '' : view.words(mark.kindWord);
   return {
-    box: { x: point.x + place.dx, y: point.y + place.dy, w: place.w, h: place.h },
+    box: { x: mark.x + dx, y: mark.y + dy, w, h },
     stageWidth: view.width,
     form,
-    align: place.align,
-    badge,
-    belief:
-      !rows || words.tally !== null || (node.belief.leader === null && hasVoted(decorations))
-        ? null
-        : buildBelievedLeaderMark(context, node),
-    tally: nameOnly ? null : words.tally,
+    align,
+    title: formatNodeTitle(mark, kindName),
+    badge: mark.badge,
+    belief: isVoting ? null : buildBelievedLeaderMark(context, node),
+    tally,
     cells: form === 'rows' ? buildLogCells(node, decorations) : null,
-    chips: rows ? buildNodeLabelChips(decorations, view.words) : [],
+    chips: buildNodeLabelChips(decorations, view.words),
   };
 }
 
@@ -338,28 +348,17 @@ export function buildNodeDrawingData(
   view: StageViewOptions,
 ): NodeDrawingData {
   const badge = formatBadge(context, node, view);
-  const named = plan.detail === 'words' && plan.nodeRadius >= MIN_RADIUS_FOR_VOTER_NAMES;
-  const ring = buildNodeTimerOrVoteRing(context, node, decorations, named);
+  const ring = buildNodeTimerOrVoteRing(context, node, decorations);
   const elected =
     node.belief.leader === node.id &&
     isNewlyElected(context.run, node.id, context.run.playhead.event);
-  const omitsTally = !node.up || elected;
-  const tally: VoteTallyMark | null =
-    ring?.kind === 'voters'
-      ? {
-          unit: ring.word === '' ? 'votes' : 'replies',
-          have: ring.have,
-          need: ring.need,
-          total: ring.segments.length,
-        }
-      : omitsTally
-        ? null
-        : countSupport(context, node);
+  const getValueName = (key: string): string =>
+    `${key}.name` in context.face.texts.en ? view.words(`${key}.name`) : '';
   const kind = context.face.kinds?.[node.kind];
   const queue = findNodeDecoration(decorations, 'queue');
   const role = context.face.roles[node.role];
   const roleWord = role?.word ?? '';
-  return {
+  const mark: NodeDrawingData = {
     id: node.id,
     x: point.x,
     y: point.y,
@@ -385,13 +384,15 @@ export function buildNodeDrawingData(
     belief: node.up ? node.belief.leader : null,
     badge,
     ring,
-    plate: buildNodeNumberMark(decorations),
+    plate: buildNodeValueMark(decorations, getValueName),
     place: queue?.place ?? 0,
-    label:
-      place === undefined
-        ? null
-        : buildLabelMark(context, node, point, place, { badge, tally }, decorations, view),
+    label: null,
+    // The caption may be about something else, such as a whole round.
+    isActing: context.actor === node.id && view.named?.[0] === node.id,
     selected: view.selected === node.id,
     gathered: view.gathered.includes(node.id),
   };
+  return place
+    ? { ...mark, label: buildLabelMark(context, node, mark, place, decorations, view) }
+    : mark;
 }

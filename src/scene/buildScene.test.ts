@@ -192,8 +192,8 @@ describe('buildScene', () => {
   it.each([
     [5, 'words', true],
     [9, 'words', true],
-    [10, 'initials', false],
-    [15, 'initials', false],
+    [10, 'compact', false],
+    [15, 'compact', false],
     [16, 'dots', false],
     [25, 'dots', false],
   ] as const)('uses the expected detail level for %i nodes', async (nodes, detail, idle) => {

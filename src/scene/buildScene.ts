@@ -3,12 +3,14 @@
  * playhead and the display settings. Caching never changes the result, so playing forward, playing
  * backward and seeking give the same picture.
  */
-import type { NodeId, NodeView, NodeDecoration } from '../engine/protocol';
+import type { NodeId, NodeView } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistoryIndex';
 import { getCoordinationServers } from '../narration/coordinationServiceCaptions';
 import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/getOwnProperty';
 import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
+import { buildGroupTints, buildPaperMark } from './backgroundMarks';
+import { getNodeIdFontPx } from './nodeSizes';
 import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './inFlightMessageMarks';
 import { getCurrentNetworkSettings } from './currentNetworkSettings';
@@ -18,6 +20,7 @@ import { MessagePathCache } from './messagePaths';
 import {
   appendConnectionLines,
   appendParentArrow,
+  buildFollowerLines,
   buildRingSuccessorArrows,
 } from './connectionLines';
 import { buildNetworkLinkMarks } from './networkLinkMarks';
@@ -28,11 +31,10 @@ import {
   getNodeDecorations,
 } from './buildNodeMarks';
 import type { NodeDrawingContext } from './buildNodeMarks';
-import { interpolateNodePositions } from './nodeLayout';
+import { hasEdges, interpolateNodePositions } from './nodeLayout';
 import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
 import { previewPartitionStroke } from './partitionToolGeometry';
 import type {
-  PartitionTintMark,
   NetworkLinkMark,
   NodeDrawingData,
   Point,
@@ -145,7 +147,7 @@ function getLabelPlacements(
   view: StageViewOptions,
 ): ReadonlyMap<NodeId, NodeLabelPlacement> {
   const step = view.zoom ? getZoomStep(view.zoom.scale) : null;
-  const key = `${step} ${named.join(' ')}`;
+  const key = `${step} ${small.length} ${named.join(' ')}`;
   let places = layout.labels.get(key);
   if (places === undefined) {
     if (layout.labels.size > 64) layout.labels.clear();
@@ -158,8 +160,7 @@ function getLabelPlacements(
 }
 
 /**
- * Returns a predicate that is true for pairs of nodes that normally communicate. Idle links are
- * drawn only between such pairs.
+ * Returns a predicate that is true for pairs of nodes that normally communicate.
  */
 function createIdleLinkFilter({
   layout,
@@ -205,6 +206,7 @@ function getLinkMarks(
     areClients && world.node(a).candidate && world.node(b).candidate;
   const marks = buildNetworkLinkMarks(world, plan, positions, {
     idle,
+    isRing: topology.layout === 'ring',
     strangers,
     networkRules,
     picked,
@@ -245,20 +247,22 @@ function isLeaderOrFocused(
   );
 }
 
-/** True if the node is up and has a role with its own icon, such as candidate. */
+/** True if the node is up and has a role that its label names, such as candidate. */
 function hasNotableRole(at: NodeDrawingContext, node: NodeView): boolean {
   return node.up && (at.face.roles[node.role]?.glyph ?? 'plain') !== 'plain';
 }
 
 /**
  * Decides which nodes get a full-size label. In clusters of up to 15 nodes, all do. In larger
- * clusters, only leaders and other notable nodes do.
+ * clusters, only leaders and other notable nodes do. The rest get a small one if they have values to
+ * show, or an ID that does not fit inside them.
  */
 function splitByLabelSize(
   at: NodeDrawingContext,
   nodes: readonly NodeView[],
   plan: NodeLayout,
   view: StageViewOptions,
+  hasValues: boolean,
 ): { readonly large: readonly NodeId[]; readonly small: readonly NodeId[] } {
   if (plan.detail !== 'dots') return { large: nodes.map((node) => node.id), small: [] };
   const focused: NodeId[] = [];
@@ -272,49 +276,10 @@ function splitByLabelSize(
   const all = nodes.map((node) => node.id);
   return {
     large: all.filter((id) => large.has(id)),
-    small: all.filter((id) => !large.has(id)),
+    small: all.filter(
+      (id) => !large.has(id) && (hasValues || getNodeIdFontPx(id, plan.nodeRadius) === 0),
+    ),
   };
-}
-
-/**
- * During a partition, each side gets a background color. The color extends this far beyond each
- * node.
- */
-const TINT_MARGIN_PX = 6;
-
-/**
- * Returns the side of a network partition that holds a majority of the coordination service's
- * servers. Returns null if there is no service or no such side.
- */
-function findServiceMajorityGroup(
-  { places }: NodeLayoutTopology,
-  { groupOf }: NodeLayout,
-): number | null {
-  const service = [...places].flatMap(([id, place]) => (place === 'service' ? [id] : []));
-  const groups = service.map((id) => groupOf.get(id));
-  const most = groups.find((one) => 2 * groups.filter((g) => g === one).length > service.length);
-  return most ?? null;
-}
-
-/**
- * Builds the background colors that distinguish the sides of a network partition. If one side holds
- * a majority of the service's servers, only the other sides are colored.
- */
-function buildGroupTints(
-  topology: NodeLayoutTopology,
-  plan: NodeLayout,
-  positions: ReadonlyMap<NodeId, Point>,
-): readonly PartitionTintMark[] {
-  // In a topology, the cut edges already show the partition.
-  if (!plan.tinted || plan.graph) return [];
-  const served = findServiceMajorityGroup(topology, plan);
-  // The colored background ends just before the node labels begin.
-  const radius = plan.clearance + TINT_MARGIN_PX;
-  return [...positions].flatMap(([id, { x, y }]) => {
-    const group = plan.groupOf.get(id);
-    if (group === undefined || group === served) return [];
-    return [{ group, apart: served !== null, x, y, radius }];
-  });
 }
 
 const NO_RING_EDGES: readonly RingSuccessorArrow[] = [];
@@ -330,14 +295,18 @@ export function buildStageScene(
   const plan = applyZoom(layout, view, cache);
   const positions = interpolateNodePositions(plan, view.glide);
   const nodes = run.world.ids.map((id) => run.world.node(id));
-  const at = createNodeDrawingContext(run, nodes);
-  const { large, small } = splitByLabelSize(at, nodes, plan, view);
+  // Elsewhere, such lines would look like edges or connections, or would pass through other nodes.
+  const hasFollowerLines = !hasEdges(topology) && plan.table.radius > 0;
+  const at = createNodeDrawingContext(run, nodes, hasFollowerLines);
+  const decorationsByNode = nodes.map((node) => getNodeDecorations(at, node));
+  const hasValues = decorationsByNode.some((all) =>
+    all.some(({ kind }) => kind === 'token' || kind === 'count'),
+  );
+  const { large, small } = splitByLabelSize(at, nodes, plan, view, hasValues);
   const places = getLabelPlacements(layout, large, small, view);
   const paths = getMessagePaths(plan, positions, cache);
-  // The edges of a topology often have room for initials, even in a large cluster.
-  const usesInitials =
-    (plan.crowded && view.present !== true) || (plan.graph && plan.detail === 'dots');
-  const messageDetail = usesInitials ? 'initials' : plan.detail;
+  // Edges often have room for a message's value, even in a large cluster.
+  const messageDetail = hasEdges(topology) && plan.detail === 'dots' ? 'compact' : plan.detail;
   const { marks, counts } = buildInFlightMessageMarks(
     run,
     view,
@@ -348,8 +317,8 @@ export function buildStageScene(
   );
   const ties: ConnectionLineMark[] = [];
   const nodeMarks: NodeDrawingData[] = [];
-  for (const node of nodes) {
-    const decorations: readonly NodeDecoration[] = getNodeDecorations(at, node);
+  for (const [index, node] of nodes.entries()) {
+    const decorations = decorationsByNode[index] ?? [];
     const point = positions.get(node.id) ?? plan.center;
     if (decorations.length > 0)
       appendConnectionLines(ties, run.world, node.id, decorations, positions, plan);
@@ -359,14 +328,15 @@ export function buildStageScene(
       buildNodeDrawingData(at, node, decorations, point, plan, places.get(node.id), view),
     );
   }
+  if (hasFollowerLines) ties.push(...buildFollowerLines(run.world, nodeMarks));
   return {
     us: run.playhead.us,
     width: view.width,
     height: view.height,
     detail: plan.detail,
-    isGraph: plan.graph !== undefined,
+    paper: buildPaperMark(topology, plan),
     table: plan.table,
-    tear: plan.tear,
+    tear: plan.tear && { ...plan.tear, width: plan.tear.width * (view.glide?.progress ?? 1) },
     grounds: buildGroupTints(topology, plan, positions),
     links: getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
     ring:

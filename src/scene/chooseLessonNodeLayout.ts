@@ -4,11 +4,8 @@
  */
 import type { NodeId } from '../engine/protocol';
 import { chooseNodeLayout } from './chooseNodeLayout';
-import {
-  arePartitionGroupsContiguous,
-  getUnpartitionedNodeAngle,
-  getNodeRadiusWithRing,
-} from './circleLayout';
+import { arePartitionGroupsContiguous, getUnpartitionedNodeAngle } from './circleLayout';
+import { CROWN_REACH, getNodeRadiusWithRing } from './nodeSizes';
 import { getPointOnEllipse } from './geometry';
 import { countNodeLabelConflicts, placeNodeLabels } from './nodeLabelPlacement';
 import { getLabelSizesToTry } from './labelSizes';
@@ -36,9 +33,14 @@ export function chooseLessonNodeLayout(
   const usual = chooseNodeLayout(connected, stage);
   const plan =
     usual.nodeRadius >= MIN_NODE_RADIUS ? usual : (enlargeNodes(connected, stage) ?? usual);
-  const { groupOf, groups, tear } = computeNodeLayout(topology, stage, plan.label, !plan.narrow);
+  const { groupOf, groups, tear, tinted } = computeNodeLayout(
+    topology,
+    stage,
+    plan.label,
+    !plan.narrow,
+  );
   const gap = tear && buildGapBetweenNeighbors(topology.main, { ...plan, groupOf }, tear.width);
-  return { ...plan, groupOf, groups, tear: gap, tinted: groups > 1 && gap === null };
+  return { ...plan, groupOf, groups, tear: gap, tinted: tinted || (groups > 1 && gap === null) };
 }
 
 /**
@@ -84,7 +86,8 @@ function listCircleSizes(
   const toOtherNodes = [...plan.positions]
     .filter(([id]) => places.has(id))
     .map(([, at]) => Math.hypot(at.x - x, at.y - y) - clearance);
-  const largest = Math.min(x, y, width - x, height - y, ...toOtherNodes) - clearance - RADIUS_STEP;
+  const largest =
+    Math.min(x, y, width - x, height - y, ...toOtherNodes) - plan.nodeRadius * CROWN_REACH;
   const plans: NodeLayout[] = [];
   for (let radius = largest; radius >= MIN_CIRCLE_RADIUS; radius -= RADIUS_STEP) {
     const positions = new Map(plan.positions);

@@ -7,6 +7,7 @@ import type { RunView } from '../session/types';
 import type { NodeLabelSize } from './labelSizes';
 import {
   NARROW_STAGE_WIDTH_PX,
+  SMALL_NODE_LABEL_SIZE,
   getLabelDetailLevelForNodeCount,
   getLabelSizesToTry,
 } from './labelSizes';
@@ -22,7 +23,7 @@ import type { Point } from './types';
 const MIN_CIRCLE_RADIUS_RATIO = 0.24;
 
 /** If nodes would shrink below this radius (px), smaller labels are used instead. */
-const MIN_COMFORTABLE_NODE_RADIUS = 10;
+const MIN_COMFORTABLE_NODE_RADIUS = 13;
 
 /** Nodes in different tiers that are closer than this (px) cannot be clicked separately. */
 const MIN_TIER_DISTANCE = 24;
@@ -62,7 +63,8 @@ export function getClusterTopology(run: RunView): NodeLayoutTopology {
     groups: world.groups,
     layout: presentation.layout,
     graph: world.topology ?? undefined,
-    layOut: run.algorithm.topology?.layOut,
+    layOut:
+      world.topology && world.topology.kind !== 'ring' ? run.algorithm.topology?.layOut : undefined,
   };
 }
 
@@ -75,9 +77,10 @@ function getCandidateLayouts(
   const { width } = stage;
   const hasFullLabels = getLabelDetailLevelForNodeCount(topology.ids.length) === 'words';
   const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
-  if (topology.layout === 'tiers' || topology.graph) return [plan(true)];
+  if (topology.layout === 'tiers' || topology.layOut) return [plan(true)];
   if (label.form === 'short' && hasFullLabels) return [plan(true)];
-  if (!hasFullLabels || width < NARROW_STAGE_WIDTH_PX) return [plan(false)];
+  if (width < NARROW_STAGE_WIDTH_PX) return [plan(false), plan(true)];
+  if (!hasFullLabels) return [plan(true)];
   const wide = plan(true);
   const tall = plan(false);
   return tall.radius > wide.radius ? [tall, wide] : [wide, tall];
@@ -112,7 +115,7 @@ export function chooseNodeLayout(
   let best: NodeLayout | null = null;
   let bestPenalty = Infinity;
   // A large graph has only the compact labels of a narrow stage, because others would cover edges.
-  const labelWidth = topology.graph && detail === 'dots' ? 0 : width;
+  const labelWidth = topology.layOut && detail === 'dots' ? 0 : width;
   for (const label of getLabelSizesToTry(detail, labelWidth, topology.ids.length)) {
     for (const plan of getCandidateLayouts(topology, stage, label)) {
       const places = placeNodeLabels(plan, sampledIds, width, stage.height);
@@ -120,10 +123,9 @@ export function chooseNodeLayout(
         countNodeLabelConflicts(plan, places, sampledIds, width, stage.height) +
         countTierCollisions(topology, plan);
       const tight = plan.table.radius > 0 && plan.table.radius < minRadius;
-      const cramped =
-        tight || (sampledIds === topology.ids && plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS)
-          ? 0.5
-          : 0;
+      const isSmall = plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS;
+      const isGrid = plan.table.radius === 0 && topology.layout === 'circle' && !topology.layOut;
+      const cramped = (Number(tight) + Number(isSmall) + Number(isGrid)) / 4;
       if (conflicts + cramped < bestPenalty) {
         best = plan;
         bestPenalty = conflicts + cramped;
@@ -131,5 +133,5 @@ export function chooseNodeLayout(
       if (bestPenalty === 0) return plan;
     }
   }
-  return best ?? computeNodeLayout(topology, stage, { form: 'small', w: 28, h: 16 }, false);
+  return best ?? computeNodeLayout(topology, stage, SMALL_NODE_LABEL_SIZE, false);
 }

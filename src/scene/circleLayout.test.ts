@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from './buildLegend';
 import { buildStageScene } from './buildScene';
 import { findSegmentIntersection, distance, isBoxWithinBounds, doBoxesOverlap } from './geometry';
-import { getSceneBoundingBoxes } from './boundingBoxes';
+import { getSceneBoundingBoxes } from './testing/boundingBoxes';
 import { findFirstPartitionGapCrossing } from './partitionGapGeometry';
 import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';

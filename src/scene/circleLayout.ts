@@ -3,25 +3,20 @@
  * into groups.
  */
 import type { NodeLabelSize } from './labelSizes';
-import { MIN_NODES_FOR_COMPACT_LAYOUT, MAX_NODES_FOR_FULL_LABELS } from './labelSizes';
+import { MIN_NODES_FOR_COMPACT_LAYOUT } from './labelSizes';
 import { TAU, getPointOnEllipse, normalizeAngle } from './geometry';
+import {
+  CROWN_REACH,
+  MAX_NODE_RADIUS,
+  USUAL_NODE_RADIUS,
+  getNodeRadiusForSpacing,
+  getNodeRadiusWithRing,
+} from './nodeSizes';
 import type { Box, LabelDetailLevel, Point, PartitionGapMark } from './types';
 
-const NODE_RADIUS_MAX = 34;
-/** Maximum node radius on a large screen, in px. */
-const NODE_RADIUS_LARGE = 48;
-const NODE_RADIUS_MIN = 9;
 /** On a small circle, nodes may be disproportionately large, up to this radius in px. */
-const SMALL_CIRCLE_NODE_RADIUS = 18;
-/** Node radius as a fraction of the distance to the neighboring node. */
-const NODE_RADIUS_RATIO = 0.23;
-const DOT_RADIUS_MAX = 16;
+const SMALL_CIRCLE_NODE_RADIUS = 22;
 const STAGE_MARGIN = 6;
-/**
- * Extra space above and below a large cluster, in px, so that a full-size label fits outside the
- * small labels.
- */
-const SMALL_LABEL_MARGIN = 14;
 /**
  * Fraction of the circle's circumference that is set aside for the gaps between the sides of a
  * partition.
@@ -30,22 +25,7 @@ const GAP_TURN_FRACTION = 0.2;
 const COMPACT_GAP_TURN_FRACTION = 0.13;
 const COMPACT_STAGE_MARGIN = 12;
 const MAX_GAP_ANGLE = (50 / 360) * TAU;
-const MAX_PARTITION_GAP_WIDTH = 30;
-
-/** Returns a node's outer radius, including the timer ring drawn around it. */
-export function getNodeRadiusWithRing(nodeRadius: number): number {
-  return nodeRadius + Math.max(4, nodeRadius * 0.36);
-}
-
-export function getNodeRadiusForSpacing(
-  spacing: number,
-  detail: LabelDetailLevel,
-  limit = NODE_RADIUS_LARGE,
-): number {
-  const wanted = spacing * NODE_RADIUS_RATIO;
-  if (detail === 'dots') return Math.max(NODE_RADIUS_MIN, Math.min(wanted * 1.1, DOT_RADIUS_MAX));
-  return Math.max(NODE_RADIUS_MIN, Math.min(wanted, limit, NODE_RADIUS_LARGE));
-}
+const MAX_PARTITION_GAP_WIDTH = 34;
 
 /**
  * Returns a node's angle on the circle when there is no partition. The first node is at the top.
@@ -113,9 +93,7 @@ export function computePartitionedNodeAngles(
     }))
     .sort((a, b) => a.middle - b.middle || (a.members[0] ?? 0) - (b.members[0] ?? 0));
   const share =
-    count >= MIN_NODES_FOR_COMPACT_LAYOUT && count <= MAX_NODES_FOR_FULL_LABELS
-      ? COMPACT_GAP_TURN_FRACTION
-      : GAP_TURN_FRACTION;
+    count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_GAP_TURN_FRACTION : GAP_TURN_FRACTION;
   const extra = Math.min(MAX_GAP_ANGLE, (share * TAU) / groups.length);
   const step = (TAU - groups.length * extra) / count;
   const angles = new Array<number>(count).fill(0);
@@ -138,6 +116,10 @@ export function computePartitionedNodeAngles(
 export interface CircleLayout {
   readonly radius: number;
   readonly nodeRadius: number;
+  /** Width-to-height ratio. */
+  readonly wide: number;
+  /** The distance between neighboring nodes. */
+  readonly spacing: number;
 }
 
 /** Returns the distance between neighboring nodes on a circle of radius 1. */
@@ -151,30 +133,17 @@ function getUnitChord(count: number): number {
  */
 function getSidePadding(nodeRadius: number, beside: boolean, label: NodeLabelSize): number {
   const clearance = getNodeRadiusWithRing(nodeRadius);
-  const sideways = beside || label.form === 'name' || label.form === 'small';
-  return clearance + (sideways ? label.w : Math.max(0, label.w / 2 - clearance)) + STAGE_MARGIN;
+  const sideways = beside || label.form === 'small';
+  return clearance + (sideways ? label.w + 2 : Math.max(0, label.w / 2 - clearance)) + STAGE_MARGIN;
 }
 
-/** An ellipse that is stretched further than this no longer looks like a ring. */
+/** The circle is stretched no further than this, unless its nodes need the space. */
 const MAX_ASPECT_RATIO = 1.6;
+const COMFORTABLE_SPACING = 56;
 
 /**
- * Returns how much the circle can be stretched horizontally within its box, to make space for
- * message labels.
- */
-export function getCircleAspectRatio(
-  { radius, nodeRadius }: CircleLayout,
-  { w }: Box,
-  beside: boolean,
-  label: NodeLabelSize,
-): number {
-  const limit = (w / 2 - getSidePadding(nodeRadius, beside, label)) / radius;
-  return Math.max(1, Math.min(MAX_ASPECT_RATIO, limit));
-}
-
-/**
- * Returns the circle radius and node radius that fit a box, with labels either beside the circle or
- * above and below it.
+ * Returns the circle and node radius that fit a box, with labels either beside the circle or above
+ * and below it. With `canStretch`, the circle becomes an ellipse, which has more space for messages.
  */
 export function fitNodeCircleInBox(
   { w, h }: Box,
@@ -182,27 +151,27 @@ export function fitNodeCircleInBox(
   detail: LabelDetailLevel,
   beside: boolean,
   label: NodeLabelSize,
+  canStretch: boolean,
 ): CircleLayout {
-  const chord = getUnitChord(count);
-  const many = detail === 'dots' ? SMALL_LABEL_MARGIN : 0;
-  let nodeRadius = NODE_RADIUS_MAX;
-  let radius = 0;
-  for (let round = 0; round < 4; round++) {
-    const clearance = getNodeRadiusWithRing(nodeRadius);
-    const padX = getSidePadding(nodeRadius, beside, label);
-    const close = beside && count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
-    const padY = clearance + (beside ? close : label.h + 3 + many) + STAGE_MARGIN;
-    radius = Math.max(20, Math.min(w / 2 - padX, h / 2 - padY));
-    const largest = Math.max(NODE_RADIUS_MAX, Math.min(NODE_RADIUS_LARGE, radius * 0.155));
+  const fit = (nodeRadius: number): CircleLayout => {
+    const close = count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
+    const hasLabelsAbove = !beside || detail !== 'words';
+    const padY = nodeRadius * CROWN_REACH + (hasLabelsAbove ? label.h + STAGE_MARGIN : close + 3);
+    const halfWidth = w / 2 - getSidePadding(nodeRadius, beside, label);
+    const radius = Math.max(20, Math.min(halfWidth, h / 2 - padY));
+    const chord = radius * getUnitChord(count);
+    const wanted = Math.max(MAX_ASPECT_RATIO, (2 * COMFORTABLE_SPACING) / chord - 1);
+    const wide = canStretch ? Math.max(1, Math.min(wanted, halfWidth / radius)) : 1;
+    const spacing = (chord * (1 + wide)) / 2;
+    const largest = Math.max(USUAL_NODE_RADIUS, Math.min(MAX_NODE_RADIUS, radius * 0.155));
     // On a small circle, readable nodes matter more than the space between them.
-    const limit = Math.max(radius * 0.2, Math.min(SMALL_CIRCLE_NODE_RADIUS, radius * 0.36));
-    nodeRadius = getNodeRadiusForSpacing(radius * chord, detail, Math.min(largest, limit));
-  }
-  return { radius, nodeRadius };
-}
-
-export function getCircleNodeSpacing(circle: CircleLayout, count: number): number {
-  return circle.radius * getUnitChord(count);
+    const limit = Math.max(radius * 0.22, Math.min(SMALL_CIRCLE_NODE_RADIUS, radius * 0.36));
+    const size = getNodeRadiusForSpacing(spacing, detail, Math.min(largest, limit));
+    return { radius, wide, spacing, nodeRadius: size };
+  };
+  let circle = fit(USUAL_NODE_RADIUS);
+  for (let round = 0; round < 4; round++) circle = fit(circle.nodeRadius);
+  return circle;
 }
 
 /**
@@ -216,7 +185,7 @@ export function buildPartitionGapMark(
   nodeRadius: number,
   aspectRatio = 1,
 ): PartitionGapMark {
-  const rim = radius + nodeRadius * 0.9;
+  const rim = radius + nodeRadius * 0.6;
   const ends = gaps.map((gap) => getPointOnEllipse(center, rim, gap, aspectRatio));
   const width = Math.max(16, Math.min(MAX_PARTITION_GAP_WIDTH, radius * 0.15));
   const [a, b] = ends;

@@ -1,12 +1,12 @@
 /**
- * Builds the lines that show relationships between nodes: watch subscriptions, client connections
- * and ring successors. Also spaces the nodes of a large ring along an ellipse.
+ * Builds the lines that show relationships between nodes: watch subscriptions, client connections,
+ * ring successors, and the leader that a node follows.
  */
 import type { Presentation, NodeId, NodeDecoration, WorldView } from '../engine/protocol';
 import { hasEdge } from '../lib/graphSearch';
-import { TAU, trimSegment } from './geometry';
+import { distance, trimSegment } from './geometry';
 import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
-import type { Point, RingSuccessorArrow, ConnectionLineMark } from './types';
+import type { NodeDrawingData, Point, RingSuccessorArrow, ConnectionLineMark } from './types';
 
 /**
  * How far the line from a watching node to its target curves sideways, as a fraction of the line's
@@ -111,45 +111,23 @@ export function buildRingSuccessorArrows(
     const b = to === null ? undefined : positions.get(to);
     if (to === null || a === undefined || b === undefined || to === from) return;
     if (!world.linked(from, to) || !hasEdge(plan.graph, from, to)) return;
-    const [start, end] = trimSegment(a, b, plan.clearance);
+    const [start, end] = trimSegment(a, b, Math.min(plan.clearance, distance(a, b) / 2 - 4));
     steps.push({ from, to, start, end, bothWays, closed });
   });
   return steps;
 }
 
-const ELLIPSE_SAMPLES = 720;
-
-/**
- * Returns evenly spaced points on an ellipse, clockwise from the top, each with its outward normal.
- */
-export function distributePointsOnEllipse(
-  center: Point,
-  rx: number,
-  ry: number,
-  count: number,
-): {
-  readonly points: readonly { readonly at: Point; readonly out: Point }[];
-  readonly pitch: number;
-} {
-  const at = (angle: number): Point => ({
-    x: center.x + rx * Math.cos(angle - TAU / 4),
-    y: center.y + ry * Math.sin(angle - TAU / 4),
+/** Returns a line from each follower to the node that it believes is the leader. */
+export function buildFollowerLines(
+  { linked, node: getNode }: WorldView,
+  nodes: readonly NodeDrawingData[],
+): readonly ConnectionLineMark[] {
+  return nodes.flatMap((node): readonly ConnectionLineMark[] => {
+    const leader = nodes.find(({ id }) => id === node.belief);
+    if (leader === undefined || leader === node || !getNode(node.id).candidate) return [];
+    const leads = (leader.seated && !leader.superseded) || leader.elected;
+    const kind = leads && linked(leader.id, node.id) ? 'follows' : 'followsStale';
+    const [start, end] = trimSegment(node, leader, node.radius);
+    return [{ kind, from: node.id, to: leader.id, start, bend: start, end, word: '' }];
   });
-  const along: number[] = [0];
-  for (let i = 1; i <= ELLIPSE_SAMPLES; i++) {
-    const a = at(((i - 1) * TAU) / ELLIPSE_SAMPLES);
-    const b = at((i * TAU) / ELLIPSE_SAMPLES);
-    along.push((along[i - 1] as number) + Math.hypot(b.x - a.x, b.y - a.y));
-  }
-  const perimeter = along[ELLIPSE_SAMPLES] as number;
-  const points = Array.from({ length: count }, (_, index) => {
-    const wanted = (perimeter * index) / count;
-    const sample = along.findIndex((length) => length >= wanted);
-    const angle = (sample * TAU) / ELLIPSE_SAMPLES;
-    const nx = Math.cos(angle - TAU / 4) / rx;
-    const ny = Math.sin(angle - TAU / 4) / ry;
-    const length = Math.hypot(nx, ny);
-    return { at: at(angle), out: { x: nx / length, y: ny / length } };
-  });
-  return { points, pitch: perimeter / count };
 }

@@ -5,8 +5,8 @@
  * is enough.
  */
 
-/** Font size of node names in a large cluster. */
-export const SMALL_NODE_NAME_FONT_PX = 13;
+/** No text in the cluster view is smaller than this. */
+export const MIN_FONT_PX = 13;
 
 const FIRST_CHAR_CODE = 32;
 const REGULAR_WIDTHS = [

@@ -1,19 +1,15 @@
-/**
- * Formats the texts in a node's label. Each text has a short form for tight spaces, which the
- * legend explains.
- */
-import type { BelievedLeaderMark, NodeLogEntriesMark, VoteTallyMark } from './types';
+/** Formats the texts in a node's label. */
+import type { NodeDrawingData, NodeLogEntriesMark, VoteTallyMark } from './types';
 
-/**
- * Formats the leader that a node follows. The short form is only the leader's name, which is drawn
- * after an arrow.
- */
-export function formatBelievedLeader(
-  { leader }: Pick<BelievedLeaderMark, 'leader'>,
-  isShort: boolean,
-): string {
-  if (isShort) return leader ?? 'none';
-  return leader === null ? 'no leader' : `follows ${leader}`;
+/** Names a node's role or state. An ordinary node is named by `kindName`, which may be empty. */
+export function formatNodeTitle(node: Omit<NodeDrawingData, 'label'>, kindName: string): string {
+  if (!node.up) return 'Crashed';
+  if (node.glyph === 'crown') {
+    if (node.stale || node.superseded) return 'Stale leader';
+    if (!node.seated) return node.elected ? 'Elected' : 'Thinks it leads';
+  } else if (node.paused) return 'Paused';
+  const name = node.glyph === 'plain' ? kindName : node.roleSaid;
+  return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
 const SINGULAR_UNITS = { votes: 'vote', replies: 'reply', nodes: 'node' } as const;

@@ -21,16 +21,22 @@ export function trimSegment(a: Point, b: Point, trim: number): readonly [Point, 
   ];
 }
 
-/** Returns a point on a circle that is stretched horizontally by `aspectRatio`. */
+/**
+ * Returns a point on a circle that is stretched horizontally by `aspectRatio`. Equal steps of `angle`
+ * give nearly equal distances along the outline.
+ */
 export function getPointOnEllipse(
   center: Point,
   radius: number,
   angle: number,
   aspectRatio = 1,
 ): Point {
+  const flattening = (aspectRatio - 1) / (aspectRatio + 1) / 2;
+  let turn = angle;
+  for (let round = 0; round < 6; round++) turn = angle + flattening * Math.sin(2 * turn);
   return {
-    x: center.x + radius * aspectRatio * Math.cos(angle),
-    y: center.y + radius * Math.sin(angle),
+    x: center.x + radius * aspectRatio * Math.cos(turn),
+    y: center.y + radius * Math.sin(turn),
   };
 }
 

@@ -84,7 +84,10 @@ it('labels both messages that cross one edge in the same round', async () => {
     run.seekUs(us);
     const { messages } = buildStageScene(run, { ...VIEW, width: 960, height: 460 });
     const pair = messages.filter(({ from, to }) => from === 'n2' && to === 'n3');
-    expect(pair.map(({ form, text }) => `${form} ${text.at(-1)}`)).toEqual(['pill 1', 'pill 4']);
+    expect(pair.map(({ form, text }) => `${form} ${text.replaceAll(/\D/g, '')}`)).toEqual([
+      'pill 1',
+      'pill 4',
+    ]);
     const [a, b] = pair.map(({ x, y, w, h }) => ({ x: x - w / 2, y: y - h / 2, w, h }));
     expect(doBoxesOverlap(a!, b!)).toBe(false);
   }

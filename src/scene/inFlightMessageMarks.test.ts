@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { isNotableMessage } from '../narration/notableEvents';
 import type { Session } from '../session/types';
 import { buildStageScene, createStageSceneCache } from './buildScene';
-import { getSceneBoundingBoxes } from './boundingBoxes';
+import { getSceneBoundingBoxes } from './testing/boundingBoxes';
 import { distanceToBox, getOverlapArea } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { MessageDrawingData, NodeDrawingData, StageScene, StageViewOptions } from './types';
@@ -98,12 +98,11 @@ describe('message direction', () => {
           expect(Math.cos(lineAngle - mark.angle)).toBeCloseTo(1, 6);
           expect(Math.hypot(mark.leaves.x - from.x, mark.leaves.y - from.y)).toBeLessThan(56);
           expect(Math.hypot(mark.meets.x - to.x, mark.meets.y - to.y)).toBeLessThan(56);
-          const box = { x: mark.x - mark.w / 2, y: mark.y - mark.h / 2, w: mark.w, h: mark.h };
-          expect(distanceToBox({ x: mark.lineX, y: mark.lineY }, box)).toBeLessThan(1);
-          const across =
-            (mark.lineX - mark.leaves.x) * Math.sin(mark.angle) -
-            (mark.lineY - mark.leaves.y) * Math.cos(mark.angle);
-          expect(Math.abs(across)).toBeLessThan(0.01);
+          const [sin, cos] = [Math.sin(mark.angle), Math.cos(mark.angle)];
+          const across = (mark.x - mark.leaves.x) * sin - (mark.y - mark.leaves.y) * cos;
+          expect(2 * Math.abs(across)).toBeLessThan(
+            Math.abs(mark.w * sin) + Math.abs(mark.h * cos) + 1,
+          );
         }
       }
     }
@@ -277,23 +276,21 @@ describe('message display form', () => {
     expect(dots).toBeGreaterThan(3);
   });
 
-  it('uses the same detail level for all pills in a scene', async () => {
-    let mixed = 0;
-    for (const [algorithm, nodes] of [
-      ['raft', 9],
-      ['bully', 5],
-      ['bully', 9],
-    ] as const) {
-      const { session, instants } = await runElection(algorithm, nodes, '3');
-      for (const us of sample(instants, 80)) {
-        session.seekUs(us);
-        const { messages } = buildStageScene(session, createTranslatedView(session), cache);
-        const pills = messages.filter(({ form, heldBack }) => form === 'pill' && !heldBack);
-        if (new Set(pills.map(({ h }) => h)).size > 1) mixed++;
+  it.each([5, 8, 12, 25])(
+    'keeps the ID that a message carries around a ring of %i',
+    async (nodes) => {
+      const session = await createTestSession({
+        algorithm: 'ring',
+        nodes,
+        network: { delayMs: 10 },
+      });
+      session.seekUs(5000);
+      for (const size of [DESKTOP, { width: 680, height: 380, present: true }]) {
+        const { messages } = buildStageScene(session, createTranslatedView(session, size));
+        expect(messages.map(({ text }) => `n${/\d+/.exec(text)?.[0]}`)).toEqual(session.world.ids);
       }
-    }
-    expect(mixed).toBe(0);
-  });
+    },
+  );
 
   it('moves smoothly, without jumps between frames', async () => {
     const { session, instants } = await runElection('bully', 5, '3');

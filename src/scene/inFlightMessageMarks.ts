@@ -5,15 +5,19 @@
 import type { NodeId, Micros } from '../engine/protocol';
 import { isNotableMessage } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
-import { layoutInFlightMessages, interpolateMessageRoute } from './messageBurstLayout';
+import {
+  MAX_MESSAGE_PILLS,
+  layoutInFlightMessages,
+  interpolateMessageRoute,
+} from './messageBurstLayout';
 import type { InFlightMessageLayout, CachedInFlightMessageLayout } from './messageBurstLayout';
 import type { NodeLabelPlacement } from './nodeLabelPlacement';
 import type { MessagePath } from './messagePaths';
 import { MessagePathCache, getPointOnPath } from './messagePaths';
-import { getInFlightMessageAppearance, isRoutineMessageDrawn } from './messageAppearance';
+import { getInFlightMessageAppearance, isReply } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import {
-  MESSAGE_TICK_SIZE,
+  getMessageTickSize,
   getMessageDotSize,
   measureMessagePill,
   formatMessagePillText,
@@ -25,7 +29,6 @@ import {
   MessageRouteFinder,
   getDistanceAlongRoute,
   createMessageDotRoute,
-  getDistanceToLeadingEdge,
   getMessageCenter,
   moveRouteToPath,
 } from './messageRoutes';
@@ -53,6 +56,7 @@ interface VisibleMessage {
   readonly flight: InFlightMessage;
   readonly look: MessageAppearance;
   readonly story: boolean;
+  readonly isHeartbeat: boolean;
   readonly picked: boolean;
   /** The route used when the message is drawn without a label, cached until a node moves. */
   bare: MessageRoute | null;
@@ -102,7 +106,7 @@ function getVisibleMessages(
   const key = `${run.revision} ${run.playhead.event} ${pickedMessage} ${all}`;
   const last = cache.choice;
   if (last?.key === key && last.run === run && last.paths === paths) return last.choice;
-  const choice = selectVisibleMessages(run, pickedMessage, all);
+  const choice = selectVisibleMessages(run, pickedMessage, all, paths.plan.detail !== 'dots');
   cache.choice = { key, run, paths, choice };
   return choice;
 }
@@ -111,7 +115,9 @@ function selectVisibleMessages(
   run: RunView,
   pickedMessage: number | null,
   all: boolean,
+  showsRoutineReplies: boolean,
 ): VisibleMessages {
+  const workloadMessages = run.algorithm.workload?.messages ?? [];
   const chosen: VisibleMessage[] = [];
   let shown = 0;
   let quiet = 0;
@@ -122,9 +128,10 @@ function selectVisibleMessages(
     const isSignificant = all || picked || isNotableMessage(run, flight);
     if (isSignificant) shown++;
     else quiet++;
-    if (isSignificant || isRoutineMessageDrawn(look)) {
-      chosen.push({ flight, look, story: isSignificant, picked, bare: null });
-    }
+    const isRoutineReply = !isSignificant && isReply(run, flight, look);
+    if (isRoutineReply && !showsRoutineReplies) continue;
+    const isHeartbeat = !isSignificant && !isRoutineReply && !workloadMessages.includes(look.type);
+    chosen.push({ flight, look, story: isSignificant, isHeartbeat, picked, bare: null });
   }
   const counts = { shown, quiet, ticks: chosen.length - shown };
   if (chosen.length > MAX_DRAWN_MESSAGES) chosen.length = MAX_DRAWN_MESSAGES;
@@ -210,7 +217,9 @@ class MessageMarkBuilder {
 
   private getDotRoute(visible: VisibleMessage): MessageRoute {
     const path = (): MessagePath => this.paths.get(visible.flight.from, visible.flight.to);
-    visible.bare ??= createMessageDotRoute(path(), visible.story ? this.dot : MESSAGE_TICK_SIZE.w);
+    visible.bare ??= visible.story
+      ? createMessageDotRoute(path(), this.dot)
+      : createMessageDotRoute(path(), getMessageTickSize(visible.isHeartbeat, this.paths.plan), 0);
     return visible.bare;
   }
 
@@ -234,15 +243,14 @@ class MessageMarkBuilder {
       form: visible.story ? 'dot' : 'tick',
       shape: look.face.shape,
       color: look.face.color,
+      isHeartbeat: visible.isHeartbeat,
       text: '',
       x,
       y,
       w: route.w,
-      h: visible.story ? route.h : MESSAGE_TICK_SIZE.h,
+      h: route.h,
       angle: path.angle,
-      lineX: x,
-      lineY: y,
-      leaves: path.start,
+      leaves: path.rim,
       meets: path.end,
       aim: path.end,
       copy: flight.name.endsWith('b'),
@@ -291,8 +299,6 @@ class MessageMarkBuilder {
         ? getDistanceAlongRoute(route, progress.share, isCut)
         : along + fullRoute.last - planned.route.last;
     const { x, y } = getMessageCenter(route, offset);
-    const h = form === 'tick' ? MESSAGE_TICK_SIZE.h : route.h;
-    const edge = form === 'pill' ? getDistanceToLeadingEdge(path, route.w, h, route.shift) : 0;
     return {
       name: flight.name,
       sent: flight.sent,
@@ -301,22 +307,21 @@ class MessageMarkBuilder {
       form,
       shape: look.face.shape,
       color: look.face.color,
+      isHeartbeat: visible.isHeartbeat,
       text,
       x,
       y,
       w: route.w,
-      h,
+      h: route.h,
       angle: path.angle,
-      lineX: x - path.outX * route.shift + path.ux * edge,
-      lineY: y - path.outY * route.shift + path.uy * edge,
-      leaves: path.start,
+      leaves: path.rim,
       meets: path.end,
       aim:
         isCut && progress.share <= path.partitionLineAt
           ? getPointOnPath(path, path.partitionLineAt)
           : path.end,
       copy: flight.name.endsWith('b'),
-      word: this.hasFullLabel(visible, form) ? '' : this.getLegendWord(look),
+      word: this.hasFullLabel(visible, form) || text === look.type ? '' : this.getLegendWord(look),
       held: progress.held,
       heldBack: flight.held && flight.arrivesUs <= this.us,
       picked: visible.picked,
@@ -367,13 +372,13 @@ export function buildInFlightMessageMarks(
     (visible) => visible.story && isWaiting(visible.flight, us),
   );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
-  const flying = counts.shown > waiting.length;
+  const flying = counts.shown - waiting.length;
   // For consistency, moving messages never get longer labels than the messages that are already
   // waiting at a receiver.
   const burst = layoutInFlightMessages(
     run,
     view,
-    flying ? queues.detail : 'dots',
+    flying > 0 && flying <= MAX_MESSAGE_PILLS ? queues.detail : 'dots',
     all,
     routes,
     queues,

@@ -171,8 +171,9 @@ it("shows a leaderless voter's candidate instead of “no leader”", async () =
       if (chip === undefined) continue;
       expect(label?.belief, id).toBeNull();
       expect(belief).toBeNull();
-      expect(scene.nodes.find((node) => node.id === chip.text)?.glyph).toMatch(/hand|crown/);
-      expect(buildStageLegend(scene).legend).toContain('backs');
+      expect(scene.nodes.find((node) => chip.text === `voted for ${node.id}`)?.glyph).toMatch(
+        /hand|crown/,
+      );
       voterCount++;
     }
   }

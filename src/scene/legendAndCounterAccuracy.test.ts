@@ -25,9 +25,13 @@ function buildSceneAt(session: Session, us: number): StageScene {
   );
 }
 
-function formatTickEntry(session: Session, scene: StageScene): string {
+function formatTickEntry(
+  session: Session,
+  scene: StageScene,
+  symbol: 'tick' | 'heartbeat' = 'tick',
+): string {
   return formatLegendEntry(
-    'tick',
+    symbol,
     buildStageLegend(scene),
     session.algorithm,
     (key) => (key === 'legend.or' ? ' or ' : key),
@@ -46,14 +50,18 @@ describe.each(['payments', 'register', 'orchestrator'])('with the %s workload', 
     let ticks = 0;
     for (let us = 0; us < 2_500_000; us += 11_000) {
       const scene = buildSceneAt(session, us);
-      const types = new Set<string>();
-      for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
-        types.add(session.message(sent).type);
+      for (const symbol of ['tick', 'heartbeat'] as const) {
+        const marks = scene.messages.filter(
+          (one) => one.form === 'tick' && one.isHeartbeat === (symbol === 'heartbeat'),
+        );
+        const types = new Set(marks.map(({ sent }) => session.message(sent).type));
+        if (types.size === 0) continue;
+        ticks++;
+        const expected = types.size > 3 ? `legend.${symbol}` : [...types].join(' or ');
+        expect(formatTickEntry(session, scene, symbol)).toBe(expected);
+        if (symbol === 'heartbeat')
+          expect(expected).not.toMatch(/reply|pong|_ack|order|copy|check/i);
       }
-      if (types.size === 0) continue;
-      ticks++;
-      const expected = types.size > 3 ? 'legend.tick' : [...types].join(' or ');
-      expect(formatTickEntry(session, scene)).toBe(expected);
     }
     expect(ticks).toBeGreaterThan(0);
   });

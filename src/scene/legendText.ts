@@ -17,14 +17,8 @@ const OVERRIDABLE_KEYS: readonly LegendKey[] = [
   'ringStep',
 ];
 
-/** Maximum number of abbreviated message names that one legend entry explains. */
-const MAX_INITIALS_PER_ENTRY = 3;
-
-/**
- * The legend entry for routine messages lists up to this many message types. With more types, it
- * uses a generic label.
- */
-const MAX_TICK_TYPES = 3;
+/** An entry lists up to this many meanings. With more, it uses the generic text. */
+const MAX_MEANINGS = 3;
 
 /**
  * Matches the explanation at the end of a legend text, which starts with a parenthesis or a colon.
@@ -37,7 +31,7 @@ const DETAILS = /( \(|: ).*/;
  */
 export function formatLegendEntry(
   key: LegendKey,
-  { legendWords, legendLetters, areClaimsStale }: StageLegendContent,
+  { legendWords, areClaimsStale }: StageLegendContent,
   { leadershipRule, presentation }: Pick<Algorithm, 'leadershipRule' | 'presentation'>,
   translateUi: StageViewOptions['words'],
   translateAlgorithm: StageViewOptions['words'],
@@ -46,26 +40,20 @@ export function formatLegendEntry(
   const shorten = (text: string): string => (length === 'full' ? text : text.replace(DETAILS, ''));
   const label = (id: string): string =>
     Object.hasOwn(presentation.messages, id) ? id : translateAlgorithm(id);
-  const letters = [...(legendLetters[key] ?? [])].slice(0, MAX_INITIALS_PER_ENTRY);
-  if (letters.length > 0) {
-    return letters
-      .map(([letter, id]) => translateUi('legend.letter', { letter, word: label(id) }))
-      .join(', ');
-  }
   const hasOverride = OVERRIDABLE_KEYS.includes(key) && `mark.${key}` in presentation.texts.en;
   const textKeys = legendWords[key] ?? (hasOverride ? `mark.${key}` : '');
   // One symbol can have several meanings, which are stored as space-separated translation keys.
   const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label).map(shorten))];
-  if (key === 'tick' && meanings.length > MAX_TICK_TYPES) return translateUi('legend.tick');
-  if (meanings.length > 0) return meanings.join(translateUi('legend.or'));
+  if (meanings.length > 0 && meanings.length <= MAX_MEANINGS)
+    return meanings.join(translateUi('legend.or'));
   if (key === 'claims' && areClaimsStale === true) return shorten(translateUi('legend.stale'));
   return shorten(translateUi(`legend.${key}`, { context: leadershipRule }));
 }
 
-/** A periodic message can be drawn both as a tick and as a pill. The legend lists its name once. */
+/** A periodic message can be drawn both as a heart and as a pill. The legend lists its name once. */
 export function omitRepeatedMessage<
   Row extends { readonly icon: { readonly of: LegendKey }; readonly text: string },
 >(rows: readonly Row[]): readonly Row[] {
-  const tickNames = rows.find(({ icon }) => icon.of === 'tick')?.text.split(' ') ?? [];
+  const tickNames = rows.find(({ icon }) => icon.of === 'heartbeat')?.text.split(' ') ?? [];
   return rows.filter(({ icon, text }) => icon.of !== 'routine' || !tickNames.includes(text));
 }

@@ -79,10 +79,18 @@ export function getSentMessageAppearance(run: RunView, sent: number): MessageApp
   return found;
 }
 
-/**
- * True if a routine message is drawn as a short stroke. Routine requests are drawn, and their
- * replies are hidden.
- */
-export function isRoutineMessageDrawn(appearance: MessageAppearance): boolean {
-  return appearance.face.shape !== 'answer' && appearance.face.shape !== 'grant';
+/** True if the message was sent on receiving one from its receiver, or is styled as a reply. */
+export function isReply(
+  { trace }: RunView,
+  { sent, to }: InFlightMessage,
+  { face }: MessageAppearance,
+): boolean {
+  if (face.shape === 'answer' || face.shape === 'grant') return true;
+  const cause = trace.messageOf(trace.sent(sent).sentBy);
+  return (
+    cause >= 0 &&
+    trace.sent(cause).from === to &&
+    trace.typeOf(cause) !== trace.typeOf(sent) &&
+    face.color !== 'lead'
+  );
 }

@@ -1,5 +1,5 @@
 /**
- * Chooses a route and a label size (full label, initial or dot) for each in-flight message, so that
+ * Chooses a route and a label size (name, value or dot) for each in-flight message, so that
  * no message hides another. Non-routine messages whose flights overlap in time are laid out
  * together, as a "burst". Only what was known at send time is used, so a label can shrink in flight
  * but never grows.
@@ -17,7 +17,7 @@ import { HELD_MESSAGE_DUE_US, doMessagePillsOverlap } from './messageCollisions'
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions } from './messagePillSizes';
-import { measureMessagePill, formatMessagePillText } from './messagePillSizes';
+import { getPillDetailLevel, measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import { getPillSpacing } from './messageQueueLayout';
 import type { MessageQueueLayout } from './messageQueueLayout';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
@@ -65,7 +65,7 @@ function heldObstacles(
       sentBy: 0,
       look: PLACEHOLDER_APPEARANCE,
     };
-    return [{ member, detail: 'initials', route, before: route, sinceUs: 0, overUs: 1 }];
+    return [{ member, detail: 'compact', route, before: route, sinceUs: 0, overUs: 1 }];
   });
 }
 
@@ -109,7 +109,8 @@ class RouteSolver {
   private tries = 0;
 
   constructor(
-    private readonly detail: MessagePillDetailLevel,
+    /** The labels to try for each message, best first. */
+    private readonly details: readonly MessagePillDetailLevel[],
     private readonly routes: MessageRouteFinder,
     private readonly naming: MessageLabelOptions,
     private readonly waiting: readonly RoutedMessage[],
@@ -146,11 +147,12 @@ class RouteSolver {
     return [...flying, ...this.waiting];
   }
 
-  private getRoutes(member: MessageToLayOut, detail = this.detail): readonly MessageRoute[] {
-    const { face } = member.look;
-    const text = formatMessagePillText(member.look, detail, this.naming);
-    const { w, h } = measureMessagePill(face.shape, text, detail);
-    return this.routes.getRoutes(this.routes.paths.get(member.from, member.to), w, h);
+  private getRoutes({ look, from, to }: MessageToLayOut): readonly MessageRoute[] {
+    return this.details.flatMap((detail) => {
+      const text = formatMessagePillText(look, detail, this.naming);
+      const { w, h } = measureMessagePill(look.face.shape, text, detail);
+      return this.routes.getRoutes(this.routes.paths.get(from, to), w, h);
+    });
   }
 
   /**
@@ -170,8 +172,8 @@ class RouteSolver {
     );
     if (oncoming.length === 0) return { member, choices };
     for (const other of oncoming) this.moveAside(other, member.sentUs);
-    const beside = choices.filter(isOnOwnSide);
-    return { member, choices: [...beside, ...choices.filter((route) => !beside.includes(route))] };
+    const getRank = (route: MessageRoute): number => 2 * route.h + Number(isOnOwnSide(route));
+    return { member, choices: choices.toSorted((a, b) => getRank(b) - getRank(a)) };
   }
 
   /**
@@ -201,9 +203,16 @@ class RouteSolver {
     if (isOnOwnSide(other.route)) return;
     const overUs = Math.max(1, (other.member.dueUs - other.member.sentUs) * YIELD_FRACTION);
     const rest = this.flyingAt(sinceUs).filter(({ member }) => member !== other.member);
+    const isAtStart = other.member.sentUs === sinceUs;
     const moved = this.getRoutes(other.member)
-      .filter(isOnOwnSide)
-      .map((route): RoutedMessage => ({ ...other, route, before: other.route, sinceUs, overUs }))
+      .filter((route) => route.h === other.route.h && isOnOwnSide(route))
+      .map((route): RoutedMessage => ({
+        ...other,
+        route,
+        before: isAtStart ? route : other.route,
+        sinceUs,
+        overUs,
+      }))
       .find((routed) => !rest.some((one) => doMessagePillsOverlap(routed, one)));
     if (moved !== undefined) this.runs.set(other.member.sent, moved);
   }
@@ -222,7 +231,7 @@ class RouteSolver {
     for (const route of next.choices) {
       if (this.tries++ > MAX_ROUTE_ATTEMPTS) return null;
       const { member } = next;
-      const { detail } = this;
+      const detail = getPillDetailLevel(route);
       const routed = { member, detail, route, before: route, sinceUs: member.sentUs, overUs: 1 };
       if (flying.some((other) => doMessagePillsOverlap(routed, other))) continue;
       if (found.some((other) => doMessagePillsOverlap(routed, other))) continue;
@@ -235,7 +244,7 @@ class RouteSolver {
 
 /** True if a message's label stays entirely on its own side of the link's center line. */
 function isOnOwnSide({ path, w, h, shift }: MessageRoute): boolean {
-  return shift >= getHalfExtentAcrossPath(path, w, h) - path.side - 0.5;
+  return shift >= getHalfExtentAcrossPath(path, w, h) - 0.5;
 }
 
 function groupBySendEvent(
@@ -251,39 +260,39 @@ function groupBySendEvent(
 }
 
 /**
- * Lays out in-flight messages incrementally. All messages get full labels until one does not fit.
- * Then all switch to initials, so that labels stay consistent, and any message that still does not
- * fit becomes a dot.
+ * Lays out in-flight messages incrementally. A message keeps its name if there is space for it. Once
+ * the names leave no space for another message, all drop their names, and any message that still
+ * does not fit becomes a dot.
  */
 class BurstPlanner {
   /** Send indexes of the messages laid out so far. */
   readonly sends: number[] = [];
-  private allFitFullLabels: boolean;
+  private hasSpaceForNames: boolean;
   private isFull = false;
 
   constructor(
     maxDetail: MessagePillDetailLevel,
     private readonly words: RouteSolver,
-    private readonly initials: RouteSolver,
+    private readonly compact: RouteSolver,
   ) {
-    this.allFitFullLabels = maxDetail === 'words';
+    this.hasSpaceForNames = maxDetail === 'words';
   }
 
   get burst(): InFlightMessageLayout {
     if (this.isFull) return DOTS_ONLY;
-    if (this.allFitFullLabels) return { detail: 'words', runs: this.words.runs };
-    return { detail: 'initials', runs: this.initials.runs };
+    if (this.hasSpaceForNames) return { detail: 'words', runs: this.words.runs };
+    return { detail: 'compact', runs: this.compact.runs };
   }
 
   /** Adds all messages that one event sent. */
   add(group: readonly MessageToLayOut[]): void {
     for (const { sent } of group) this.sends.push(sent);
-    const { initials, words } = this;
-    this.allFitFullLabels &&= words.add(group);
-    initials.add(group);
+    const { compact, words } = this;
+    this.hasSpaceForNames &&= words.add(group);
+    compact.add(group);
     // If most messages would be dots anyway, draw all of them as dots. The margin keeps the first
     // two messages from deciding for all the others.
-    this.isFull ||= !this.allFitFullLabels && initials.unplacedCount > initials.runs.size + 2;
+    this.isFull ||= !this.hasSpaceForNames && compact.unplacedCount > compact.runs.size + 2;
   }
 }
 
@@ -335,9 +344,9 @@ export function layoutInFlightMessages(
   let plan = same ? last?.plan : undefined;
   // The cached layout is reusable only if its messages are a prefix of the messages to lay out now.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
-    const layout = (detail: MessagePillDetailLevel): RouteSolver =>
-      new RouteSolver(detail, routes, view, waiting);
-    plan = new BurstPlanner(maxDetail, layout('words'), layout('initials'));
+    const layout = (...details: MessagePillDetailLevel[]): RouteSolver =>
+      new RouteSolver(details, routes, view, waiting);
+    plan = new BurstPlanner(maxDetail, layout('words', 'compact'), layout('compact'));
     cache.burst = { key, routes, run, plan };
   }
   for (const group of groupBySendEvent(members.slice(plan.sends.length))) plan.add(group);
@@ -358,8 +367,6 @@ export function interpolateMessageRoute(run: MessageRouteAssignment, us: Micros)
     shift,
     first: ease(run.before.first, run.route.first),
     last: ease(run.before.last, run.route.last),
-    ahead:
-      getDistanceToLeadingEdge(path, w, h, shift) +
-      (run.route.ahead - getDistanceToLeadingEdge(path, w, h, run.route.shift)),
+    ahead: getDistanceToLeadingEdge(path, w, h, shift),
   };
 }

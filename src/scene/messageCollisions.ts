@@ -39,7 +39,7 @@ export interface MessageToLayOut {
  * `route`, starting at `sinceUs` and taking `overUs`.
  */
 export interface MessageRouteAssignment {
-  /** Whether the message shows its full label or only an initial. */
+  /** Whether the message shows its full label or only its value. */
   readonly detail: MessagePillDetailLevel;
   readonly route: MessageRoute;
   readonly before: MessageRoute;

@@ -3,6 +3,7 @@
  * playing forward or backward.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { getMessageAnchor } from './messageRoutes';
 import type { SentMessageRecord } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
@@ -105,8 +106,9 @@ describe('message on a cut link', () => {
         const mark = findMessageMark(scene, sent)!;
         for (const [a, b] of scene.tear!.lines) {
           const side = (p: Point): number => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
-          const tip = { x: mark.lineX, y: mark.lineY };
-          expect(Math.sign(side(tip))).toBe(Math.sign(side(getNode(scene, sent.from))));
+          expect(Math.sign(side(getMessageAnchor(mark)))).toBe(
+            Math.sign(side(getNode(scene, sent.from))),
+          );
         }
       }
     }
@@ -167,7 +169,7 @@ describe('other message drops', () => {
       const scene = buildSceneAt(session, sent.endedUs);
       const drop = findDropMark(scene, sent)!;
       expect(drop.kind).toBe('loss');
-      expect(distanceBetween(drop, mark)).toBeLessThan(60);
+      expect(distanceBetween(drop, getMessageAnchor(mark))).toBeLessThan(60);
       for (const end of [sent.from, sent.to]) {
         const node = getNode(scene, end);
         expect(distanceBetween(drop, node)).toBeGreaterThan(node.radius * 1.2);

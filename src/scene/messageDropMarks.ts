@@ -92,6 +92,7 @@ export function buildMessageDropMarks(
     marks.push({
       sent: index,
       kind,
+      leaves: path.rim,
       ...getPointOnPath(path, share),
       angle: path.angle,
       age: (us - end.endedUs) / durationUs,

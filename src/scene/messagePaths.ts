@@ -1,28 +1,16 @@
-/**
- * Computes the on-screen paths that messages follow between nodes. Each direction of a link has its
- * own lane beside the center line, so opposing messages do not overlap.
- */
+/** Computes the on-screen paths that messages follow between nodes. */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLayout } from './nodeLayout';
 import { getStopBeforePartitionGap } from './partitionGapGeometry';
 import type { Point } from './types';
 
-/** Default distance between a message's path and the center line of its link, in px. */
-const LANE_OFFSET = 13;
-const LANE_OFFSET_COMPACT = 11;
-const LANE_OFFSET_DOTS = 5;
-/**
- * Limits a message path's sideways offset to this fraction of a node's outer radius, so that paths
- * still reach small nodes.
- */
-const MAX_LANE_OFFSET_RATIO = 0.6;
 /**
  * A message path may shift sideways to avoid a nearby node, by at most this fraction of a node's
  * outer radius.
  */
 const MAX_DETOUR_OFFSET_RATIO = 0.92;
 /** Gap between a nearby node's ring and the center of a passing message, in px. */
-const PILL_NODE_CLEARANCE = 11;
+const PILL_NODE_CLEARANCE = 17;
 
 /** Gap to keep between an unlabeled message and a node that it passes, in px. */
 const DOT_NODE_CLEARANCE = 5;
@@ -32,7 +20,9 @@ const MAX_BEND_RATIO = 0.3;
 export interface MessagePath {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The point where the path leaves the edge of the sending node. */
+  /** The point where a message's trail leaves the sender. */
+  readonly rim: Point;
+  /** The point where the path leaves the ring around the sender. */
   readonly start: Point;
   readonly end: Point;
   /** Direction of travel, from the sender's center to the receiver's. */
@@ -42,8 +32,6 @@ export interface MessagePath {
   /** Unit vector that points away from the link's center line. */
   readonly outX: number;
   readonly outY: number;
-  /** Sideways distance of this path from the midline between the link's two directions, in px. */
-  readonly side: number;
   readonly length: number;
   /**
    * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
@@ -54,7 +42,7 @@ export interface MessagePath {
 }
 
 /**
- * Returns the unit vector from a link's center line toward the path for one direction of travel.
+ * Returns the unit vector from a link's center line toward the side for one direction of travel.
  * Rightward messages keep to the right edge and leftward messages to the left, so that their labels
  * lean away from each other.
  */
@@ -65,22 +53,6 @@ export function getMessageLaneNormal(ux: number, uy: number): Point {
   const x = uy * side;
   const y = -ux * side;
   return rightward ? { x, y } : { x: -x, y: -y };
-}
-
-/** Returns the distance between a message's path and the center line of its link, in px. */
-export function getMessageLaneOffset(plan: NodeLayout): number {
-  const preferred =
-    plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
-  return Math.min(preferred, plan.clearance * MAX_LANE_OFFSET_RATIO);
-}
-
-/** Extra radius that a node needs for the ring that shows its votes, in px. */
-const VOTE_RING_MARGIN = 6;
-const VOTE_RING_MARGIN_DOTS = 3;
-
-/** Returns the radius around a node within which no message is drawn. */
-export function getNodeKeepOutRadius(plan: NodeLayout): number {
-  return plan.clearance + (plan.detail === 'dots' ? VOTE_RING_MARGIN_DOTS : VOTE_RING_MARGIN);
 }
 
 /** Lazily computes and caches the message paths for one set of node positions. */
@@ -117,9 +89,8 @@ export class MessagePathCache {
     const ux = dx / whole;
     const uy = dy / whole;
     const out = getMessageLaneNormal(ux, uy);
-    const side = getMessageLaneOffset(plan);
-    const offset = side + this.computeDetour(from, to, { ux, uy, whole }, out, side);
-    const leave = Math.min(Math.sqrt(getNodeKeepOutRadius(plan) ** 2 - offset * offset), whole / 2);
+    const offset = this.computeDetour(from, to, { ux, uy, whole }, out);
+    const leave = Math.min(Math.sqrt(plan.clearance ** 2 - offset * offset), whole / 2);
     const point = (along: number): Point => ({
       x: a.x + ux * along + out.x * offset,
       y: a.y + uy * along + out.y * offset,
@@ -129,6 +100,7 @@ export class MessagePathCache {
     return {
       from,
       to,
+      rim: point(Math.min(leave, plan.nodeRadius * 0.8)),
       start,
       end,
       angle: Math.atan2(dy, dx),
@@ -136,7 +108,6 @@ export class MessagePathCache {
       uy,
       outX: out.x,
       outY: out.y,
-      side,
       length: Math.max(1, whole - 2 * leave),
       bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
       partitionLineAt: getStopBeforePartitionGap(plan.tear, start, end),
@@ -174,49 +145,25 @@ export class MessagePathCache {
    * Returns how far a link's message paths must shift sideways to avoid other nodes. Returns 0 if
    * no shift is needed or none helps.
    */
-  private computeDetour(
-    from: NodeId,
-    to: NodeId,
-    link: LinkVector,
-    out: Point,
-    side: number,
-  ): number {
+  private computeDetour(from: NodeId, to: NodeId, link: LinkVector, out: Point): number {
     const { plan } = this;
     if (plan.detail === 'dots') return 0;
     const a = this.positions.get(from) ?? plan.center;
-    const need = getNodeKeepOutRadius(plan) + PILL_NODE_CLEARANCE;
+    const need = plan.clearance + PILL_NODE_CLEARANCE;
     const near: number[] = [];
     for (const [id, node] of this.positions) {
       if (id === from || id === to) continue;
       const along = (node.x - a.x) * link.ux + (node.y - a.y) * link.uy;
       if (along <= 0 || along >= link.whole) continue;
       const across = (node.x - a.x) * out.x + (node.y - a.y) * out.y;
-      if (Math.abs(across) < need + side) near.push(across);
+      if (Math.abs(across) < need) near.push(across);
     }
-    if (near.length === 0) return 0;
-    const limit = plan.clearance * MAX_DETOUR_OFFSET_RATIO - side;
-    let best = 0;
-    let smallestShift = Infinity;
-    for (const across of near) {
-      for (const past of [need, -need]) {
-        for (const path of [side, -side]) {
-          const move = across + past - path;
-          if (Math.abs(move) > limit || Math.abs(move) >= smallestShift) continue;
-          const isFree = near.every(
-            (other) =>
-              Math.abs(other - move - side) > need - 0.01 &&
-              Math.abs(other - move + side) > need - 0.01,
-          );
-          if (!isFree) continue;
-          smallestShift = Math.abs(move);
-          best = move;
-        }
-      }
-    }
-    const isFree = near.every(
-      (other) => Math.abs(other - side) >= need && Math.abs(other + side) >= need,
-    );
-    return isFree ? 0 : best;
+    const [shift = 0] = near
+      .flatMap((across) => [across + need, across - need])
+      .filter((move) => Math.abs(move) <= plan.clearance * MAX_DETOUR_OFFSET_RATIO)
+      .filter((move) => near.every((other) => Math.abs(other - move) > need - 0.01))
+      .sort((one, other) => Math.abs(one) - Math.abs(other));
+    return shift;
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Computes the text and size of a drawn message, whether it has a full label, an initial or only a
+ * Computes the text and size of a drawn message, whether it has its name, only its value or only a
  * dot.
  */
 import { isNumericNodeId } from '../lib/numericNodeId';
@@ -7,6 +7,7 @@ import type { MessageShape } from '../engine/protocol';
 import { estimateTextWidth } from './fontMetrics';
 import type { MessageAppearance } from './messageAppearance';
 import { formatMessageName } from '../narration/formatMessageName';
+import type { NodeLayout } from './nodeLayout';
 import type { LabelDetailLevel, StageViewOptions } from './types';
 
 export const MESSAGE_PILL_FONT_PX = 14;
@@ -15,23 +16,25 @@ const MAX_PAYLOAD_CHARS = 4;
 
 type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
 
-const PILL_HEIGHT: { readonly [D in PillDetailLevel]: number } = { words: 24, initials: 20 };
+const PILL_HEIGHT: { readonly [D in PillDetailLevel]: number } = { words: 26, compact: 22 };
 
-/**
- * Total horizontal padding for each pill shape, which covers rounded ends, notches and the icon.
- */
-const HORIZONTAL_PADDING: {
-  readonly [D in PillDetailLevel]: { readonly [S in MessageShape]: number };
-} = {
-  words: { request: 18, grant: 34, refusal: 38, answer: 18, announce: 28, routine: 16 },
-  initials: { request: 11, grant: 24, refusal: 28, answer: 12, announce: 18, routine: 10 },
-};
+const HORIZONTAL_PADDING: { readonly [D in PillDetailLevel]: number } = { words: 18, compact: 11 };
+/** The width of the check mark of a grant and the cross of a rejection, with its gap. */
+export const PILL_SIGN_WIDTH = 13;
+/** A name this short, such as OK, fits even in a crowd. */
+const MAX_COMPACT_NAME_CHARS = 4;
 
-/**
- * Length and thickness of the short stroke that represents a routine message, such as a heartbeat,
- * in px.
- */
-export const MESSAGE_TICK_SIZE = { w: 9, h: 4 } as const;
+export const hasPillSign = (shape: MessageShape): boolean =>
+  shape === 'grant' || shape === 'refusal';
+
+/** Returns the diameter of a routine message: a heart, or else a small ring. */
+export function getMessageTickSize(
+  isHeartbeat: boolean,
+  { detail, nodeRadius }: NodeLayout,
+): number {
+  const heart = detail === 'dots' ? 12 : Math.max(18, Math.min(24, Math.round(nodeRadius)));
+  return isHeartbeat ? heart : Math.max(7, heart * 0.4);
+}
 
 /**
  * Returns the size of a message dot in px. Dots are larger in small clusters, where nodes are
@@ -46,6 +49,9 @@ export interface Size {
   readonly h: number;
 }
 
+export const getPillDetailLevel = ({ h }: Size): PillDetailLevel =>
+  h === PILL_HEIGHT.words ? 'words' : 'compact';
+
 /** The view settings that determine how messages are labeled. */
 export type MessageLabelOptions = Pick<StageViewOptions, 'words' | 'plainLabels'>;
 
@@ -56,7 +62,7 @@ export function formatMessagePillText(
 ): string {
   const carried = String(face.carries ?? '');
   const payload = isNumericNodeId(carried) ? carried : carried.slice(0, MAX_PAYLOAD_CHARS);
-  if (detail === 'initials') return payload === '' ? face.initial : payload;
+  if (detail === 'compact') return payload || (type.length <= MAX_COMPACT_NAME_CHARS ? type : '');
   if (labelOptions.plainLabels !== true || face.word === '')
     return formatMessageName({ type, face });
   return `${labelOptions.words(face.word)} ${payload}`.trimEnd();
@@ -68,11 +74,8 @@ export function measureMessagePill(
   detail: PillDetailLevel,
 ): Size {
   const h = PILL_HEIGHT[detail];
-  return {
-    w: Math.max(
-      h,
-      Math.ceil(estimateTextWidth(text, MESSAGE_PILL_FONT_PX)) + HORIZONTAL_PADDING[detail][shape],
-    ),
-    h,
-  };
+  const content =
+    estimateTextWidth(text, MESSAGE_PILL_FONT_PX, true) +
+    (hasPillSign(shape) ? PILL_SIGN_WIDTH : 0);
+  return { w: text === '' ? h : Math.max(h, Math.ceil(content) + HORIZONTAL_PADDING[detail]), h };
 }

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
 import { buildStageScene } from './buildScene';
 import { distanceToBox, getOverlapArea } from './geometry';
-import { getNodeLabelBoxes } from './boundingBoxes';
+import { getNodeLabelBoxes } from './nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene, StageViewOptions } from './types';
 
@@ -60,13 +60,13 @@ describe('waiting messages', () => {
         }
         // The waiting message must be drawn on its path, between the two nodes.
         const long = Math.hypot(mark.meets.x - mark.leaves.x, mark.meets.y - mark.leaves.y);
-        const way = Math.hypot(mark.lineX - mark.leaves.x, mark.lineY - mark.leaves.y);
+        const way = Math.hypot(mark.x - mark.leaves.x, mark.y - mark.leaves.y);
         expect(way).toBeLessThan(long + 12);
       });
     }
   });
 
-  it('leave space between queued pills for the arrow tip', async () => {
+  it('leave space between queued pills', async () => {
     let pairs = 0;
     for (const [scenario, us] of [
       [PAUSED, 440_000],

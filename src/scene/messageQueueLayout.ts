@@ -10,7 +10,7 @@ import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions } from './messagePillSizes';
 import { getMessageDotSize, measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
-import { PILL_ARROW_TIP_LENGTH, createMessageDotRoute, getMessageCenter } from './messageRoutes';
+import { createMessageDotRoute, getMessageCenter } from './messageRoutes';
 import type { Box, LabelDetailLevel } from './types';
 
 export interface WaitingMessage {
@@ -26,7 +26,7 @@ export interface QueuedMessagePosition {
 
 export interface MessageQueueLayout {
   /**
-   * How the waiting messages are labeled: in full, with initials or as dots. Defaults to the most
+   * How the waiting messages are labeled: in full, with their values or as dots. Defaults to the most
    * detailed style allowed when no message is waiting.
    */
   readonly detail: LabelDetailLevel;
@@ -36,8 +36,8 @@ export interface MessageQueueLayout {
 
 /** With more waiting messages than this, all are drawn as dots. */
 const MAX_QUEUED_PILLS = 60;
-/** Gap between two queued messages, in px, not counting the arrow tip of the rear message. */
-const GAP = 2;
+/** Gap between two queued messages, in px. */
+const GAP = 8;
 
 function groupByPath(
   waiting: readonly WaitingMessage[],
@@ -57,7 +57,7 @@ function groupByPath(
 export function getPillSpacing({ path, w, h }: MessageRoute, before: MessageRoute): number {
   const toX = (w + before.w) / 2 / Math.max(1e-6, Math.abs(path.ux));
   const toY = (h + before.h) / 2 / Math.max(1e-6, Math.abs(path.uy));
-  return Math.min(toX, toY) + PILL_ARROW_TIP_LENGTH + GAP;
+  return Math.min(toX, toY) + GAP;
 }
 
 /**
@@ -199,7 +199,7 @@ export function layoutMessageQueues(
 ): MessageQueueLayout {
   const lines = groupByPath(waiting, routes.paths);
   if (limit !== 'dots' && waiting.length <= MAX_QUEUED_PILLS) {
-    const details = limit === 'words' ? (['words', 'initials'] as const) : (['initials'] as const);
+    const details = limit === 'words' ? (['words', 'compact'] as const) : (['compact'] as const);
     for (const detail of details) {
       const places = layoutAsPills(lines, detail, routes, labelOptions);
       if (places !== null) return { detail, places };

@@ -4,10 +4,10 @@
  * messages.
  */
 import { distanceToBox, doBoxesOverlap } from './geometry';
-import { getPathBendAt, getNodeKeepOutRadius } from './messagePaths';
+import { getPathBendAt } from './messagePaths';
 import type { MessagePath, MessagePathCache } from './messagePaths';
 import { areInDifferentPartitions } from './nodeLayout';
-import type { Box, Point } from './types';
+import type { Box, MessageDrawingData, Point } from './types';
 
 /** One possible route for drawing a message as it travels between two nodes. */
 export interface MessageRoute {
@@ -19,12 +19,12 @@ export interface MessageRoute {
   /** Distance along the path at which the message's center starts, in px. */
   readonly first: number;
   readonly last: number;
-  /** Distance from the message's center to the end of its arrow tip, in px. */
+  /** Distance from the message's center to its front edge, in px. */
   readonly ahead: number;
 }
 
-/** Distance that a pill's arrow tip extends beyond its body, in px. */
-export const PILL_ARROW_TIP_LENGTH = 10;
+/** The space between a pill and its receiver, for the arrowhead, in px. */
+export const ARROWHEAD_LENGTH = 10;
 /** Distance between the points at which a route is checked for obstacles, in px. */
 const SAMPLE_STEP = 5;
 /**
@@ -47,6 +47,10 @@ const ROUTE_TRIMS = [
 ] as const;
 /** A shortened route must keep at least this fraction of its length. */
 const MIN_TRIMMED_FRACTION = 0.5;
+
+/** On an edge that is too short for it, a pill up to this wide moves beside the edge's middle. */
+const MAX_WIDTH_BESIDE_EDGE = 48;
+const SHIFTS_BESIDE_EDGE = [0, 15, -15, 28, -28, 38, -38];
 
 /** Returns half the extent of an axis-aligned box perpendicular to a path, in px. */
 export function getHalfExtentAcrossPath(path: MessagePath, w: number, h: number): number {
@@ -84,6 +88,18 @@ export function getMessageCenter(
 }
 
 /**
+ * Returns where a message's line passes through it. For a wide pill beside its link, this is the
+ * nearer end, so that the line bends little.
+ */
+export function getMessageAnchor({ x, y, w, h, leaves, angle }: MessageDrawingData): Point {
+  const reach = (w - h) / 2;
+  if (reach <= 0) return { x, y };
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const toLine = ((y - leaves.y) * cos - (x - leaves.x) * sin) * sin;
+  return { x: x + Math.max(-reach, Math.min(reach, toLine)), y };
+}
+
+/**
  * Converts a message's progress (0 to 1) to px along its route. If `isCut` is set, the message
  * stops short of the break in the link.
  */
@@ -99,15 +115,19 @@ export function getDistanceAlongRoute(route: MessageRoute, share: number, isCut:
 
 /**
  * Creates the route for an unlabeled message, which runs directly from the sender's edge to the
- * receiver's.
+ * receiver's. By default it keeps to one side, so that oncoming messages can pass.
  */
-export function createMessageDotRoute(path: MessagePath, size: number): MessageRoute {
+export function createMessageDotRoute(
+  path: MessagePath,
+  size: number,
+  shift = size / 2,
+): MessageRoute {
   const margin = Math.min(size / 2, path.length / 2);
   return {
     path,
     w: size,
     h: size,
-    shift: 0,
+    shift,
     first: margin,
     last: path.length - margin,
     ahead: margin,
@@ -146,7 +166,7 @@ export class MessageRouteFinder {
     private readonly obstacles: readonly Box[],
   ) {
     this.nodes = [...paths.positions.values()];
-    this.rim = getNodeKeepOutRadius(paths.plan);
+    this.rim = paths.plan.clearance + 2;
   }
 
   /**
@@ -169,8 +189,8 @@ export class MessageRouteFinder {
    * the link's center line, then positions shifted toward it.
    */
   private find(path: MessagePath, w: number, h: number): readonly MessageRoute[] {
-    const lean = Math.max(0, getHalfExtentAcrossPath(path, w, h) - path.side);
-    const shifts = lean < 2 ? [lean] : [0, lean, lean / 2, -lean / 2, -lean];
+    const lean = getHalfExtentAcrossPath(path, w, h);
+    const shifts = [0, lean, lean / 2, -lean / 2, -lean];
     const fullRoutes = shifts
       .map((shift) => this.fit(path, w, h, shift))
       .filter((route) => route !== null);
@@ -179,30 +199,44 @@ export class MessageRouteFinder {
       ...ROUTE_TRIMS.flatMap(([startTrim, endTrim]) =>
         fullRoutes.flatMap(createRouteTrimmer(startTrim, endTrim)),
       ),
+      ...this.fitBesideEdge(path, w, h),
     ];
     const { plan } = this.paths;
     if (plan.tear === null || !areInDifferentPartitions(plan, path.from, path.to))
       return candidates;
     // If the link is cut, the message must have room to stop on the sender's side of the cut.
     const stop = path.partitionLineAt * path.length;
-    return candidates.filter(({ first, ahead }) => first + ahead - PILL_ARROW_TIP_LENGTH <= stop);
+    return candidates.filter(({ first, ahead }) => first + ahead <= stop);
+  }
+
+  private fitBesideEdge(path: MessagePath, w: number, h: number): readonly MessageRoute[] {
+    if (w > MAX_WIDTH_BESIDE_EDGE || path.length > 2 * w) return [];
+    const first = (path.length - MIN_TRAVEL_DISTANCE) / 2;
+    const last = first + MIN_TRAVEL_DISTANCE;
+    return SHIFTS_BESIDE_EDGE.map((shift) => ({
+      path,
+      w,
+      h,
+      shift,
+      first,
+      last,
+      ahead: w / 2,
+    })).filter((route) => this.isClear(route, this.paths.plan.nodeRadius));
   }
 
   private fit(path: MessagePath, w: number, h: number, shift: number): MessageRoute | null {
-    const { positions, plan } = this.paths;
+    const { positions } = this.paths;
     const a = positions.get(path.from);
     const b = positions.get(path.to);
     if (a === undefined || b === undefined) return null;
     const edge = getDistanceToLeadingEdge(path, w, h, shift);
     const first = this.findStartOffset(path, w, h, shift, a);
-    // A message's arrow tip may overlap the ring around the receiver, but not the receiver itself.
-    const slack = (getNodeKeepOutRadius(plan) - plan.nodeRadius) * 0.6;
     const last = Math.min(
       this.findEndOffset(path, w, h, shift, b),
-      path.length + slack - edge - PILL_ARROW_TIP_LENGTH,
+      path.length - edge - ARROWHEAD_LENGTH,
     );
     if (last - first < MIN_TRAVEL_DISTANCE) return null;
-    const route = { path, w, h, shift, first, last, ahead: edge + PILL_ARROW_TIP_LENGTH };
+    const route = { path, w, h, shift, first, last, ahead: edge };
     return this.isClear(route) ? route : null;
   }
 
@@ -244,11 +278,8 @@ export class MessageRouteFinder {
   }
 
   /** True if the box overlaps no node or label anywhere along the route. */
-  private isClear(route: MessageRoute): boolean {
+  private isClear(route: MessageRoute, clearance = this.paths.plan.clearance): boolean {
     const { path, w, h, first, last } = route;
-    // A message may pass close to other nodes. The extra space for a vote ring is required only at
-    // the sender and the receiver.
-    const { clearance } = this.paths.plan;
     const steps = Math.max(1, Math.ceil((last - first) / SAMPLE_STEP));
     for (let step = 0; step <= steps; step++) {
       const at = getMessageCenter(

@@ -1,6 +1,6 @@
 /**
- * Builds the drawing data for network links. Idle links are drawn faintly in small clusters, cut
- * links have a gap, and one-way links show their working direction.
+ * Builds the drawing data for network links. The working links of a small mesh are listed too, so that
+ * the pointer can find them.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import { hasEdge } from '../lib/graphSearch';
@@ -22,6 +22,8 @@ const MAX_CUT_LINKS = 80;
 export interface NetworkLinkMarkOptions {
   /** True for node pairs that normally communicate. */
   readonly idle: (a: NodeId, b: NodeId) => boolean;
+  /** True if the links between such pairs are the edges of a ring. */
+  readonly isRing: boolean;
   /** True for node pairs that never communicate. */
   readonly strangers: (a: NodeId, b: NodeId) => boolean;
   readonly networkRules: NetworkSettingsState;
@@ -33,7 +35,7 @@ export function buildNetworkLinkMarks(
   world: WorldView,
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  { idle, strangers, networkRules, picked }: NetworkLinkMarkOptions,
+  { idle, isRing, strangers, networkRules, picked }: NetworkLinkMarkOptions,
 ): readonly NetworkLinkMark[] {
   const ids = world.ids;
   const marks: NetworkLinkMark[] = [];
@@ -49,12 +51,13 @@ export function buildNetworkLinkMarks(
       const isBackwardUp = world.linked(b, a);
       const isUp = isForwardUp && isBackwardUp;
       const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
-      if (isUp && !isPicked && !plan.graph && (plan.detail !== 'words' || !idle(a, b))) continue;
+      const isEdge = plan.graph !== undefined || (isRing && idle(a, b));
+      if (isUp && !isPicked && !isEdge && (plan.detail !== 'words' || !idle(a, b))) continue;
       const apart = areInDifferentPartitions(plan, a, b);
       // Skip links between nodes that never communicate, if the drawing already shows that they are
       // partitioned or isolated.
       if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
-      if (!isUp && !plan.graph && plan.detail !== 'words' && (apart || ++cutCount > MAX_CUT_LINKS))
+      if (!isUp && !isEdge && plan.detail !== 'words' && (apart || ++cutCount > MAX_CUT_LINKS))
         continue;
       const state = isUp ? 'whole' : isForwardUp === isBackwardUp ? 'cut' : 'oneWay';
       // A one-way link starts at the node that can still send.
@@ -62,7 +65,7 @@ export function buildNetworkLinkMarks(
       const [from, to] = trimSegment(
         positions.get(first) ?? plan.center,
         positions.get(second) ?? plan.center,
-        plan.graph ? plan.nodeRadius : plan.clearance,
+        isEdge ? plan.nodeRadius : plan.clearance,
       );
       marks.push({
         a: first,
@@ -70,9 +73,10 @@ export function buildNetworkLinkMarks(
         from,
         to,
         state,
+        isEdge,
         partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.tear, from, to),
         partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.tear, from, to),
-        crossesPartition: apart && plan.tear !== null,
+        crossesPartition: apart && !isEdge && (isRing || plan.tear !== null),
         altered: hasModifiedLinkSettings(networkRules, a, b),
         picked: isPicked,
       });

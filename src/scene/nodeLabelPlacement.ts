@@ -5,7 +5,7 @@
 import type { NodeId } from '../engine/protocol';
 import type { NodeLabelFormat, NodeLabelSize } from './labelSizes';
 import { SMALL_NODE_LABEL_SIZE } from './labelSizes';
-import { SMALL_NODE_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
+import { MIN_FONT_PX, estimateTextWidth } from './fontMetrics';
 import {
   TAU,
   distanceToBox,
@@ -15,6 +15,7 @@ import {
   doesSegmentIntersectBox,
 } from './geometry';
 import type { NodeLayout } from './nodeLayout';
+import { CROWN_REACH, getNodeIdFontPx } from './nodeSizes';
 import type { Box, NodeLabelMark, Point } from './types';
 
 /** A label's position relative to its node, so that the label follows when the node moves. */
@@ -35,15 +36,15 @@ interface Candidate extends NodeLabelPlacement {
 
 const DIAGONAL = Math.SQRT1_2;
 /** Gap between a node's ring (or selection halo) and its label, in px. */
-const LABEL_GAP = 7;
+const LABEL_GAP = 5;
 /** Gap between a node's ring and a small label, in px. Large clusters have no space for more. */
-const SMALL_GAP = 4;
+const SMALL_GAP = 2;
 /** Minimum distance between a label and the center line of a partition gap, in px. */
 const PARTITION_MARGIN = 12;
 const RIM_SAMPLES = 180;
 const RIM_COST = 3;
-/** Fraction of a label's reserved width that its text usually fills. */
-const TYPICAL_TEXT_WIDTH_RATIO = 0.84;
+/** The widths to try for a small label: for a value with its name, and for the value alone. */
+const SMALL_LABEL_WIDTHS = [54, 20];
 /**
  * Penalty for a label that is closer to another node than to its own, and so appears to belong to
  * that node.
@@ -52,12 +53,13 @@ const WRONG_NODE_COST = 500;
 /** Outer radius of a node's timer arc, relative to the node's radius. */
 const RING_RADIUS_FACTOR = 1.25;
 
-/** Lists possible label positions around a node, `gap` px from its center. */
+/** Lists possible label positions around a node, `gap` px from its center and `top` px above it. */
 function getCandidatePlacements(
   form: NodeLabelFormat,
   w: number,
   h: number,
   gap: number,
+  top: number,
 ): readonly Candidate[] {
   const nearX = gap * 0.86;
   const nearY = gap * 0.52;
@@ -78,13 +80,13 @@ function getCandidatePlacements(
     { dx: -w - nearX, dy: -h - nearY, ux: -DIAGONAL, uy: -DIAGONAL, align: 'end' },
     { dx: nearX, dy: nearY, ux: DIAGONAL, uy: DIAGONAL, align: 'start' },
     { dx: -w - nearX, dy: nearY, ux: -DIAGONAL, uy: DIAGONAL, align: 'end' },
-    { dx: -w / 2, dy: -h - gap, ux: 0, uy: -1, align: 'middle' },
+    { dx: -w / 2, dy: -h - top, ux: 0, uy: -1, align: 'middle' },
     { dx: -w / 2, dy: gap, ux: 0, uy: 1, align: 'middle' },
-    { dx: -w * 0.2, dy: -h - gap, ux: 0.4, uy: -0.9, align: 'start' },
-    { dx: -w * 0.8, dy: -h - gap, ux: -0.4, uy: -0.9, align: 'end' },
+    { dx: -w * 0.2, dy: -h - top, ux: 0.4, uy: -0.9, align: 'start' },
+    { dx: -w * 0.8, dy: -h - top, ux: -0.4, uy: -0.9, align: 'end' },
     { dx: -w * 0.2, dy: gap, ux: 0.4, uy: 0.9, align: 'start' },
     { dx: -w * 0.8, dy: gap, ux: -0.4, uy: 0.9, align: 'end' },
-    ...(form === 'line' ? getOffCenterPlacements(w, h, gap) : []),
+    ...(form === 'line' ? getOffCenterPlacements(w, h, gap, top) : []),
   ].map((place) => ({ ...place, form, w, h }) as Candidate);
 }
 
@@ -96,8 +98,9 @@ function getOffCenterPlacements(
   w: number,
   h: number,
   gap: number,
+  top: number,
 ): readonly Omit<Candidate, keyof NodeLabelSize>[] {
-  return ([-h - gap, gap] as const).flatMap((dy) => [
+  return ([-h - top, gap] as const).flatMap((dy) => [
     { dx: -w * 0.36, dy, ux: 0.2, uy: Math.sign(dy) * 0.95, align: 'start' as const },
     { dx: -w * 0.64, dy, ux: -0.2, uy: Math.sign(dy) * 0.95, align: 'end' as const },
   ]);
@@ -156,14 +159,11 @@ function computePlacementCost(
   const box = getLabelBox(node, place);
   let sum = isBoxWithinBounds(box, context.width, context.height) ? 0 : 5000;
   const own = distanceToBox(node, box);
-  // Only a one-line label can end up closer to another node than to its own, so only this format is
-  // checked. Smaller labels stay near their nodes anyway.
-  const mayStray = place.form === 'line';
   for (const at of context.plan.positions.values()) {
     const apart = distanceToBox(at, box);
     const margin = apart - context.plan.clearance;
     if (margin < 0) sum += 2000 - margin * 20;
-    if (mayStray && at !== node && apart <= own) sum += WRONG_NODE_COST;
+    if (at !== node && apart <= own) sum += WRONG_NODE_COST;
   }
   for (const [other, taken] of placed) {
     if (other !== id) sum += Math.min(3000, getOverlapArea(taken, box) * 4);
@@ -182,15 +182,13 @@ function computePlacementCost(
     if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
   for (const point of context.rim) if (containsPoint(box, point)) sum += RIM_COST;
   if (context.plan.detail === 'dots' && isInMessageArea(context.plan, box)) sum += 400;
-  // The name is at the top of its box, so above a node it could be taken for a neighbor's.
-  if (context.plan.graph && place.h > 30 && place.uy < -0.5) sum += 30;
   const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
   return sum + 24 * (1 - (place.ux * out.x + place.uy * out.y));
 }
 
 /**
- * Returns the endpoints of every network link. Returns an empty list for a large cluster, where
- * idle links are not drawn.
+ * Returns the lines on which messages travel. Returns an empty list for a large mesh, where they
+ * are everywhere.
  */
 function getVisibleLinks(plan: NodeLayout): readonly (readonly [Point, Point])[] {
   const getPoint = (id: NodeId): Point => plan.positions.get(id) as Point;
@@ -201,20 +199,29 @@ function getVisibleLinks(plan: NodeLayout): readonly (readonly [Point, Point])[]
 }
 
 /** Places a small label outward from its node, or `turn` radians from that direction. */
-function placeSmallLabel(plan: NodeLayout, id: NodeId, turn = 0): NodeLabelPlacement {
-  const w = Math.ceil(estimateTextWidth(id, SMALL_NODE_NAME_FONT_PX)) + 2;
+function placeSmallLabel(
+  plan: NodeLayout,
+  id: NodeId,
+  width: number,
+  turn = 0,
+): NodeLabelPlacement {
+  const showsId = getNodeIdFontPx(id, plan.nodeRadius) === 0;
+  const w = showsId ? Math.ceil(estimateTextWidth(id, MIN_FONT_PX, true)) + 2 : width;
   const { h } = SMALL_NODE_LABEL_SIZE;
   const { x, y } = plan.outward.get(id) ?? { x: 0, y: 1 };
   const [cos, sin] = [Math.cos(turn), Math.sin(turn)];
   const out = { x: x * cos - y * sin, y: x * sin + y * cos };
-  const away = plan.clearance + SMALL_GAP + (Math.abs(out.x) * w + Math.abs(out.y) * (h - 4)) / 2;
+  const away = plan.clearance + SMALL_GAP;
+  // The side or corner of the box that faces the node touches this distance.
+  const getOffset = (part: number, size: number): number =>
+    part * away - (size / 2) * (1 - Math.max(-1, Math.min(1, 2 * part)));
   return {
     form: 'small',
-    dx: out.x * away - w / 2,
-    dy: out.y * away - h / 2,
+    dx: getOffset(out.x, w),
+    dy: getOffset(out.y, h),
     w,
     h,
-    align: 'middle',
+    align: out.x > 0.3 ? 'start' : out.x < -0.3 ? 'end' : 'middle',
   };
 }
 
@@ -222,7 +229,8 @@ function getSmallLabelBoxes(plan: NodeLayout, ids: readonly NodeId[]): ReadonlyM
   const boxes = new Map<NodeId, Box>();
   for (const id of ids) {
     const node = plan.positions.get(id);
-    if (node !== undefined) boxes.set(id, getLabelBox(node, placeSmallLabel(plan, id)));
+    if (node !== undefined)
+      boxes.set(id, getLabelBox(node, placeSmallLabel(plan, id, SMALL_NODE_LABEL_SIZE.w)));
   }
   return boxes;
 }
@@ -234,7 +242,8 @@ function findBestPlacement(
   context: PlacementContext,
 ): Candidate | null {
   let best: Candidate | null = null;
-  let minCost = Infinity;
+  // In a large cluster, a small label is better than one in the wrong place.
+  let minCost = context.plan.detail === 'dots' ? WRONG_NODE_COST : Infinity;
   for (const choice of choices) {
     const sum = computePlacementCost(id, choice, boxes, context);
     if (sum < minCost) {
@@ -245,32 +254,34 @@ function findBestPlacement(
   return best;
 }
 
-/** In a graph, no order reveals a node's name, so a blocked label tries these other angles. */
-const GRAPH_LABEL_TURNS = [0, 0.5, -0.5, 1, -1, 1.6, -1.6, 2.3, -2.3, 3];
+/** Off the circle, a blocked label tries these other angles. */
+const LABEL_TURNS = [0, 0.5, -0.5, 1, -1, 1.6, -1.6, 2.3, -2.3, 3];
 
-/** Adds a small name label beside each node, unless the label would overlap something. */
-function addSmallLabels(
+/** Places a small label of one width beside each node, unless the label would overlap something. */
+function placeSmallLabels(
   ids: readonly NodeId[],
-  context: PlacementContext,
-  places: Map<NodeId, NodeLabelPlacement>,
-  boxes: Map<NodeId, Box>,
-): void {
-  const reach = context.plan.nodeRadius * RING_RADIUS_FACTOR + 1;
-  const { plan, width, height } = context;
-  for (const turn of plan.graph ? GRAPH_LABEL_TURNS : [0]) {
+  { plan, width, height }: PlacementContext,
+  taken: Box[],
+  labelWidth: number,
+): ReadonlyMap<NodeId, NodeLabelPlacement> {
+  const reach = plan.nodeRadius * RING_RADIUS_FACTOR + 1;
+  const hasHiddenIds = ids.some((id) => getNodeIdFontPx(id, plan.nodeRadius) === 0);
+  const places = new Map<NodeId, NodeLabelPlacement>();
+  for (const turn of plan.table.radius === 0 ? LABEL_TURNS : hasHiddenIds ? [0, Math.PI] : [0]) {
     for (const id of ids) {
       const node = plan.positions.get(id);
       if (places.has(id) || node === undefined) continue;
-      const place = placeSmallLabel(plan, id, turn);
+      const place = placeSmallLabel(plan, id, labelWidth, turn);
       const box = getLabelBox(node, place);
+      const own = hasHiddenIds ? reach : Math.max(reach, distanceToBox(node, box));
       let free = isBoxWithinBounds(box, width, height);
-      for (const at of plan.positions.values()) free &&= distanceToBox(at, box) >= reach;
-      for (const taken of boxes.values()) free &&= getOverlapArea(taken, box) === 0;
-      if (!free) continue;
+      for (const at of plan.positions.values()) free &&= distanceToBox(at, box) >= own;
+      if (!free || taken.some((other) => getOverlapArea(other, box) > 0)) continue;
       places.set(id, place);
-      boxes.set(id, box);
+      taken.push(box);
     }
   }
+  return places;
 }
 
 /**
@@ -295,18 +306,16 @@ export function placeNodeLabels(
   };
   const places = new Map<NodeId, NodeLabelPlacement>();
   const boxes = new Map<NodeId, Box>();
-  if (form === 'small') {
-    addSmallLabels([...named, ...small], context, places, boxes);
-    return places;
-  }
-  const near = getCandidatePlacements(form, w, h, plan.clearance + LABEL_GAP);
-  const beyond = plan.clearance + LABEL_GAP + SMALL_NODE_LABEL_SIZE.h;
-  const choices =
-    plan.detail === 'dots' && !plan.graph
-      ? [...near, ...getCandidatePlacements(form, w, h, beyond)]
-      : near;
+  const gap = plan.clearance + LABEL_GAP;
+  const choices = getCandidatePlacements(
+    form,
+    w,
+    h,
+    gap,
+    Math.max(gap, plan.nodeRadius * CROWN_REACH),
+  );
   for (let round = 0; round < 2; round++) {
-    for (const id of named) {
+    for (const id of form === 'small' ? [] : named) {
       const node = plan.positions.get(id);
       const best = node === undefined ? null : findBestPlacement(id, choices, boxes, context);
       if (node === undefined || best === null) continue;
@@ -314,17 +323,15 @@ export function placeNodeLabels(
       boxes.set(id, getLabelBox(node, best));
     }
   }
-  addSmallLabels(small, context, places, boxes);
-  return places;
-}
-
-/** Returns the part of a label's reserved box that text usually fills. */
-function getTypicalTextBox(box: Box, { align, form }: NodeLabelPlacement): Box {
-  if (form === 'name' || form === 'small') return box;
-  const w = box.w * TYPICAL_TEXT_WIDTH_RATIO;
-  const free = box.w - w;
-  const x = box.x + (align === 'start' ? 0 : align === 'end' ? free : free / 2);
-  return { ...box, x, w };
+  const rest = SMALL_LABEL_WIDTHS.map((one) =>
+    placeSmallLabels(
+      [...named, ...small].filter((id) => !places.has(id)),
+      context,
+      [...boxes.values()],
+      one,
+    ),
+  ).reduce((best, one) => (one.size > best.size ? one : best));
+  return new Map([...places, ...rest]);
 }
 
 /**
@@ -345,11 +352,11 @@ export function countNodeLabelConflicts(
     const place = places.get(id);
     const node = plan.positions.get(id);
     if (place === undefined || node === undefined) {
-      conflicts++;
+      // In a large cluster, an ID inside the node matters more than a label.
+      if (plan.detail !== 'dots' || getNodeIdFontPx(id, plan.nodeRadius) === 0) conflicts++;
       continue;
     }
-    const fullBox = getLabelBox(node, place);
-    const box = getTypicalTextBox(fullBox, place);
+    const box = getLabelBox(node, place);
     if (!isBoxWithinBounds(box, width, height)) conflicts++;
     if (isInMessageArea(plan, box)) conflicts++;
     for (const at of plan.positions.values()) if (distanceToBox(at, box) < reach) conflicts++;

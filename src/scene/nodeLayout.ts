@@ -13,16 +13,12 @@ import {
   NARROW_STAGE_WIDTH_PX,
   getLabelDetailLevelForNodeCount,
 } from './labelSizes';
-import { TAU, getPointOnEllipse } from './geometry';
+import { getPointOnEllipse } from './geometry';
 import {
   getUnpartitionedNodeAngle,
-  getNodeRadiusWithRing,
   fitNodeCircleInBox,
-  getCircleNodeSpacing,
-  arePartitionGroupsContiguous,
   buildPartitionGapMark,
   computePartitionedNodeAngles,
-  getCircleAspectRatio,
 } from './circleLayout';
 import type { CircleLayout } from './circleLayout';
 import {
@@ -33,7 +29,7 @@ import {
   layoutCurvedNodeRow,
 } from './rowLayout';
 import type { RowLayout } from './rowLayout';
-import { distributePointsOnEllipse } from './connectionLines';
+import { getNodeRadiusWithRing } from './nodeSizes';
 import type {
   Box,
   LabelDetailLevel,
@@ -43,14 +39,10 @@ import type {
   PartitionGapMark,
 } from './types';
 
-/**
- * If the circle of nodes has a smaller radius than this, full message labels do not fit inside it.
- */
-export const MIN_RADIUS_FOR_MESSAGE_LABELS_PX = 160;
 /** Clusters with at least this many nodes may be laid out as a grid. */
 const MIN_NODES_FOR_GRID = 16;
-/** Neighbors closer than this (px) on the circle are hard to distinguish and to click. */
-const MIN_CIRCLE_SPACING = 25;
+/** Neighbors closer than this (px) on the circle are too small for their IDs. */
+const MIN_CIRCLE_SPACING = 33.5;
 /**
  * Fraction of the stage width taken by a side column of workload nodes, such as customers or the
  * bank.
@@ -100,6 +92,7 @@ export interface NodeLayoutTopology {
   readonly layout: Presentation['layout'];
   /** Absent in a full mesh. */
   readonly graph?: Topology | undefined;
+  /** Absent if the nodes go on a circle, as they do in every ring. */
   readonly layOut?: GraphLayoutFunction | undefined;
 }
 
@@ -116,11 +109,6 @@ export interface NodeLayout {
   /** Radius reserved for a node, including the timer ring around it. */
   readonly clearance: number;
   readonly narrow: boolean;
-  /**
-   * True if the stage is too small for full message labels, which would hide node names even in a
-   * small cluster.
-   */
-  readonly crowded: boolean;
   readonly label: NodeLabelSize;
   readonly table: ClusterCircleMark;
   readonly positions: ReadonlyMap<NodeId, Point>;
@@ -134,8 +122,8 @@ export interface NodeLayout {
   readonly groups: number;
   readonly tear: PartitionGapMark | null;
   /**
-   * True if a network partition is shown with background colors, instead of by moving the nodes
-   * apart.
+   * True if background colors show the sides of a network partition, because not all of their nodes
+   * are on a torn disc.
    */
   readonly tinted: boolean;
   /** Absent in a full mesh. */
@@ -223,20 +211,14 @@ function computeRegions(topology: NodeLayoutTopology, width: number, height: num
   return { main: below, service, callers, resource, aside };
 }
 
-interface CircularLayout {
-  readonly circle: CircleLayout;
+interface CircularLayout extends CircleLayout {
   readonly center: Point;
-  /** Width-to-height ratio of the circle. */
-  readonly wide: number;
-  /**
-   * The node positions on an ellipse, used when a large ring must fit a short drawing area.
-   * Otherwise null.
-   */
-  readonly oval: ReturnType<typeof distributePointsOnEllipse> | null;
 }
 
-/** Maximum node radius on an ellipse, as a fraction of the spacing between nodes. */
-const ELLIPSE_NODE_RADIUS_RATIO = 0.4;
+/** True if the network is drawn as edges between the nodes, and not as a sheet of paper. */
+export function hasEdges({ layout, graph }: NodeLayoutTopology): boolean {
+  return layout === 'ring' || graph !== undefined;
+}
 
 /**
  * Returns the circle on which the cluster's nodes are placed, or null if the nodes are laid out in
@@ -250,29 +232,13 @@ function computeCircularLayout(
   beside: boolean,
   present: boolean,
 ): CircularLayout | null {
-  if (topology.layout === 'tiers' || topology.graph) return null;
+  if (topology.layout === 'tiers' || topology.layOut) return null;
   const count = topology.main.length;
-  const circle = fitNodeCircleInBox(box, count, detail, beside, label);
-  const center = { x: box.x + box.w / 2, y: box.y + box.h / 2 };
-  const close =
-    count >= MIN_NODES_FOR_GRID && getCircleNodeSpacing(circle, count) < MIN_CIRCLE_SPACING;
-  if (!close) {
-    // The circle may be stretched into an ellipse to make space for labels. This applies with seven
-    // or more nodes, and in presentation mode.
-    const canStretch =
-      topology.layout === 'circle' && detail === 'words' && box.w >= NARROW_STAGE_WIDTH_PX;
-    const wide =
-      canStretch && (present || count >= MIN_NODES_FOR_COMPACT_LAYOUT)
-        ? getCircleAspectRatio(circle, box, beside, label)
-        : 1;
-    return { circle, center, wide, oval: null };
-  }
-  if (topology.layout === 'circle') return null;
-  const aside = box.h / 2 - circle.radius;
-  const rx = Math.max(circle.radius, box.w / 2 - aside);
-  const oval = distributePointsOnEllipse(center, rx, circle.radius, count);
-  const nodeRadius = Math.min(circle.nodeRadius, oval.pitch * ELLIPSE_NODE_RADIUS_RATIO);
-  return { circle: { radius: circle.radius, nodeRadius }, center, wide: 1, oval };
+  const canStretch = present || count >= MIN_NODES_FOR_COMPACT_LAYOUT;
+  const circle = fitNodeCircleInBox(box, count, detail, beside, label, canStretch);
+  const isCrowded = count >= MIN_NODES_FOR_GRID && circle.spacing < MIN_CIRCLE_SPACING;
+  if (isCrowded && !hasEdges(topology)) return null;
+  return { ...circle, center: { x: box.x + box.w / 2, y: box.y + box.h / 2 } };
 }
 
 /** Lays out the nodes that go in rows, columns or a grid instead of on the circle. */
@@ -320,32 +286,24 @@ interface PositionMaps {
 
 function placeOnCircle(
   topology: NodeLayoutTopology,
-  { circle, center, wide, oval }: CircularLayout,
+  { radius, center, wide }: CircularLayout,
   angles: readonly number[] | null,
   { positions, outward }: PositionMaps,
 ): void {
   const count = topology.main.length;
   topology.main.forEach((id, index) => {
-    const onOval = oval?.points[index];
-    if (onOval !== undefined) {
-      positions.set(id, onOval.at);
-      outward.set(id, onOval.out);
-      return;
-    }
     const angle = angles?.[index] ?? getUnpartitionedNodeAngle(index, count);
-    const alone = count === 1;
-    positions.set(id, alone ? center : getPointOnEllipse(center, circle.radius, angle, wide));
-    outward.set(
-      id,
-      alone ? { x: 1, y: 0 } : { x: Math.cos(angle % TAU), y: Math.sin(angle % TAU) },
-    );
+    const at = count === 1 ? center : getPointOnEllipse(center, radius, angle, wide);
+    const normal = Math.atan2((at.y - center.y) * wide * wide, at.x - center.x);
+    positions.set(id, at);
+    outward.set(id, { x: Math.cos(normal), y: Math.sin(normal) });
   });
 }
 
 /**
  * Computes all node positions for a given label size. A network partition normally moves its sides
- * apart. The sides are colored instead if the nodes are in rows, a node was placed manually, or
- * moving would reorder a ring.
+ * apart. The sides are colored instead if the nodes are in rows or in a ring, or if a node was placed
+ * manually.
  */
 export function computeNodeLayout(
   topology: NodeLayoutTopology,
@@ -366,7 +324,7 @@ export function computeNodeLayout(
   );
   const rows = computeRowLayouts(topology, regions, round, detail, label);
   const sizes = rows.map((one) => one.nodeRadius);
-  const nodeRadius = Math.min(round?.circle.nodeRadius ?? Infinity, ...sizes);
+  const nodeRadius = Math.min(round?.nodeRadius ?? Infinity, ...sizes);
 
   const indexOf = new Map(topology.main.map((id, index) => [id, index]));
   const groupOf = new Map<NodeId, number>();
@@ -375,12 +333,11 @@ export function computeNodeLayout(
   const hasManualPositions = topology.ids.some(
     (id) => getOwnProperty(stage.positions, id) !== undefined,
   );
-  const indexed = sides.map((members) => members.map((id) => indexOf.get(id) ?? 0));
-  const keepsOrder =
-    topology.layout === 'ring' ? arePartitionGroupsContiguous(indexed, topology.main.length) : true;
-  const canMoveApart =
-    topology.layout !== 'tiers' && round !== null && rows.length === 0 && !hasManualPositions;
-  const showsGap = sides.length > 1 && between.length === 0 && canMoveApart && keepsOrder;
+  const indexed = sides
+    .map((members) => members.flatMap((id) => indexOf.get(id) ?? []))
+    .filter((members) => members.length > 0);
+  const canMoveApart = !hasEdges(topology) && round !== null && !hasManualPositions;
+  const showsGap = indexed.length > 1 && !between.some((id) => indexOf.has(id)) && canMoveApart;
   const partitioned = showsGap ? computePartitionedNodeAngles(indexed, topology.main.length) : null;
 
   const positions = new Map<NodeId, Point>(topology.ids.map((id) => [id, { x: 0, y: 0 }]));
@@ -402,7 +359,7 @@ export function computeNodeLayout(
 
   const center = round?.center ?? { x: width / 2, y: stage.height / 2 };
   const wide = round?.wide ?? 1;
-  const radius = round?.circle.radius ?? Math.min(width, stage.height) / 2;
+  const radius = round?.radius ?? Math.min(width, stage.height) / 2;
   return {
     detail,
     center,
@@ -410,9 +367,8 @@ export function computeNodeLayout(
     nodeRadius,
     clearance: getNodeRadiusWithRing(nodeRadius),
     narrow: !beside,
-    crowded: width < NARROW_STAGE_WIDTH_PX || radius < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
     label,
-    table: { ...center, radius: round === null || round.oval !== null ? 0 : radius, wide },
+    table: { ...center, radius: round === null ? 0 : radius, wide },
     positions,
     outward,
     groupOf,
@@ -421,7 +377,8 @@ export function computeNodeLayout(
       partitioned === null
         ? null
         : buildPartitionGapMark(center, radius, partitioned.gaps, nodeRadius, wide),
-    tinted: sides.length > 1 && !showsGap,
+    tinted:
+      sides.length > 1 && (!showsGap || [...topology.places.keys()].some((id) => groupOf.has(id))),
     graph: topology.graph,
   };
 }

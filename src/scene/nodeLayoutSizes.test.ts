@@ -8,6 +8,8 @@ import { describe, expect, it } from 'vitest';
 import type { Presentation } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { buildStageScene } from './buildScene';
+import { getNodeLabelBoxes } from './nodeLabelLayout';
+import { getNodeIdFontPx } from './nodeSizes';
 import { distance } from './geometry';
 import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
@@ -62,6 +64,15 @@ function ignoreUnavoidable(
   return isCramped ? found.filter((fault) => !fault.endsWith('is hard to hit')) : found;
 }
 
+/** Lists the nodes whose ID is drawn, inside them or else in their label. */
+const listNamedNodes = ({ nodes }: StageScene) =>
+  nodes
+    .filter(
+      (node) =>
+        getNodeIdFontPx(node.id, node.radius) > 0 || getNodeLabelBoxes(node)[0]?.text === node.id,
+    )
+    .map(({ id }) => id);
+
 /** Describes each pair of nodes whose discs touch. */
 function findTouchingNodes(scene: StageScene): readonly string[] {
   const found: string[] = [];
@@ -91,9 +102,7 @@ describe.each(STAGES)('%s stage', (_, width, height) => {
       expect(findTouchingNodes(scene)).toEqual([]);
       const named = scene.nodes.filter((node) => node.label !== null);
       if (nodes <= 15) expect(named).toHaveLength(nodes);
-      for (const id of ['n1', `n${nodes}`]) {
-        expect(scene.nodes.find((node) => node.id === id)?.label).not.toBeNull();
-      }
+      expect(listNamedNodes(scene)).toEqual(expect.arrayContaining(['n1', `n${nodes}`]));
       // Messages need space, so the circle must span about half of the stage's shorter side or
       // more.
       if (layout !== 'tiers' && nodes > 1 && scene.table.radius > 0) {
@@ -102,12 +111,11 @@ describe.each(STAGES)('%s stage', (_, width, height) => {
     });
   });
 
-  it('labels as many of 25 nodes as the stage allows', async () => {
+  it('shows the IDs of all 25 nodes', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
     const scene = buildStageScene(session, createTestViewOptions({ width, height }));
-    const named = scene.nodes.filter((node) => node.label !== null).length;
-    expect(named).toBeGreaterThan(height > 300 ? 24 : 8);
+    expect(listNamedNodes(scene)).toHaveLength(25);
   });
 });
 
@@ -136,7 +144,7 @@ describe('grid layout', () => {
 
 describe('labels in a large cluster', () => {
   it('are full-size for nodes in the caption and small for the others', async () => {
-    const session = await createTestSession({ nodes: 25 });
+    const session = await createTestSession({ algorithm: 'ring', nodes: 25 });
     session.seekUs(0);
     const scene = buildStageScene(session, createTestViewOptions({ named: ['n21'] }));
     for (const node of scene.nodes) {

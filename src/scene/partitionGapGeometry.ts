@@ -69,7 +69,7 @@ export function findLastPartitionGapCrossing(
 }
 
 /**
- * Returns a zigzag line from `a` to `b` for the partition gap. The pattern is fixed, so the gap
+ * Returns a ragged line from `a` to `b` for the partition gap. The pattern is fixed, so the gap
  * does not flicker between frames.
  */
 export function buildJaggedLine(
@@ -85,8 +85,10 @@ export function buildJaggedLine(
   const points: Point[] = [];
   for (let i = 0; i <= steps; i++) {
     const share = i / steps;
-    const ends = i === 0 || i === steps ? 0 : 1;
-    const swing = ends * depth * (i % 2 === 0 ? -1 : 1) * (0.6 + 0.4 * ((i * 7) % 5) * 0.25);
+    // Slow waves with small teeth, as in torn paper.
+    const px = share * length;
+    const swing =
+      depth * (0.5 * Math.sin(px / 23) + 0.3 * Math.sin(px / 9) + 0.2 * Math.sin(i * i));
     points.push({
       x: a.x + (b.x - a.x) * share + nx * swing,
       y: a.y + (b.y - a.y) * share + ny * swing,

@@ -7,7 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStageScene } from './buildScene';
 import { distanceToBox, doBoxesOverlap, doesSegmentIntersectBox } from './geometry';
-import { getNodeLabelBoxes } from './boundingBoxes';
+import { getNodeLabelBoxes } from './nodeLabelLayout';
 import {
   POPOVER_GAP_PX,
   isPopoverPositionValid,

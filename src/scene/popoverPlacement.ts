@@ -3,7 +3,7 @@
  * anchor). The popover avoids covering the anchor, and covers as little else as possible.
  */
 import { distanceToBox, getOverlapArea, doesSegmentIntersectBox } from './geometry';
-import { getNodeLabelBoxes } from './boundingBoxes';
+import { getNodeLabelBoxes } from './nodeLabelLayout';
 import type { Box, MessageDrawingData, NodeDrawingData, Point, StageScene } from './types';
 
 const GRID_STEP = 12;

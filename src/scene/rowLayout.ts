@@ -6,7 +6,12 @@ import type { NodeId, Topology } from '../engine/protocol';
 import type { GraphLayoutFunction } from '../lib/topologyTypes';
 import type { NodeLabelSize } from './labelSizes';
 import { MAX_NODES_FOR_FULL_LABELS, NARROW_STAGE_WIDTH_PX } from './labelSizes';
-import { getNodeRadiusWithRing, getNodeRadiusForSpacing } from './circleLayout';
+import {
+  CROWN_REACH,
+  SMALL_NODE_RADIUS,
+  getNodeRadiusWithRing,
+  getNodeRadiusForSpacing,
+} from './nodeSizes';
 import type { Box, LabelDetailLevel, Point } from './types';
 
 const STAGE_MARGIN = 6;
@@ -25,7 +30,7 @@ const COMPACT_HEIGHT_THRESHOLD = 100;
 const MAX_CURVE_COMPACT = 64;
 const CURVE_RATIO_COMPACT = 0.3;
 /** Ratio of a node's radius to its outer radius, which includes the ring around it. */
-const RADIUS_PER_CLEARANCE = 1 / 1.36;
+const RADIUS_PER_CLEARANCE = 1 / 1.32;
 
 /** Nodes never shrink below this radius in px, because smaller ones cannot be distinguished. */
 const RADIUS_MIN = 8;
@@ -71,10 +76,11 @@ export function layoutCurvedNodeRow(
     perLine > MAX_NODES_FOR_FULL_LABELS || free < COMPACT_HEIGHT_THRESHOLD
       ? Math.min(MAX_CURVE_COMPACT, free * CURVE_RATIO_COMPACT)
       : Math.min(MAX_CURVE, free * CURVE_RATIO);
-  const curve = rows > 1 || perLine < 3 ? 0 : curveDepth;
+  const spare = Math.max(0, free - 2 * getNodeRadiusWithRing(SMALL_NODE_RADIUS));
+  const curve = rows > 1 || perLine < 3 ? 0 : Math.min(curveDepth, spare);
   const nodeRadius = fitNodeRadius(free - curve, spacing, detail);
   const clearance = getNodeRadiusWithRing(nodeRadius);
-  const away = STAGE_MARGIN + label.h + 8 + clearance;
+  const away = STAGE_MARGIN + label.h + Math.max(8 + clearance, up ? nodeRadius * CROWN_REACH : 0);
   const positions = ids.map((id, index): RowNodePosition => {
     const row = Math.floor(index / perLine);
     const inRow = Math.min(perLine, ids.length - row * perLine);
@@ -137,18 +143,16 @@ export function layoutNodeGrid(
   const columns = Math.max(1, Math.ceil(Math.sqrt((ids.length * box.w) / box.h)));
   const rows = Math.ceil(ids.length / columns);
   const columnWidth = box.w / columns;
-  const rowHeight = box.h / rows;
-  const nodeRadius = fitNodeRadius(
-    rowHeight - label.h - 9,
-    Math.min(columnWidth, rowHeight),
-    detail,
-  );
+  const rowHeight = (box.h - STAGE_MARGIN) / rows;
+  // Small labels give way to the nodes.
+  const free = rowHeight - (label.form === 'small' ? 0 : label.h + 9);
+  const nodeRadius = fitNodeRadius(free, Math.min(columnWidth, rowHeight), detail);
   const positions = ids.map((id, index): RowNodePosition => {
     const row = Math.floor(index / columns);
     return {
       id,
       x: box.x + columnWidth * (index - row * columns + 0.5),
-      y: box.y + rowHeight * row + 2 + getNodeRadiusWithRing(nodeRadius),
+      y: box.y + rowHeight * row + nodeRadius * CROWN_REACH,
       out: DOWN,
     };
   });
@@ -165,6 +169,6 @@ export function layoutGraph(
 ): RowLayout {
   const isNarrow = w < NARROW_STAGE_WIDTH_PX;
   const padX = isNarrow ? 36 : 40 + (detail === 'dots' ? 20 : label.w);
-  const { positions, spacing } = layOut(graph, w, h, padX, isNarrow ? 22 + label.h : 46);
-  return { positions, nodeRadius: getNodeRadiusForSpacing(spacing, detail, isNarrow ? 16 : 22) };
+  const { positions, spacing } = layOut(graph, w, h, padX, isNarrow ? 24 + label.h : 50);
+  return { positions, nodeRadius: getNodeRadiusForSpacing(spacing, detail, isNarrow ? 20 : 28) };
 }

@@ -8,7 +8,7 @@ import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { validateScenario } from '../scenario/validateScenario';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
-import { getNodeLabelBoxes } from './boundingBoxes';
+import { getNodeLabelBoxes } from './nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene } from './types';
 import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStageScene } from './buildScene';
 import { toUnzoomedPoint } from './stageZoom';
-import { getSceneBoundingBoxes } from './boundingBoxes';
+import { getSceneBoundingBoxes } from './testing/boundingBoxes';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageZoom } from './types';
 import { MAX_STAGE_ZOOM, clampZoom, panStage, zoomAroundPoint, getZoomStep } from './stageZoom';

@@ -8,9 +8,8 @@ import {
   NARROW_STAGE_WIDTH_PX,
   getLabelDetailLevelForNodeCount,
 } from './labelSizes';
-import { getNodeRadiusWithRing } from './circleLayout';
+import { getNodeRadiusWithRing } from './nodeSizes';
 import type { NodeLayout } from './nodeLayout';
-import { MIN_RADIUS_FOR_MESSAGE_LABELS_PX } from './nodeLayout';
 import type { Point, StageViewOptions, StageZoom } from './types';
 
 export const MAX_STAGE_ZOOM = 6;
@@ -34,7 +33,7 @@ const ZOOM_STEPS = [
 ] as const;
 
 /**
- * The node radius at which a node's icon is readable, in px. Beyond this radius, nodes grow more
+ * The node radius at which a node's ID is easy to read, in px. Beyond this radius, nodes grow more
  * slowly than the zoom factor.
  */
 const READABLE_RADIUS = 28;
@@ -77,7 +76,7 @@ function scaleLayout(
   // would be unreadable at any scale.
   const step = ZOOM_STEPS[getZoomStep(scale)] as number;
   const zoomedDetail = getLabelDetailLevelForNodeCount(Math.ceil(count / step));
-  const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'initials';
+  const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'compact';
   const hasSpaceForLabels =
     plan.detail !== detail || (detail !== 'dots' && width * step >= NARROW_STAGE_WIDTH_PX);
   return {
@@ -88,9 +87,6 @@ function scaleLayout(
     nodeRadius,
     clearance: getNodeRadiusWithRing(nodeRadius),
     narrow: plan.narrow && !hasSpaceForLabels,
-    crowded:
-      width * scale < NARROW_STAGE_WIDTH_PX ||
-      plan.radius * scale < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
     label: hasSpaceForLabels ? NODE_LABEL_SIZE_BY_DETAIL_LEVEL[detail] : plan.label,
     table: { ...plan.table, ...scalePoint(plan.table, scale), radius: plan.table.radius * scale },
     positions: new Map([...plan.positions].map(([id, at]) => [id, scalePoint(at, scale)])),

@@ -48,7 +48,7 @@ const MAX_VOTE_SEGMENTS = 15;
  * With many voters, the ring is a gauge that fills toward the quorum. The two styles are never
  * mixed, because the gauge would suggest that particular nodes had voted.
  */
-function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): NodeRingMark {
+function buildVoteRing(decoration: DecorationOfKind<'voters'>): NodeRingMark {
   const count = Math.max(1, decoration.voters.length);
   const size = TAU / count;
   const gap = Math.min(0.12, size * 0.16);
@@ -69,7 +69,6 @@ function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): 
     crowd: count > MAX_VOTE_SEGMENTS,
     filled: TOP_ANGLE + Math.min(count, have) * size,
     notch: TOP_ANGLE + Math.min(count, decoration.notch) * size,
-    named,
     word: decoration.label ?? '',
   };
 }
@@ -119,11 +118,10 @@ function buildDecorationRing(
   context: NodeDrawingContext,
   node: NodeView,
   decoration: NodeDecoration,
-  named: boolean,
 ): NodeRingMark | null {
   switch (decoration.kind) {
     case 'voters':
-      return context.seated.has(node.id) ? null : buildVoteRing(decoration, named);
+      return context.seated.has(node.id) ? null : buildVoteRing(decoration);
     case 'lease':
       return buildLeaseRing(decoration, context);
     case 'window':
@@ -153,7 +151,6 @@ export function buildNodeTimerOrVoteRing(
   context: NodeDrawingContext,
   node: NodeView,
   decorations: readonly NodeDecoration[],
-  named: boolean,
 ): NodeRingMark | null {
   if (!node.up) return null;
   const held = buildTakeoverDelayRing(context, node);
@@ -161,7 +158,7 @@ export function buildNodeTimerOrVoteRing(
   for (const kind of RING_PRIORITY) {
     for (const one of decorations) {
       if (one.kind !== kind) continue;
-      const ring = buildDecorationRing(context, node, one, named);
+      const ring = buildDecorationRing(context, node, one);
       if (ring !== null) return ring;
     }
   }

@@ -45,7 +45,7 @@ export interface StageViewOptions {
   readonly messages: 'focus' | 'all';
   /** If true, messages are labeled in plain words instead of with their protocol names. */
   readonly plainLabels?: boolean;
-  /** True in presentation mode, where messages keep their full labels even on a small circle. */
+  /** True in presentation mode, where the circle is stretched to use the width. */
   readonly present?: boolean;
   /** Replaces the usual layout. Lessons pass theirs, which keeps it out of the first load. */
   readonly chooseLayout?: NodeLayoutChooser | undefined;
@@ -62,7 +62,7 @@ export interface StageViewOptions {
   readonly named?: readonly NodeId[];
   /** The message whose details are open, as its index in send order. Null if none is open. */
   readonly pickedMessage: number | null;
-  /** The link whose menu is open, or null. */
+  /** The link whose menu is open or that the pointer is over, or null. */
   readonly pickedLink: readonly [NodeId, NodeId] | null;
   /**
    * The starting positions and progress (0 to 1) of an animation that moves the nodes. Null if no
@@ -76,10 +76,10 @@ export interface StageViewOptions {
 }
 
 /**
- * How messages are labeled: in full up to 9 nodes, with initials up to 15, and as unlabeled dots
- * above that.
+ * How messages are labeled: by name up to 9 nodes, with only the value that they carry up to 15, and
+ * as unlabeled dots above that.
  */
-export type LabelDetailLevel = 'words' | 'initials' | 'dots';
+export type LabelDetailLevel = 'words' | 'compact' | 'dots';
 
 /** The circle on which the nodes are arranged. */
 export interface ClusterCircleMark {
@@ -91,6 +91,12 @@ export interface ClusterCircleMark {
    * space.
    */
   readonly wide: number;
+}
+
+/** The sheet on which nodes that all talk to each other lie, with the radii of its corners. */
+export interface PaperMark extends Box {
+  readonly rx: number;
+  readonly ry: number;
 }
 
 /** The jagged gap drawn between the groups of a network partition. */
@@ -129,12 +135,13 @@ export interface NetworkLinkMark {
   readonly from: Point;
   readonly to: Point;
   readonly state: 'whole' | 'cut' | 'oneWay';
+  /** True for an edge of a ring or graph. A link of a full mesh is not drawn while it works. */
+  readonly isEdge: boolean;
   /** Where the break in a cut link starts, as a fraction of the link's length. */
   readonly partitionLineAt: number;
   readonly partitionLineEnd: number;
   /**
-   * True if the link crosses the gap drawn for a network partition, so it needs no break of its
-   * own.
+   * True if the drawing of a network partition already shows that this link is down.
    */
   readonly crossesPartition: boolean;
   /** True if a command changed the link's settings in either direction during the run. */
@@ -142,7 +149,7 @@ export interface NetworkLinkMark {
   readonly picked: boolean;
 }
 
-/** The icon drawn inside a node. It shows the node's role, or `crashed` while the node is down. */
+/** How a node is drawn. It shows the node's role, or `crashed` while the node is down. */
 export type NodeRoleIcon = RoleGlyph | 'crashed';
 
 /** One voter's segment of a vote ring, between two angles. */
@@ -203,33 +210,26 @@ export type NodeRingMark =
       /** The angle up to which the vote gauge is filled. */
       readonly filled: number;
       readonly notch: number;
-      /** True if the voters' names are shown on the segments. */
-      readonly named: boolean;
       readonly word: string;
     };
 
-/**
- * A small box in a node's label that shows a counter, number or node name. Discarded (`swallowed`)
- * and rejected (`refused`) values are struck through.
- */
+/** A counter, a vote, or a discarded (`swallowed`) or rejected (`refused`) number in a label. */
 export interface LabelChipMark {
   readonly what: 'count' | 'swallowed' | 'refused' | 'backs';
   readonly text: string;
-  /** Translation key for the legend entry that explains this value, if there is one. */
-  readonly word?: string;
   readonly alarm: boolean;
 }
 
-/** The number shown inside a node's disc. */
-export interface NumberInsideNodeMark {
+/** The main value that a node holds, such as its wave or its fencing token. */
+export interface NodeValueMark {
   readonly what: 'token' | 'door' | 'queue';
   readonly text: string;
   /** True if the issuer has revoked the token. The number is then struck through. */
   readonly spent?: boolean | undefined;
   /** The algorithm's text key for the number's legend entry, or an empty string. */
   readonly word: string;
-  /** True if the number replaces the role icon on a small node. */
-  readonly overIcon?: boolean | undefined;
+  /** The word before the value, such as "wave". Empty if the algorithm gives none. */
+  readonly name: string;
 }
 
 /** The label beside a node. Its box depends on the layout, not on the values shown. */
@@ -240,6 +240,8 @@ export interface NodeLabelMark {
   readonly form: NodeLabelFormat;
   /** Horizontal alignment of the text within the box. */
   readonly align: 'start' | 'middle' | 'end';
+  /** The node's role or state, such as "Stale leader". Empty for an ordinary node. */
+  readonly title: string;
   readonly badge: string;
   readonly belief: BelievedLeaderMark | null;
   readonly tally: VoteTallyMark | null;
@@ -279,10 +281,11 @@ export interface NodeLogEntriesMark {
 
 /**
  * A line between two nodes that shows a watch subscription (`sight`), a client connection
- * (`tie`) or the way to a node's `parent` in a spanning tree.
+ * (`tie`), the way to a node's `parent` in a spanning tree, or the leader that a node `follows`.
+ * With `followsStale`, that leader is not established or cannot be reached.
  */
 export interface ConnectionLineMark {
-  readonly kind: 'sight' | 'tie' | 'parent';
+  readonly kind: 'sight' | 'tie' | 'parent' | 'follows' | 'followsStale';
   readonly from: NodeId;
   readonly to: NodeId;
   readonly start: Point;
@@ -318,7 +321,7 @@ export interface NodeDrawingData {
   /** Translation key for the legend entry that explains the node's role icon. */
   readonly roleDoes: string;
   readonly roleSaid: string;
-  /** True if the node is an established leader, which is drawn with an amber fill. */
+  /** True if the node is an established leader, which is drawn in gold. */
   readonly seated: boolean;
   /**
    * True if the node still counts as a leader although a majority follows a newer one. It is drawn
@@ -346,18 +349,20 @@ export interface NodeDrawingData {
   /** The node's term, ballot or epoch as text. Empty if it has none. */
   readonly badge: string;
   readonly ring: NodeRingMark | null;
-  readonly plate: NumberInsideNodeMark | null;
+  readonly plate: NodeValueMark | null;
   /** The node's position in a queue, starting at 1. It is 0 if the node is not queued. */
   readonly place: number;
   /** Null if there is no space for the node's label. */
   readonly label: NodeLabelMark | null;
+  /** True if the playhead is at a step of this node. */
+  readonly isActing: boolean;
   readonly selected: boolean;
   readonly gathered: boolean;
 }
 
 /**
- * How a message is drawn. A `pill` has a label or an initial, a `dot` is a small unlabeled shape,
- * and a `tick` is a short stroke for a routine message.
+ * How a message is drawn. A `pill` has a name or a value, a `dot` is a small unlabeled shape, and a
+ * `tick` is the heart or the small ring of a routine message.
  */
 export type MessageDisplayForm = 'pill' | 'dot' | 'tick';
 
@@ -370,7 +375,9 @@ export interface MessageDrawingData {
   readonly form: MessageDisplayForm;
   readonly shape: MessageShape;
   readonly color: SemanticColor;
-  /** The label or initial drawn on the message. Empty for an unlabeled message. */
+  /** True for a routine request of the election, which is drawn as a heart. */
+  readonly isHeartbeat: boolean;
+  /** The name or value drawn on the message. Empty for an unlabeled message. */
   readonly text: string;
   /** X coordinate of the message's center. */
   readonly x: number;
@@ -379,12 +386,6 @@ export interface MessageDrawingData {
   readonly h: number;
   /** Direction of travel, from the sender's center to the receiver's. */
   readonly angle: number;
-  /**
-   * X coordinate at which the message touches its path: the front edge of a label, or the center of
-   * a dot.
-   */
-  readonly lineX: number;
-  readonly lineY: number;
   /** The point where the message's path leaves the edge of the sending node. */
   readonly leaves: Point;
   readonly meets: Point;
@@ -415,6 +416,8 @@ export type MessageDropKind = 'tear' | 'rim' | 'loss' | 'blocked';
 export interface MessageDropMark {
   readonly sent: number;
   readonly kind: MessageDropKind;
+  /** The point where the message left its sender. */
+  readonly leaves: Point;
   readonly x: number;
   readonly y: number;
   readonly angle: number;
@@ -451,9 +454,9 @@ export interface StageScene {
   readonly width: number;
   readonly height: number;
   readonly detail: LabelDetailLevel;
-  /** True if the links are the edges of a topology, rather than a full mesh. */
-  readonly isGraph?: boolean;
   readonly table: ClusterCircleMark;
+  /** Null for rings and graphs, which draw their edges instead. */
+  readonly paper: PaperMark | null;
   readonly tear: PartitionGapMark | null;
   readonly grounds: readonly PartitionTintMark[];
   readonly links: readonly NetworkLinkMark[];

@@ -14,8 +14,6 @@ export interface VoteRingSnapshot {
    */
   readonly gauge: string;
   readonly notch: string;
-  /** The voters in order, such as `n1 yes`. Empty if there is no space for names. */
-  readonly names: readonly string[];
 }
 
 export interface StageMarksSnapshot {
@@ -81,20 +79,16 @@ export function captureStageMarks(): StageMarksSnapshot {
       pending: path('.vote-pending', ring),
       gauge: path('.gauge', ring),
       notch: path('.vote-notch', ring),
-      names: all('.vote-name', ring)
-        .filter((name) => isShown(name))
-        .map((name) => `${text(name)} ${/--(\w+)/.exec(name.getAttribute('class') ?? '')?.[1]}`),
     };
   }
   const tallies: Record<string, string> = {};
   const flags: Record<string, { readonly word: string; readonly full: boolean }> = {};
   for (const label of all('[data-label]', stage)) {
     const id = label.getAttribute('data-label') ?? '';
-    const tally = label.querySelector('.tally-word');
-    const flag = label.querySelector('.belief-word');
-    if (isShown(tally)) tallies[id] = text(tally);
-    if (isShown(flag))
-      flags[id] = { word: text(flag), full: flag.classList.contains('is-different') };
+    const tally = label.querySelector('.label-tally[display=inline]');
+    const flag = label.querySelector('.label-belief[display=inline]');
+    if (isShown(tally)) tallies[id] = text(tally).replace(/,$/, '');
+    if (isShown(flag)) flags[id] = { word: text(flag), full: flag.classList.contains('is-alarm') };
   }
   const outlines = all('[data-mark="pill"]', stage)
     .filter((pill) => isShown(pill))
@@ -115,9 +109,10 @@ export function captureStageMarks(): StageMarksSnapshot {
     flags,
     outlines,
     links: {
-      whole: path('.stage-link:not([class*="--"]), .stage-link.stage-link--many', stage),
+      whole: path('.stage-link--edge', stage),
       cut: path('.stage-link--cut', stage),
-      stub: path('.stage-link--stub', stage),
+      follows: path('.follows', stage),
+      followsStale: path('.follows--stale', stage),
       open: path('.stage-link--open', stage),
       tear: path('.stage-tear', stage),
       // When there is no space to draw a partition, the isolated nodes get a tinted background

@@ -15,12 +15,14 @@ export interface HorizontalPixelRange {
 export interface RenderedNodeSnapshot {
   readonly id: string;
   readonly classes: readonly string[];
-  /** The class of the node's icon, without the `glyph-` prefix. */
+  /** The role that the node's look stands for. Both kinds of candidate look like `hand`. */
   readonly glyph: string;
   /** The disc's fill color. */
   readonly fill: string;
   readonly name: string;
-  /** The number shown inside the node's circle. */
+  /** The ID inside the node. */
+  readonly shownId: string;
+  /** The main value in the node's label, without its name. */
   readonly plate: string;
   readonly x: number;
   readonly y: number;
@@ -40,6 +42,7 @@ export interface PageSnapshot {
   readonly labels: readonly {
     readonly id: string;
     readonly name: string;
+    readonly title: string;
     readonly badge: string;
     readonly flag: string;
   }[];
@@ -144,28 +147,42 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
   const lead = normalizeColor(root.getPropertyValue('--lead'));
 
   const stage = document.querySelector('svg[data-us]');
+  const labelText = (id: string | null, part: string): string =>
+    text(
+      all(`[data-label="${id}"] .label-${part}`, stage ?? document).find((one) => isShown(one)) ??
+        null,
+    ).replace(/,$/, '');
+  const looks = Object.entries({
+    crown: ':has(.node-crown[display=inline])',
+    crashed: ':has(.sign--crashed[display=inline])',
+    hand: '.is-asking',
+    waiting: '.is-waiting',
+    keeps: '.is-keeping',
+  });
   const nodes = all('[data-node]', stage ?? document).map((node): RenderedNodeSnapshot => {
-    const glyph = node.querySelector('[class*="glyph-"]');
     const disc = node.querySelector('.node-disc');
     const [x, y] = getTranslation(node);
     return {
       id: node.getAttribute('data-node') ?? '',
       classes: [...node.classList],
-      glyph: /\bglyph-(\w+)/.exec(glyph?.getAttribute('class') ?? '')?.[1] ?? '',
+      glyph: looks.find(([, look]) => node.matches(look))?.[0] ?? 'plain',
       fill: disc === null ? '' : normalizeColor(getComputedStyle(disc).fill),
       name: node.getAttribute('aria-label') ?? '',
-      plate: shownText(node, '.node-plate'),
+      shownId: shownText(node, '.node-id'),
+      plate: labelText(node.getAttribute('data-node'), 'value').replace(/^.* /, ''),
       x,
       y,
     };
   });
   const labels = all('[data-label]', stage ?? document)
     .filter((label) => isShown(label))
-    .map((label) => ({
-      id: label.getAttribute('data-label') ?? '',
-      name: shownText(label, '.label-name'),
-      badge: shownText(label, '.label-badge'),
-      flag: shownText(label, '.belief-word'),
+    .map((label) => label.getAttribute('data-label') ?? '')
+    .map((id) => ({
+      id,
+      name: labelText(id, 'name'),
+      title: labelText(id, 'title'),
+      badge: labelText(id, 'badge'),
+      flag: labelText(id, 'belief'),
     }));
   const pills = all('[data-mark="pill"]', stage ?? document)
     .filter((pill) => isShown(pill))
@@ -256,6 +273,6 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
             timers: all('.timers:not(.leases) > div', document).length,
             lines: all('.panel__body p').map((line) => text(line)),
           },
-    lead,
+    lead: normalizeColor(root.getPropertyValue('--tint-1')),
   };
 }

@@ -19,10 +19,7 @@ export type LeadershipUiClaim =
   | { readonly on: 'crown'; readonly node: string; readonly among: readonly LeaderStatus[] }
   /** The legend explains exactly these leader statuses. */
   | { readonly on: 'crowns'; readonly are: readonly LeaderStatus[] }
-  /**
-   * The votes drawn around a candidate, such as `n1 yes, n2 pending`. Voter names are omitted if
-   * there is no space for them.
-   */
+  /** The votes drawn around a candidate, in the order of the voters, such as `yes, pending`. */
   | { readonly on: 'ballot'; readonly node: string; readonly is: readonly string[] }
   /** The share of votes that a candidate's vote gauge shows, and the share needed to win. */
   | {
@@ -238,8 +235,7 @@ function checkVotes(
   { leadership, heard }: ExpectedLeadershipContext,
 ): string | null {
   const votes = leadership.ballots.get(node)?.votes ?? [];
-  const isNamed = painted.some((vote) => vote.includes(' '));
-  const counted = isNamed ? votes : votes.map((vote) => vote.split(' ')[1]);
+  const counted = votes.map((vote) => vote.split(' ')[1]);
   if (counted.join() !== painted.join()) return formatList(votes);
   const unreceived = votes.filter((vote) => {
     const [voter = '', says] = vote.split(' ');

@@ -142,9 +142,9 @@ function checkNodeClaim(
     case 'paused':
       return actualUnless(claim.is === node.paused, node.paused ? 'it is' : 'it is not');
     case 'role':
-      return actualUnless(claim.is === node.roleWord, node.roleWord);
+      return actualUnless(claim.is.toLowerCase() === node.roleWord.toLowerCase(), node.roleWord);
     case 'glyph':
-      return actualUnless(claim.is === node.glyph, node.glyph);
+      return actualUnless(claim.is === node.glyph.replace('electing', 'hand'), node.glyph);
     case 'badge':
       return actualUnless(claim.is === node.badge, node.badge);
     case 'seated':

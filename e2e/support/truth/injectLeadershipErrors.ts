@@ -2,7 +2,6 @@
  * Creates deliberately wrong page snapshots, in which one UI area contradicts the others about
  * leaders, votes or reasons.
  */
-import { parseLeaderFromFollowsLabel } from './readLeadershipClaims';
 import type { UiArea } from './uiClaimTypes';
 import type { InjectedSnapshotError } from './injectSnapshotErrors';
 import type { StageMarksSnapshot } from './captureClusterViewMarks';
@@ -33,17 +32,14 @@ const injectCaption = (
 export function createSnapshotsWithWrongLeaders(
   painted: PageSnapshot,
 ): readonly InjectedSnapshotError[] {
-  const { nodes, marks } = painted;
-  const { links, flags, tallies, legend } = marks;
+  const { nodes, labels, marks } = painted;
+  const { links, tallies } = marks;
   const crowned = nodes.filter(({ glyph }) => glyph === 'crown');
   const old = crowned.find(({ classes }) => !classes.includes('is-seated'));
   const leader = crowned.find(({ classes }) => classes.includes('is-seated'));
-  const flagged = Object.keys(flags).find(
-    (id) => parseLeaderFromFollowsLabel(flags[id]?.word ?? 'none') !== null,
-  );
   const [counted] = Object.keys(tallies);
-  const { stub = '', cut = '', whole = '' } = links;
-  if (old === undefined || leader === undefined || flagged === undefined || counted === undefined) {
+  const { follows = '' } = links;
+  if (old === undefined || leader === undefined || follows === '' || counted === undefined) {
     throw new Error('nothing to lie about');
   }
   const inject = createMarkInjector(painted);
@@ -54,7 +50,12 @@ export function createSnapshotsWithWrongLeaders(
     ...painted,
     nodes: nodes.map((node) => (node.id === id ? { ...node, classes } : node)),
   });
-  const flag = flags[flagged] ?? { word: '', full: false };
+  const follower = nodes.find(({ name }) => name.includes(` ${leader.id}`)) ?? old;
+  const lineToOld = `M${follower.x * 0.9 + old.x * 0.1} ${follower.y * 0.9 + old.y * 0.1}L${follower.x * 0.1 + old.x * 0.9} ${follower.y * 0.1 + old.y * 0.9}`;
+  const withTitles = (title: string): PageSnapshot => ({
+    ...painted,
+    labels: labels.map((one) => (one.id === leader.id ? { ...one, title } : one)),
+  });
   return [
     {
       by: 'stage',
@@ -70,26 +71,16 @@ export function createSnapshotsWithWrongLeaders(
       tallies: { ...tallies, [counted]: '3 of 3' },
     }),
     inject('stage', 'a label that names another leader', {
-      flags: {
-        ...flags,
-        [flagged]: {
-          ...flag,
-          word: old.id === parseLeaderFromFollowsLabel(flag.word) ? leader.id : old.id,
-        },
-      },
+      flags: { [follower.id]: { word: `follows ${old.id}`, full: false } },
     }),
     inject('stage', 'a belief that is wrongly highlighted', {
-      flags: { ...flags, [flagged]: { ...flag, full: !flag.full } },
+      flags: { [follower.id]: { word: `follows ${leader.id}`, full: true } },
     }),
-    inject('stage', 'cut links painted as whole', {
-      links: { ...links, stub: '', cut: '', whole: `${whole}${stub}${cut}` },
-    }),
-    inject('stage', 'no sign of a cut', {
-      links: { ...links, stub: '', cut: '', tear: '', ground: '' },
-    }),
-    inject('legend', 'only one kind of crown explained', {
-      legend: legend.filter(({ look }) => !look.includes('is-seated')),
-    }),
+    inject('stage', 'a line to another leader', { links: { ...links, followsStale: lineToOld } }),
+    inject('stage', 'a cut link painted as whole', { links: { ...links, whole: lineToOld } }),
+    inject('stage', 'no sign of a cut', { links: { ...links, cut: '', tear: '', ground: '' } }),
+    { by: 'stage', lie: 'the leader called stale', painted: withTitles('Stale leader') },
+    { by: 'legend', lie: 'only one kind of crown explained', painted: withTitles('') },
     inject('text twin', 'all links whole', { linksInWords: ['All links are up.'] }),
     inject('title row', 'another node count', { title: marks.title.with(-1, '77') }),
     injectCaption(
@@ -135,8 +126,8 @@ export function createSnapshotsWithWrongVotes(
     inject('stage', 'votes filled that nobody has given', {
       votes: { ...votes, [candidate]: { ...ring, yes: `${ring.yes}${ring.pending}`, pending: '' } },
     }),
-    inject('stage', 'the vote of another', {
-      votes: { ...votes, [candidate]: { ...ring, names: ring.names.toReversed() } },
+    inject('stage', 'the votes of the others', {
+      votes: { ...votes, [candidate]: { ...ring, yes: ring.pending, pending: ring.yes } },
     }),
     inject('stage', 'a refusal in the outline of a yes', outline({ shape: 'grant' })),
     inject('stage', 'a refusal without its cross', outline({ signed: false })),

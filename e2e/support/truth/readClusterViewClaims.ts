@@ -40,33 +40,42 @@ export function readNodeAriaLabelClaims({ nodes }: PageSnapshot): readonly UiCla
 }
 
 function readNodeMarks(
-  { id: node, classes, glyph, fill, plate }: RenderedNodeSnapshot,
+  { id: node, classes, glyph, fill, plate, shownId }: RenderedNodeSnapshot,
   lead: string,
 ): readonly UiClaim[] {
   const by = 'stage';
   const seated = classes.includes('is-seated');
-  // The leader among a coordination service's servers has no leader icon. It shows its usual icon
-  // on a solid circle.
-  const unmarked = classes.includes('is-keeping') ? 'keeps' : 'plain';
   const claims: UiClaim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
     { by, on: 'seated', node, is: seated || classes.includes('is-superseded') },
     { by, on: 'paused', node, is: classes.includes('is-paused') },
-    // If a node's role has no icon, the node shows the icon for its node type.
-    { by, on: 'glyph', node, is: glyph === 'kind' ? unmarked : glyph },
+    { by, on: 'glyph', node, is: glyph },
   ];
+  if (shownId !== '' && shownId !== node) claims.push({ by, on: 'unreadable', text: shownId });
   if (plate !== '') claims.push({ by, on: 'number', node, is: plate });
   // The fill must agree too, because only an established leader has the leader color.
   if ((fill === lead) !== seated) claims.push({ by, on: 'seated', node, is: fill === lead });
   return claims;
 }
 
+function readTitle(node: string, title: string, glyph = 'plain'): readonly UiClaim[] {
+  const by = 'stage';
+  if (title === 'Crashed') return [{ by, on: 'up', node, is: false }];
+  if (title === 'Paused') return [{ by, on: 'paused', node, is: true }];
+  if (/^(Stale leader|Thinks it leads)$/.test(title))
+    return [{ by, on: 'crown', node, among: ['claims'] }];
+  if (title === 'Elected' && glyph === 'crown')
+    return [{ by, on: 'crown', node, among: ['elected'] }];
+  // The title of an ordinary node is its kind.
+  return title === '' || glyph === 'plain' ? [] : [{ by, on: 'role', node, is: title }];
+}
+
 function readLabel(
   { nodes }: PageSnapshot,
-  { id: node, name, badge, flag }: PageSnapshot['labels'][number],
+  { id: node, name, title, badge, flag }: PageSnapshot['labels'][number],
 ): readonly UiClaim[] {
   const by = 'stage';
-  const claims: UiClaim[] = [];
+  const claims = [...readTitle(node, title, nodes.find(({ id }) => id === node)?.glyph)];
   if (name !== '' && name !== node) claims.push({ by, on: 'unreadable', text: name });
   if (badge !== '') claims.push({ by, on: 'badge', node, is: badge });
   const believed = nodes.find(({ id }) => new RegExp(`\\b${id}$`).test(flag));

@@ -40,6 +40,7 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
       return [{ by, on: 'refusal', word: pill.text, ways, is: shape === 'refusal', count }];
     }),
     ...readLinks(snapshot),
+    ...readFollowerLines(snapshot),
   ];
 }
 
@@ -47,8 +48,8 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
  * Returns the leader named in a node label such as `follows n1`, or null if the label says that the
  * node knows no leader.
  */
-export function parseLeaderFromFollowsLabel(text: string): string | null {
-  return text === 'none' || text === 'no leader' ? null : text.replace(/^follows /, '');
+function parseLeaderFromFollowsLabel(text: string): string | null {
+  return text === 'no leader' ? null : text.replace(/^follows /, '');
 }
 
 function getLeaderStatus(classes: readonly string[]): LeaderStatus {
@@ -76,7 +77,7 @@ function getAngleFraction([x = 0, y = 0]: readonly number[]): number {
  */
 function readVotes(node: string, ring: VoteRingSnapshot): readonly UiClaim[] {
   const by = 'stage';
-  const { names, gauge, notch } = ring;
+  const { gauge, notch } = ring;
   if (notch !== '') {
     const [filled = [0, 0]] = parseSubpaths(gauge);
     const [wedge = []] = parseSubpaths(notch);
@@ -98,14 +99,28 @@ function readVotes(node: string, ring: VoteRingSnapshot): readonly UiClaim[] {
     .map(({ vote, from }) => ({ vote, place: (from + half) % 1 }))
     .sort((a, b) => a.place - b.place)
     .map(({ vote }) => vote);
-  const claims: UiClaim[] = [{ by, on: 'ballot', node, is: votes }];
-  return names.length === 0 ? claims : [...claims, { by, on: 'ballot', node, is: names }];
+  return [{ by, on: 'ballot', node, is: votes }];
+}
+
+/** A line says whom a node follows. A solid one also says that this leader is not stale. */
+function readFollowerLines({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
+  const by = 'stage';
+  return ['follows', 'followsStale'].flatMap((look) =>
+    parseSubpaths(marks.links[look] ?? '').flatMap((part): readonly UiClaim[] => {
+      const pair = findLinkEndpoints(nodes, part.slice(0, 2), part.slice(2, 4));
+      if (pair === null) return [{ by, on: 'unreadable', text: 'a line to a leader' }];
+      const [node, leader] = pair;
+      const believes = { by, on: 'believes', node, is: leader } as const;
+      if (look === 'followsStale') return [believes];
+      return [believes, { by, on: 'crown', node: leader, among: ['leads', 'split', 'elected'] }];
+    }),
+  );
 }
 
 /** Matches each drawn link to the pair of nodes that it connects. */
 function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
-  const { whole = '', cut = '', stub = '', open = '', step = '', closed = '' } = marks.links;
+  const { whole = '', cut = '', open = '', step = '', closed = '' } = marks.links;
   const claims: UiClaim[] = [];
   const add = (d: string, every: number, is: DrawnLinkState): void => {
     const parts = parseSubpaths(d);
@@ -119,7 +134,6 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
     }
   };
   add(whole, 1, 'whole');
-  add(stub, 2, 'cut');
   add(cut, 4, 'cut');
   add(open, 4, 'open');
   // A link that is up in only one direction also draws its other direction as down.
@@ -143,7 +157,7 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
     {
       by,
       on: 'partitioned',
-      is: `${cut}${stub}${open}${marks.links['tear']}${marks.links['ground']}` !== '',
+      is: `${cut}${open}${marks.links['tear']}${marks.links['ground']}` !== '',
     },
   ];
 }
@@ -193,15 +207,28 @@ function findLinkEndpoints(
 }
 
 /** Extracts the leader statuses that the legend explains, and what its other entries imply. */
-export function readLegendClaims({ marks, playing }: PageSnapshot): readonly UiClaim[] {
+export function readLegendClaims({
+  marks,
+  playing,
+  nodes,
+  labels,
+}: PageSnapshot): readonly UiClaim[] {
   const by = 'legend';
   // During playback, obsolete legend entries remain for a while.
   if (playing || marks.legend.length === 0) return [];
-  const crowns = marks.legend.filter(({ look }) => /\bglyph-crown\b/.test(look));
-  const are = crowns.map(({ look }) => getLeaderStatus(look.split(' ')));
+  const crowns = marks.legend.filter(({ look }) => /\bis-crowned\b/.test(look));
+  // A crown whose label names it needs no entry.
+  const titled = nodes.filter(
+    ({ id, glyph }) => glyph === 'crown' && labels.some((one) => one.id === id && one.title !== ''),
+  );
+  const looks = [
+    ...crowns.map(({ look }) => look.split(' ')),
+    ...titled.map(({ classes }) => classes),
+  ];
+  const are = [...new Set(looks.map(getLeaderStatus))];
   // Detect an election from the legend's icons. The word "candidate" is not enough, because it also
   // labels a service's clients when no election is running.
-  const asks = marks.legend.some(({ look }) => /\bglyph-(hand|electing)\b/.test(look));
+  const asks = marks.legend.some(({ look }) => /\bis-asking\b/.test(look));
   const cut = marks.legend.some(({ words }) =>
     /^(network partition|link down|one-way link)/.test(words),
   );

@@ -42,7 +42,7 @@ export interface ExpectedNodeState {
   readonly timers: number;
   /** The node's variables, under the names that the paper uses. */
   readonly variables: ReadonlyMap<string, Json>;
-  /** The number shown inside the node's circle, or an empty string if there is none. */
+  /** The main value in the node's label, or an empty string if there is none. */
   readonly number: string;
   /** The votes received and needed, or an empty string if the node is not requesting votes. */
   readonly votes: string;
@@ -323,9 +323,7 @@ export class ReferenceSimulation {
     const held = decorations.find((one) => one.kind === 'token');
     const token = held === undefined || held.isName === true ? null : held.value;
     const queue = decorations.find((one) => one.kind === 'queue')?.number ?? null;
-    const value = door ?? token ?? queue ?? '';
-    const text = String(value).slice(0, MAX_LABEL_CHARACTERS);
-    return typeof value === 'number' && text !== String(value) ? `${text.slice(0, -1)}…` : text;
+    return String(door ?? token ?? queue ?? '');
   }
 
   private votesOf(node: NodeView): string {
@@ -345,7 +343,7 @@ export class ReferenceSimulation {
     const carries = String(style?.carries ?? '').slice(0, MAX_LABEL_CHARACTERS);
     const written =
       style?.carries === undefined ? message.type : `${message.type}(${style.carries})`;
-    const short = carries === '' ? (style?.initial ?? '') : carries;
+    const short = carries || (message.type.length <= MAX_LABEL_CHARACTERS ? message.type : '');
     const told = style?.shape === 'refusal' ? `${written} (rejected)` : written;
     const routine = presentation.routine(message);
     const refuses = saysNo(message);

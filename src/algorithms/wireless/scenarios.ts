@@ -30,7 +30,7 @@ export const scenarios = defineScenarios(base, {
   election: {
     title: 'The highest capacity wins',
     description:
-      'The number in each node is its capacity. Node a floods the network to build a spanning tree, and each node reports the best node in its subtree. Node a then announces g, whose capacity of 9 is the highest.',
+      'The number beside each node is its capacity. Node a floods the network to build a spanning tree, and each node reports the best node in its subtree. Node a then announces g, whose capacity of 9 is the highest.',
     highlight: {
       when: 'applies',
       rule: 'WE7',

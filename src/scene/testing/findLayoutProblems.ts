@@ -1,7 +1,8 @@
 /** A test helper that finds layout problems in a scene. */
 import { distanceToBox, isBoxWithinBounds, doBoxesOverlap } from '../geometry';
-import { getSceneBoundingBoxes } from '../boundingBoxes';
+import { getSceneBoundingBoxes } from './boundingBoxes';
 import { buildJaggedLine } from '../partitionGapGeometry';
+import { CROWN_REACH } from '../nodeSizes';
 import type { StageScene } from '../types';
 
 /**
@@ -31,10 +32,10 @@ export function findLayoutProblems(scene: StageScene, width: number): readonly s
   for (const box of boxes) {
     if (box.what !== 'node' && box.fontPx < 13)
       problems.push(`${box.what} of ${box.of} is too small`);
-    const form = scene.nodes.find((node) => node.id === box.of)?.label?.form;
-    const minFontPx = form === 'small' ? 13 : 18;
-    if (box.what === 'name' && box.fontPx < minFontPx)
-      problems.push(`the name of ${box.of} is too small`);
+  }
+  for (const { id, y, radius, glyph } of scene.nodes) {
+    if (glyph === 'crown' && y < radius * CROWN_REACH - 1)
+      problems.push(`the crown of ${id} is clipped`);
   }
   for (const hit of hits) if (hit.diameter < 24) problems.push(`${hit.node} is hard to hit`);
   return problems;

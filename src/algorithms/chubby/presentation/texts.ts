@@ -38,6 +38,7 @@ export const texts: Texts = {
   'mark.lockDelay': 'time left in the lock-delay',
   'mark.primary': 'primary (the client that holds the lock)',
   'mark.lock': 'lock generation (higher is newer)',
+  'mark.lock.name': 'generation',
   'mark.tie': 'the client’s master',
 
   'action.release': 'Release the lock',

@@ -33,6 +33,7 @@ export const texts: Texts = {
   'mark.session': 'session time left (outer ring: server, inner ring: client)',
   'mark.lockDelay': 'time until the lock-delay ends',
   'mark.lock': 'LockIndex (higher is newer)',
+  'mark.lock.name': 'LockIndex',
 
   'doubt.noLeader':
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',

@@ -51,6 +51,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'word.ECHO': 'Echo',
     'word.LEADER': 'Leader is',
     'token.wave': 'current wave',
+    'token.wave.name': 'wave',
     'column.wave': 'Wave',
     'column.parent': 'Parent',
     'elected.default': 'its wave completed',

@@ -45,6 +45,7 @@ export const texts: Texts = {
   'mark.held': 'time until the old leader’s lease expires',
   'mark.lease': 'lease time left (outer ring: server, inner ring: client)',
   'mark.key': 'fencing token (higher is newer)',
+  'mark.key.name': 'token',
   'mark.queue': 'position in the queue',
   'mark.sight': 'watch on another candidate’s key',
 

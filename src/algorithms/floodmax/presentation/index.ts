@@ -36,6 +36,7 @@ export const presentation: PresentationOptions<State, Params> = {
   texts: {
     'word.MAX': 'Highest so far',
     'token.max': 'highest ID seen',
+    'token.max.name': 'max',
     'column.maxId': 'Highest ID seen',
     'column.rounds': 'Rounds completed',
     'elected.default': 'it saw no higher ID in any round',

@@ -2,9 +2,6 @@
 import type { About, PresentationOptions } from '../../../sdk/types';
 import type { Params, State } from '../protocol/types';
 
-/** In a larger ring, a node's label has room only for its name, so the phase goes inside the node. */
-const MAX_NODES_WITH_PHASE_LABEL = 15;
-
 export const about: About = {
   assumptions: [
     'The nodes form a ring with links in both directions, and have unique IDs. They need not know the size of the ring.',
@@ -40,8 +37,6 @@ export const presentation: PresentationOptions<State, Params> = {
   decorations: ({ role, phase }, world, node) => {
     const id = world.node(node).priority;
     const isName = String(id) === node;
-    if (role === 'candidate' && isName && world.ids.length > MAX_NODES_WITH_PHASE_LABEL)
-      return [{ kind: 'token', value: `ph${phase}`, label: 'legend.phase', overIcon: true }];
     return [
       { kind: 'token', value: id, label: 'legend.id', isName },
       ...(role === 'candidate' ? [{ kind: 'count', word: 'phase', value: phase } as const] : []),
@@ -58,8 +53,8 @@ export const presentation: PresentationOptions<State, Params> = {
   texts: {
     phase: 'phase',
     'column.phase': 'Phase',
-    'legend.phase': 'phase of an active node',
     'legend.id': 'node ID',
+    'legend.id.name': 'ID',
     'mark.ringStep': 'link, used in both directions',
     'word.ELECTION': 'ID',
     'word.ELECTED': 'Leader is',

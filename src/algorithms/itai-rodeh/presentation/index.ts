@@ -36,7 +36,7 @@ export const presentation: PresentationOptions<State, Params> = {
   decorations: ({ role, phase, number }) => {
     if (phase === 0 || (role !== 'candidate' && role !== 'leader')) return [];
     return [
-      { kind: 'token', value: number, label: 'legend.number', overIcon: role === 'candidate' },
+      { kind: 'token', value: number, label: 'legend.number' },
       { kind: 'count', word: 'phase', value: phase },
     ];
   },
@@ -53,6 +53,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'column.phase': 'Phase',
     'column.number': 'Number',
     'legend.number': 'drawn number',
+    'legend.number.name': 'drew',
     'word.ELECTION': 'Number',
     'word.dirty': 'Tie',
     'elected.default': 'it alone drew the highest number of the last phase',

@@ -21,6 +21,7 @@ export const texts: Texts = {
   'mark.lease': 'lease time left (outer ring: other candidates, inner ring: leader)',
   'mark.observed': 'time until the lease can be taken over',
   'mark.transitions': 'number of leader transitions',
+  'mark.transitions.name': 'transitions',
   'mark.tie': 'connection to the API server',
 
   'doubt.lease':

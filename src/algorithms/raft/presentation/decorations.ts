@@ -24,12 +24,8 @@ export function getDecorations(
   if (role === 'follower' && s.leaderHint === null && votedFor !== null)
     found.push({ kind: 'backs', node: votedFor });
   found.push(...getMembershipDecorations(world, node, s));
-  if (snapshot !== null) {
-    // A log cell fits only four characters, so a snapshot index of 1000 or more is replaced with an
-    // ellipsis.
-    const value = snapshot.index < 1000 ? `S${snapshot.index}` : 'S…';
-    found.push({ kind: 'token', value, label: 'mark.snapshot' });
-  }
+  if (snapshot !== null)
+    found.push({ kind: 'token', value: snapshot.index, label: 'mark.snapshot' });
   if (getLastIndex(log) > 0) found.push(getLogDecoration(s));
   return found;
 }
@@ -84,11 +80,8 @@ function getMembershipDecorations(
   const members =
     clusterMembers === null || own.index > clusterMembers.index ? own : clusterMembers;
   if (isVoter(members, node)) return [];
-  if (!members.learners.includes(node))
-    return [{ kind: 'token', value: 'out', label: 'mark.outside' }];
   return [
-    { kind: 'token', value: '–', label: 'mark.learner' },
-    { kind: 'count', word: 'role.learner' },
+    { kind: 'count', word: members.learners.includes(node) ? 'role.learner' : 'role.outside' },
   ];
 }
 

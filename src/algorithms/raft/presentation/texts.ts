@@ -23,9 +23,8 @@ export const texts: Texts = {
   'mark.precandidate': 'pre-candidate: requests pre-votes',
   'mark.preVotes': 'pre-votes received',
   'mark.lease': "time left on the leader's lease",
-  'mark.learner': 'learner: receives the log, does not vote',
-  'mark.outside': 'not a cluster member',
   'mark.snapshot': 'snapshot up to this log index',
+  'mark.snapshot.name': 'snapshot',
 
   'why.start': 'it started',
   'why.restart': 'it restarted',

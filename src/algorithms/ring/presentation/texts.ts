@@ -34,7 +34,9 @@ export const texts: Texts = {
   'round.acknowledged_other': 'receive an ACK from {{peers}}',
 
   'ring.id': 'node ID',
+  'ring.id.name': 'ID',
   'ring.standsFor': 'temporary ID',
+  'ring.standsFor.name': 'temporary ID',
 
   'why.started': 'it has just started',
   'why.returned': 'it restarted and does not know the coordinator',

@@ -45,6 +45,7 @@ export const presentation: PresentationOptions<State, Params> = {
   texts: {
     'word.TOKEN': 'Token',
     'token.highest': 'highest ID seen',
+    'token.highest.name': 'max',
     'column.highest': 'Highest ID',
     'column.parent': 'Parent',
     'elected.default': 'it has the highest ID in the tree',

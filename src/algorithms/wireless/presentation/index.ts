@@ -62,6 +62,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'word.report': 'Best capacity',
     'word.LEADER': 'Leader is',
     'token.capacity': 'capacity, such as battery life',
+    'token.capacity.name': 'capacity',
     'column.capacity': 'Capacity',
     'column.parent': 'Parent',
     'column.best': 'Best node',

@@ -21,6 +21,7 @@ export const texts: Texts = {
   'mark.queue': 'position in the queue',
   'mark.sight': 'watch on another candidate’s znode',
   'mark.token': 'fencing token (higher is newer)',
+  'mark.token.name': 'token',
   'held.session': 'session',
   'mark.held': 'time until the old leader’s session expires',
   'mark.session': 'session timeout (outer ring: server, inner ring: client)',

@@ -104,14 +104,14 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   };
 }
 
-/** Shows the label of every node that the caption mentions. */
+/** Shows the label of every node that the caption mentions. The first is its subject. */
 export function useHighlightCaptionNodes(content: CaptionContent): void {
   const { session, stores } = useApp();
   useEffect(() => {
     const tokens = new Set(content.text.split(/[^\p{L}\p{N}_-]+/u));
     setCaptionNodes(
       stores.view,
-      session.world.ids.filter((id) => tokens.has(id)),
+      [...tokens].filter((token) => session.world.ids.includes(token)),
     );
   }, [session, stores, content.text]);
 }

@@ -25,8 +25,8 @@ const VIEW: StageViewOptions = {
 const MAX_NODE_RADIUS = 26;
 /** Node radius as a fraction of the distance between the two closest nodes. */
 const NODE_RADIUS_RATIO = 0.33;
-/** Space around a node's center that the crop keeps, in node radii. It includes the timer ring. */
-const CROP_MARGIN = 1.6;
+/** Space around a node's center that the crop keeps, in node radii. It includes the crown. */
+const CROP_MARGIN = 1.8;
 const MESSAGE_DOT_SIZE = 14;
 
 /**
@@ -56,7 +56,6 @@ function simplifyScene(scene: StageScene): StageScene {
     ...node,
     radius: Math.max(node.radius, minRadius),
     label: null,
-    plate: null,
     place: 0,
   }));
   const messages = scene.messages.map((message) =>
@@ -64,8 +63,6 @@ function simplifyScene(scene: StageScene): StageScene {
       ? {
           ...message,
           form: 'dot' as const,
-          x: message.lineX,
-          y: message.lineY,
           w: MESSAGE_DOT_SIZE,
           h: MESSAGE_DOT_SIZE,
         }

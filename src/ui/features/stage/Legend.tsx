@@ -1,5 +1,5 @@
 /**
- * The legend below the cluster view: the workload's metrics, up to five symbols, and a button that
+ * The legend below the cluster view: the workload's metrics, up to four symbols, and a button that
  * opens the full legend. Its height is fixed, so the cluster view never moves.
  */
 import { CircleQuestionMark } from 'lucide-react';

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from '../../../scene/buildLegend';
 import { buildStageScene } from '../../../scene/buildScene';
-import { getNodeLabelBoxes } from '../../../scene/boundingBoxes';
+import { getNodeLabelBoxes } from '../../../scene/nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
 import type { Algorithm } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendSymbolIds';
@@ -46,23 +46,22 @@ function getDrawnMarks(scene: StageScene): Set<string> {
       marks.add(node.split ? 'split' : how);
     }
     if (node.glyph === 'hand') marks.add('asking');
-    const { ring, label } = node;
+    const { ring } = node;
     if (ring?.kind === 'voters') marks.add(ring.crowd ? 'notch' : 'votes');
     if (ring?.kind === 'window') marks.add('window');
     if (ring?.kind === 'countdown') marks.add('countdown');
     for (const { what, isShort } of getNodeLabelBoxes(node)) {
-      if (isShort !== true) continue;
-      if (what === 'tally') marks.add(ring?.kind === 'voters' ? 'tally' : 'agreed');
-      else if (label?.belief?.leader === null) marks.add('unknown');
-      else marks.add(label?.belief?.differs ? 'different' : 'belief');
+      if (what === 'tally' && isShort) marks.add(ring?.kind === 'voters' ? 'tally' : 'agreed');
+      if (what === 'cells') marks.add('cells');
     }
-    if (label?.cells) marks.add('cells');
   }
-  for (const { form, shape, word } of scene.messages) {
+  for (const { form, shape, word, isHeartbeat } of scene.messages) {
     // A message that is drawn with its name needs no legend entry.
-    if (form !== 'pill' || word !== '') marks.add(form === 'tick' ? 'tick' : shape);
+    if (form !== 'pill' || word !== '')
+      marks.add(isHeartbeat ? 'heartbeat' : form === 'tick' ? 'tick' : shape);
   }
   for (const { kind } of scene.breaks) marks.add(kind === 'loss' ? 'lost' : 'broken');
+  for (const { kind } of scene.ties) marks.add(kind);
   if (scene.tear) marks.add('tear');
   for (const { state, crossesPartition } of scene.links) {
     if (state === 'oneWay') marks.add('oneWay');
@@ -113,8 +112,8 @@ it('calls a partitioned leader stale only once it has been replaced', async () =
   expect(getLabelAt(4_000_000)).toMatch(/^stale leader/);
 });
 
-it('lists a message once if it is drawn both as a tick and as a pill', () => {
-  const tick = { icon: { of: 'tick' }, text: 'AppendEntries or Order' } as const;
+it('lists a message once if it is drawn both as a heart and as a pill', () => {
+  const tick = { icon: { of: 'heartbeat' }, text: 'AppendEntries or Order' } as const;
   const repeated = { icon: { of: 'routine' }, text: 'AppendEntries' } as const;
   const other = { ...repeated, text: 'PING' } as const;
   expect(omitRepeatedMessage([tick, repeated])).toEqual([tick]);

@@ -10,18 +10,18 @@ const createLegend = (
   legend,
   legendWords,
   legendInitials: {},
-  legendLetters: {},
+  unlabeled: legend,
 });
 
 const getKeys = (entries: ReturnType<typeof mergeLegendEntries>): readonly string[] =>
   entries.map(({ key }) => key);
 
-const FULL = ['leader', 'countdown', 'request', 'tick', 'cells'] as const;
+const FULL = ['leader', 'request', 'countdown', 'tick'] as const;
 
-it('shows the five most important entries in a fixed order', () => {
+it('shows the four most important entries in a fixed order', () => {
   const before = mergeLegendEntries([], createLegend(FULL), 0);
   const after = mergeLegendEntries(before, createLegend(['split', 'countdown', 'tie']), 100);
-  expect(getKeys(after)).toEqual(['leader', 'split', 'countdown', 'request', 'tick']);
+  expect(getKeys(after)).toEqual(['leader', 'split', 'request', 'countdown']);
 });
 
 it('keeps an entry whose mark has disappeared while there is room', () => {
@@ -32,7 +32,7 @@ it('keeps an entry whose mark has disappeared while there is room', () => {
 
 it('gives the place of a long-gone mark to a less important one', () => {
   const before = mergeLegendEntries([], createLegend(FULL), 0);
-  const now = createLegend(['leader', 'countdown', 'tick', 'cells', 'tie']);
+  const now = createLegend(['leader', 'countdown', 'tick', 'tie']);
   expect(getKeys(mergeLegendEntries(before, now, 9999))).toEqual(FULL);
   expect(getKeys(mergeLegendEntries(before, now, 10_000))).toEqual(now.legend);
 });

@@ -56,7 +56,7 @@ export function mergeLegendEntries(
   of: StageLegendContent,
   nowMs: number,
 ): readonly TrackedLegendEntry[] {
-  const added = of.legend
+  const added = of.unlabeled
     .filter((key) => !previous.some((entry) => entry.key === key))
     .map((key) => ({ key, of, seenMs: nowMs, matchedMs: nowMs }));
   const isStale = ({ seenMs }: TrackedLegendEntry): number => Number(nowMs - seenMs >= STALE_MS);

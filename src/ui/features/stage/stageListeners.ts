@@ -106,14 +106,14 @@ function listenToPointers(
       const backgroundCursor = stores.view.getState().zoom === null ? '' : 'grab';
       const over = pointer.hitTest(at);
       svg.style.cursor = over.of === 'ground' ? backgroundCursor : 'pointer';
-      hover(over.of === 'node' ? over.node : null);
+      hover(...(over.of === 'node' ? [over.node] : over.of === 'link' ? [over.a, over.b] : []));
     }
   });
   on('pointerup', (event) => {
     window.clearTimeout(longPressTimer);
     if (pointer.busy) pointer.up(event.pointerId, toScenePoint(event, svg));
   });
-  on('pointerleave', () => hover(null));
+  on('pointerleave', () => hover());
   on('pointercancel', () => {
     window.clearTimeout(longPressTimer);
     pointer.abort();

@@ -61,8 +61,8 @@ export interface StageHandles {
   readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
   /** Closes the toolbar and action menu before their anchor moves. */
   readonly closeOverlays: () => void;
-  /** Sets the hovered node, whose label is then shown even in a large cluster. */
-  readonly hover: (node: NodeId | null) => void;
+  /** Sets the hovered node or the ends of the hovered link. The node's label or the link is then shown. */
+  readonly hover: (...nodes: NodeId[]) => void;
   readonly renderer: RefObject<StageRenderer | null>;
   readonly gestures: StageGestureContext;
   readonly words: StageViewOptions['words'];
@@ -75,7 +75,7 @@ interface MutableStageState {
   height: number;
   unit: number;
   stroke: readonly Point[] | null;
-  hovered: NodeId | null;
+  hovered: readonly NodeId[];
   publishedMs: number;
 }
 
@@ -88,6 +88,8 @@ function getCurrentView(
   const { present, plainLabels } = pageStore.getState();
   const { node, partitionGroup, message, pointed } = stores.selection.getState();
   const { subject } = stores.acts.getState();
+  const [a, b] = mutable.hovered;
+  const hoveredLink = a === undefined || b === undefined ? null : ([a, b] as const);
   return {
     width: mutable.width,
     height: mutable.height,
@@ -95,13 +97,13 @@ function getCurrentView(
     plainLabels,
     positions,
     zoom,
-    named: mutable.hovered === null ? named : [...named, mutable.hovered],
+    named: a === undefined || b !== undefined ? named : [...named, a],
     present,
     chooseLayout: getLessonLayout(stores) && stores.lesson.getState().active?.chooseLayout,
     selected: node,
     gathered: partitionGroup,
     pickedMessage: message ?? pointed ?? (subject?.of === 'message' ? subject.sent : null),
-    pickedLink: subject?.of === 'link' ? [subject.from, subject.to] : null,
+    pickedLink: subject?.of === 'link' ? [subject.from, subject.to] : hoveredLink,
     stroke: mutable.stroke,
     words,
   };
@@ -195,7 +197,7 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     height: 0,
     unit: 1,
     stroke: null,
-    hovered: null,
+    hovered: [],
     publishedMs: 0,
   }));
   const [sceneStore] = useState(() =>
@@ -240,9 +242,9 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     openToolbar(null);
     closeActionMenu(app.stores.acts);
   });
-  const [hover] = useState(() => (node: NodeId | null) => {
-    if (mutable.hovered === node) return;
-    mutable.hovered = node;
+  const [hover] = useState(() => (...nodes: NodeId[]) => {
+    if (mutable.hovered.join() === nodes.join()) return;
+    mutable.hovered = nodes;
     app.frames.invalidate();
   });
   return {

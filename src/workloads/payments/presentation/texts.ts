@@ -20,6 +20,7 @@ export const texts: Texts = {
   'payments.word.Paid': 'Paid invoice',
 
   'payments.mark.door': 'highest fencing token seen',
+  'payments.mark.door.name': 'token',
   'payments.count.charges': 'charges',
   'payments.count.double': 'extra',
   'payments.count.charged': 'charged',

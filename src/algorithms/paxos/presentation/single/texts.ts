@@ -7,6 +7,7 @@ export const texts: Texts = {
   toWin: 'A node becomes the leader once a majority has accepted it.',
 
   'paxos.accepted': 'accepted value',
+  'paxos.accepted.name': 'accepted',
   'mark.leader': 'leader (accepted by a majority)',
 
   'awaits.few':
