@@ -212,8 +212,8 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   altered: () => <path className="stage-link stage-link--altered" d="M-13 0H13" />,
   cells: () => (
     <g className="cell is-committed">
-      <path className="cell-box" d="M-8 -8h16v16h-16z" />
-      <text className="cell-term" y={4.5}>
+      <path className="cell-box" fill="var(--tint-1)" d="M-8 -8h16v16h-16z" />
+      <text className="cell-term" fontSize={13} y={4.5}>
         1
       </text>
     </g>

@@ -6,19 +6,13 @@
 import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../scene/nodeLabelLayout';
 import type { Box, NodeLogEntriesMark, NodeDrawingData, StageScene } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
-import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
-
-const n = roundToTenth;
-
-interface LogCellElements {
-  readonly root: CachedSvgElement;
-  readonly term: CachedSvgElement;
-}
+import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
+import { LogCellPainter } from './logCellPainter';
 
 interface LabelElements {
   readonly root: CachedSvgElement;
   readonly texts: SvgElementPool<{ readonly root: CachedSvgElement }>;
-  readonly cells: SvgElementPool<LogCellElements>;
+  readonly cells: LogCellPainter;
   key: string;
 }
 
@@ -50,19 +44,11 @@ export class NodeLabelPainter {
     const created: LabelElements = {
       root,
       texts: new SvgElementPool(() => ({ root: appendSvgChild(this.make, root, 'text') })),
-      cells: new SvgElementPool(() => this.createCell(root)),
+      cells: new LogCellPainter(this.make, root),
       key: '',
     };
     this.parts.set(id, created);
     return created;
-  }
-
-  private createCell(parent: CachedSvgElement): LogCellElements {
-    const root = appendSvgChild(this.make, parent, 'g');
-    const size = LOG_CELL_SIZE - 1;
-    appendSvgChild(this.make, root, 'rect', 'cell-box').set('width', size).set('height', size);
-    const term = appendSvgChild(this.make, root, 'text', 'cell-term');
-    return { root, term: term.set('x', size / 2).set('y', size / 2 + 4.5) };
   }
 
   private paintLabel(node: NodeDrawingData): void {
@@ -98,10 +84,12 @@ function paintCells(
   { x, y }: Box,
 ): void {
   terms.forEach((term, index) => {
-    const cell = cells.next();
-    cell.root
-      .set('transform', `translate(${n(x + index * LOG_CELL_SIZE)} ${n(y + 1.5)})`)
-      .set('class', index < committed ? 'cell is-committed' : 'cell');
-    cell.term.text(String(term ?? ''));
+    const box = {
+      x: x + index * LOG_CELL_SIZE,
+      y: y + 1.5,
+      w: LOG_CELL_SIZE - 1,
+      h: LOG_CELL_SIZE - 1,
+    };
+    cells.add(box, String(term ?? ''), term, index < committed);
   });
 }

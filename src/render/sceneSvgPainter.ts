@@ -1,11 +1,12 @@
 /**
  * Paints the cluster view into an SVG element without React, reusing elements and writing only
- * changed attributes. The layers, bottom first, are: network, connections, messages, nodes, dropped
+ * changed attributes. The layers, bottom first, are: network, logs, connections, messages, nodes, dropped
  * messages, labels, partition tool.
  */
 import type { StageScene } from '../scene/types';
 import type { SvgElementFactory } from './cachedSvgElements';
 import { CachedSvgElement, appendSvgChild } from './cachedSvgElements';
+import { LogGridPainter } from './logGridPainter';
 import { NetworkPainter } from './networkPainter';
 import { NodeLabelPainter } from './nodeLabelPainter';
 import { MessagePainter } from './messagePainter';
@@ -21,6 +22,7 @@ export class StageSvgPainter {
   private readonly root: CachedSvgElement;
   private readonly nodeLayer: CachedSvgElement;
   private readonly tieLayer: CachedSvgElement;
+  private readonly logs: LogGridPainter;
   private readonly network: NetworkPainter;
   private readonly connections: ConnectionPainter;
   private readonly messages: MessagePainter;
@@ -36,6 +38,7 @@ export class StageSvgPainter {
       return group;
     };
     const under = layer('layer-ground', true);
+    this.logs = new LogGridPainter(make, layer('layer-logs', true));
     const ties = layer('layer-ties', true);
     const messages = layer('layer-messages', true);
     const nodes = layer('layer-nodes', false);
@@ -54,6 +57,7 @@ export class StageSvgPainter {
   paint(scene: StageScene): void {
     this.root.set('viewBox', `0 0 ${scene.width} ${scene.height}`).set('data-us', String(scene.us));
     this.network.paint(scene);
+    this.logs.paint(scene);
     this.connections.paint(scene);
     this.messages.paint(scene);
     const size = scene.detail === 'dots' ? ' is-dots' : '';

@@ -134,6 +134,7 @@ function collectLabelPart(
 /** Lists the symbols drawn in one frame of the cluster view, in legend order. */
 export function buildStageLegend(scene: StageScene): StageLegendContent {
   const collector = new LegendCollector();
+  if (scene.logs !== null) collector.add('cells');
   if (scene.tear !== null) collector.add('tear');
   for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
   for (const link of scene.links) {
@@ -182,6 +183,7 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'grant',
   'refusal',
   'answer',
+  'cells',
   'parent',
   'asking',
   'electing',
@@ -219,7 +221,6 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'altered',
   'lost',
   'broken',
-  'cells',
   'queue',
   'closed',
   'waiting',

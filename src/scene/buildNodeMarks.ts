@@ -69,6 +69,8 @@ export interface NodeDrawingContext {
   readonly racing: boolean;
   /** True if a line, and not the label, shows which leader a node follows. */
   readonly hasFollowerLines: boolean;
+  /** True if a grid, and not the label, shows a node's log. */
+  readonly hasLogGrid: boolean;
   /** The node of the event at the playhead, if there is one. */
   readonly actor: NodeId | undefined;
 }
@@ -117,7 +119,7 @@ function getMajorityBeliefs({ groups, node }: WorldView): NodeDrawingContext['co
 export function createNodeDrawingContext(
   run: RunView,
   nodes: readonly NodeView[],
-  hasFollowerLines: boolean,
+  drawn: Pick<NodeDrawingContext, 'hasFollowerLines' | 'hasLogGrid'>,
 ): NodeDrawingContext {
   const { event, us } = run.playhead;
   const isAtEvent = event > 0 && run.trace.timeUs(event - 1) === us;
@@ -146,7 +148,7 @@ export function createNodeDrawingContext(
     countdowns,
     held: findBlockingLease(run),
     racing: world.leaderships.length === 0,
-    hasFollowerLines,
+    ...drawn,
     actor: isAtEvent ? world.ids[run.trace.actorOf(event - 1)] : undefined,
   };
 }
@@ -333,7 +335,7 @@ function buildLabelMark(
     badge: mark.badge,
     belief: isVoting ? null : buildBelievedLeaderMark(context, node),
     tally,
-    cells: form === 'rows' ? buildLogCells(node, decorations) : null,
+    cells: form === 'rows' && !context.hasLogGrid ? buildLogCells(node, decorations) : null,
     chips: buildNodeLabelChips(decorations, view.words),
   };
 }

@@ -10,6 +10,8 @@ import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/getOwnProperty';
 import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
 import { buildGroupTints, buildPaperMark } from './backgroundMarks';
+import type { LogGridSize } from './logGridMarks';
+import { buildLogGridMark, measureLogGrid } from './logGridMarks';
 import { getNodeIdFontPx } from './nodeSizes';
 import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './inFlightMessageMarks';
@@ -56,6 +58,7 @@ interface CachedLayout {
   readonly key: string;
   readonly cast: NodeLayoutTopology;
   readonly plan: NodeLayout;
+  readonly logs: LogGridSize | null;
   readonly labels: Map<string, ReadonlyMap<NodeId, NodeLabelPlacement>>;
 }
 
@@ -107,10 +110,16 @@ function getCachedLayout(
   cache: StageSceneCache,
 ): CachedLayout {
   const topology = getClusterTopology(run);
-  const key = getLayoutKey(topology, view);
+  const logs = measureLogGrid(run, view);
+  const reserved = logs?.width ?? 0;
+  const key = `${getLayoutKey(topology, view)};${reserved} ${logs?.columns}`;
   if (cache.layout?.key === key && cache.layout.cast.graph === topology.graph) return cache.layout;
-  const plan = (view.chooseLayout ?? chooseNodeLayout)(topology, view);
-  cache.layout = { key, cast: topology, plan, labels: new Map() };
+  const plan = (view.chooseLayout ?? chooseNodeLayout)(topology, {
+    ...view,
+    width: view.width - reserved,
+    reserved,
+  });
+  cache.layout = { key, cast: topology, plan, logs, labels: new Map() };
   return cache.layout;
 }
 
@@ -153,7 +162,7 @@ function getLabelPlacements(
     if (layout.labels.size > 64) layout.labels.clear();
     const { w, h } = getLabelAreaForZoomStep(view, step ?? 0);
     const plan = step === null ? layout.plan : getLabelLayoutForZoomStep(layout.plan, view, step);
-    places = placeNodeLabels(plan, named, w, h, small);
+    places = placeNodeLabels(plan, named, w - (layout.logs?.width ?? 0), h, small);
     layout.labels.set(key, places);
   }
   return places;
@@ -297,7 +306,8 @@ export function buildStageScene(
   const nodes = run.world.ids.map((id) => run.world.node(id));
   // Elsewhere, such lines would look like edges or connections, or would pass through other nodes.
   const hasFollowerLines = !hasEdges(topology) && plan.table.radius > 0;
-  const at = createNodeDrawingContext(run, nodes, hasFollowerLines);
+  const logs = layout.logs && !view.zoom ? buildLogGridMark(run, layout.logs, view) : null;
+  const at = createNodeDrawingContext(run, nodes, { hasFollowerLines, hasLogGrid: logs !== null });
   const decorationsByNode = nodes.map((node) => getNodeDecorations(at, node));
   const hasValues = decorationsByNode.some((all) =>
     all.some(({ kind }) => kind === 'token' || kind === 'count'),
@@ -348,6 +358,7 @@ export function buildStageScene(
     messages: marks,
     breaks: buildMessageDropMarks(run, paths),
     stroke: view.stroke && previewPartitionStroke(run.world, positions, view.stroke),
+    logs,
     counts,
   };
 }

@@ -138,7 +138,10 @@ export type NodeLayoutChooser = (
 export type StageLayoutOptions = Pick<
   StageViewOptions,
   'width' | 'height' | 'positions' | 'present'
->;
+> & {
+  /** The width to the right of `width`, which only nodes that are placed manually can use. */
+  readonly reserved?: number;
+};
 
 interface Regions {
   readonly main: Box;
@@ -353,7 +356,10 @@ export function computeNodeLayout(
   for (const id of topology.ids) {
     const given = getOwnProperty(stage.positions, id);
     if (given !== undefined) {
-      positions.set(id, { x: given[0] * width, y: given[1] * stage.height });
+      positions.set(id, {
+        x: given[0] * (width + (stage.reserved ?? 0)),
+        y: given[1] * stage.height,
+      });
     }
   }
 

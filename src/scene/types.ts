@@ -11,6 +11,7 @@ import type {
   RoleGlyph,
   Micros,
 } from '../engine/protocol';
+import type { LogCell } from '../session/logGrid';
 import type { NodeLabelFormat } from './labelSizes';
 import type { NodeLayoutChooser } from './nodeLayout';
 
@@ -449,6 +450,17 @@ export interface PartitionStrokePreview {
   readonly groups: readonly (readonly NodeId[])[] | null;
 }
 
+/** The servers' logs. The point is the top-left corner of the first cell, and the names start at `left`. */
+export interface LogGridMark extends Point {
+  readonly left: number;
+  readonly cellWidth: number;
+  readonly cellHeight: number;
+  readonly indexes: readonly number[];
+  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCell[] }[];
+  /** The lines below the grid: the latest election, who voted yes, and who voted no. */
+  readonly votes: readonly string[];
+}
+
 export interface StageScene {
   readonly us: Micros;
   readonly width: number;
@@ -466,5 +478,6 @@ export interface StageScene {
   readonly messages: readonly MessageDrawingData[];
   readonly breaks: readonly MessageDropMark[];
   readonly stroke: PartitionStrokePreview | null;
+  readonly logs: LogGridMark | null;
   readonly counts: InFlightMessageCounts;
 }

@@ -1,10 +1,6 @@
-/** Gives each term the same color wherever log entries are shown. */
+/** Passes a term's color to the style sheet. */
 import type { CSSProperties } from 'react';
+import { getTermTint } from '../../lib/termTint';
 
-/** The number of `--tint` colors in the theme. Any ten consecutive terms differ in color. */
-const TINT_COUNT = 10;
-
-/** Returns a style that sets the `--tint` variable to the term's color. */
-export function getTermTintStyle(term: number): CSSProperties {
-  return { '--tint': `var(--tint-${((term + TINT_COUNT - 1) % TINT_COUNT) + 1})` } as CSSProperties;
-}
+export const getTermTintStyle = (term: number): CSSProperties =>
+  ({ '--tint': getTermTint(term) }) as CSSProperties;

@@ -21,6 +21,9 @@ import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import type { RunStores } from '../../state/stores/createRunStores';
 import type { ClickerAction } from './clickerKeys';
 import { listenForClickerKeys } from './clickerKeys';
+import { isAnswerReached } from '../../../session/exerciseAnswer';
+import { ExerciseBoard } from './ExerciseBoard';
+import { isPlainExercise } from './exerciseRounds';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
 import { openPresenterWindow } from './presenterWindowConnection';
@@ -69,7 +72,7 @@ export function openPresenterNotes(app: App): void {
 }
 
 /**
- * Handles a presentation remote's key during a lesson. Outside a lesson, the key is left to the
+ * Handles a presentation remote's key during a lesson or an exercise. Otherwise, the key is left to the
  * global shortcuts.
  */
 function handleClickerKey(app: App, click: ClickerAction): boolean {
@@ -77,7 +80,10 @@ function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { tool, moving } = stores.tool.getState();
   if (pageStore.getState().dialog !== null) return false;
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
-  const isDriven = isLessonPanelOpen(stores.lesson.getState()) || presentationStore.getState().dark;
+  const isDriven =
+    isPlainExercise(app) ||
+    isLessonPanelOpen(stores.lesson.getState()) ||
+    presentationStore.getState().dark;
   // While the Partition tool is active or a node is being moved, the arrow keys and Enter control
   // that instead.
   const isFree = tool !== 'knife' && moving === null;
@@ -91,6 +97,8 @@ function usePresentationMode(): void {
   useEffect(() => {
     const { stores } = app;
     savePresentationOnPageHide(app);
+    // The lecturer has usually looked at the answer before.
+    if (isPlainExercise(app) && isAnswerReached(app.session)) app.controls.toStart();
     const onExitFullscreen = (): void => pageStore.setState({ present: false });
     const cleanups = [
       scaleTextToScreen(),
@@ -150,6 +158,7 @@ export function PresentationToolbar(): ReactNode {
   return (
     <>
       <IdleStatus />
+      <ExerciseBoard />
       <header className="floating present-bar">
         <h1 className="visually-hidden">{t('app.name')}</h1>
         <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
@@ -167,16 +176,17 @@ export function PresentationToolbar(): ReactNode {
 }
 
 /**
- * Replaces the hidden toolbar with the scenario's name and a "paused" hint. Lessons show their own
+ * Replaces the hidden toolbar with the scenario's name and a "paused" hint. Lessons and exercises show their own
  * status.
  */
 function IdleStatus(): ReactNode {
-  const { session, stores } = useApp();
+  const app = useApp();
+  const { session, stores } = app;
   const { t } = useTranslation();
   const playing = useStore(stores.player, (state) => state.playing);
   const inLesson = useStore(stores.lesson, isLessonPanelOpen);
   useSessionTick();
-  if (inLesson) return null;
+  if (inLesson || isPlainExercise(app)) return null;
   return (
     <p className="present-cue" aria-hidden="true">
       <b dir="auto">{session.scenario.name}</b>

@@ -5,6 +5,7 @@ import type { App } from '../../state/context/appContext';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
 import { isStudentHomework } from '../lesson/sceneDisplayRules';
+import { isPlainExercise } from './exerciseRounds';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
 import { getPendingPresentationStep } from './presentationNavigation';
 import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
@@ -41,7 +42,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   );
   const common = {
     startedMs,
-    next: getPendingPresentationStep(app) ?? 'keyEvent',
+    next: getPendingPresentationStep(app) ?? (isPlainExercise(app) ? 'round' : 'keyEvent'),
     playing: stores.player.getState().playing,
     dark: presentationStore.getState().dark,
     look: getOpenPresentationPanel(stores),

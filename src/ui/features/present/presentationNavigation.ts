@@ -1,6 +1,6 @@
 /**
- * Next and Back navigation for presentations, through a lesson's scenes or the key events of a
- * single run. The lesson controller decides what each scene shows.
+ * Next and Back navigation for presentations, through a lesson's scenes, an exercise's rounds or the key
+ * events of another run. The lesson controller decides what each scene shows.
  */
 import { getKeyEvents } from '../../../narration/keyEventList';
 import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
@@ -19,6 +19,7 @@ import { getLessonTaskState, seekAndPause, updateLessonProgress } from '../lesso
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
+import { findNextRound, findPreviousRound, isPlainExercise } from './exerciseRounds';
 import { getNextPresentationStep } from './nextPresentationStep';
 import type { PresentationStep } from './nextPresentationStep';
 import { presentationStore } from './presentationStore';
@@ -47,7 +48,8 @@ export async function advancePresentation(app: App): Promise<void> {
   const step = getPendingPresentationStep(app);
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
-  if (active === null) app.controls.keyEventForward();
+  if (isPlainExercise(app)) app.controls.stepToRound(findNextRound);
+  else if (active === null) app.controls.keyEventForward();
   else if (step === 'play') await playToNextStop(app, active);
   else if (step === 'hurry') skipAhead(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
@@ -61,7 +63,8 @@ export function stepPresentationBack(app: App): void {
   const { active } = stores.lesson.getState();
   if (getPendingPresentationStep(app) === 'wait') return;
   if (active === null) {
-    app.controls.keyEventBack();
+    if (isPlainExercise(app)) app.controls.stepToRound(findPreviousRound);
+    else app.controls.keyEventBack();
     return;
   }
   const { at, run, loaded, revealed } = active;

@@ -20,7 +20,7 @@ export interface PresenterNotes {
   readonly ask: { readonly text: string; readonly options: readonly PresenterNotesOption[] } | null;
   readonly task: { readonly text: string; readonly hint: string } | null;
   /** What the next click does. `keyEvent` steps to the next key event of a single run. */
-  readonly next: PresentationStep | 'keyEvent';
+  readonly next: PresentationStep | 'keyEvent' | 'round';
   readonly playing: boolean;
   readonly dark: boolean;
   readonly look: PresentationPanelId | null;

@@ -134,6 +134,7 @@ export function createPlaybackControls({
 
 type SearchControls = Pick<
   RunControls,
+  | 'stepToRound'
   | 'storyForward'
   | 'storyBack'
   | 'keyEventForward'
@@ -183,16 +184,19 @@ function createSearchControls(
       return next;
     };
   };
-  const stepByRound = (by: 1 | -1): void => {
+  const stepToRound: RunControls['stepToRound'] = (chooseRound) => {
     player.finishAnimation();
     pauseAndMove(() => {
-      // At the end of a round, the next microsecond already belongs to the following round.
-      const { us } = session.playhead;
-      const round = by > 0 ? getRoundNumber(us + 1) : getRoundNumber(us) - 1;
+      const round = chooseRound(session);
       if (round === 0) player.animateTo(0, getStartEvent(session));
-      else player.animateTo(getRoundEndUs(round));
+      else if (round !== null) player.animateTo(getRoundEndUs(round));
     });
   };
+  // At the end of a round, the next microsecond already belongs to the following round.
+  const stepByRound = (by: 1 | -1): void =>
+    stepToRound(({ playhead: { us } }) =>
+      by > 0 ? getRoundNumber(us + 1) : getRoundNumber(us) - 1,
+    );
   /** Under textbook timing, the messages are seen traveling on the way to a stop. */
   const moveToStop = (event: number): void => {
     if (!hasRounds(session)) session.seekEvent(event);
@@ -203,6 +207,7 @@ function createSearchControls(
       );
   };
   return {
+    stepToRound,
     storyForward: () => {
       if (hasRounds(session)) stepByRound(1);
       else if (showsAllMessages()) pauseAndMove(() => void session.stepForward());

@@ -75,6 +75,8 @@ export interface RunControls {
    * false if the undo history does not reach back that far.
    */
   rewindTo(scenario: Scenario): boolean;
+  /** Moves to the end of a round, or to the start for round 0. Stays if `chooseRound` returns null. */
+  stepToRound(chooseRound: (session: Session) => number | null): void;
   /** Plays the run from the start. */
   replay(): void;
   /** Reopens the scenario with a new random seed. */

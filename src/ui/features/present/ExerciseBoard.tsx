@@ -1,0 +1,73 @@
+/**
+ * What the audience sees below a presented exercise: the question, then the messages so far, and at last
+ * the answer. It replaces the leader bar, which would give the winner away.
+ */
+import type { ReactNode } from 'react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { getExerciseProgress } from '../../../session/exerciseAnswer';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { describeQuestion } from '../inspector/describeQuestion';
+import { isAtQuestion, isPlainExercise } from './exerciseRounds';
+
+registerUiTranslations(exerciseAnswerTexts);
+
+function Question(): ReactNode {
+  const { scenario, algorithm } = useApp().session;
+  const question = useMemo(() => describeQuestion(scenario, algorithm), [scenario, algorithm]);
+  return (
+    <p dir="auto" className="exercise-board__question">
+      {question}
+    </p>
+  );
+}
+
+function Counts(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const progress = getExerciseProgress(useApp().session);
+  if (progress === null) return null;
+  const { answer, counts, time } = progress;
+  const format = (value: number): string =>
+    formatNumber(value, Number.isInteger(value) ? 0 : 1, i18n.language);
+  return (
+    <div className="exercise-board__counts" data-final={answer !== null}>
+      <p>
+        {answer !== null && (
+          <b>
+            {t(answer.winner === null ? 'exerciseAnswer.noWinner' : 'exerciseAnswer.winner', {
+              node: answer.winner,
+            })}
+          </b>
+        )}
+        <b>
+          {t(answer === null ? 'present.messagesSoFar' : 'present.messages', {
+            count: counts.total,
+          })}
+        </b>
+        {answer !== null && <b>{t('present.delays', { count: time, time: format(time) })}</b>}
+      </p>
+      <p>
+        {counts.messages.map(({ type, count }) => (
+          <span key={type}>
+            {format(count)} {type}
+          </span>
+        ))}
+      </p>
+    </div>
+  );
+}
+
+export function ExerciseBoard(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  useSessionTick();
+  if (!isPlainExercise(app)) return null;
+  return (
+    <section className="exercise-board" aria-label={t('exerciseAnswer.question')}>
+      {isAtQuestion(app.session) ? <Question /> : <Counts />}
+    </section>
+  );
+}
