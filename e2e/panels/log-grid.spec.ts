@@ -47,8 +47,7 @@ test("shows Figure 7's logs and who would vote for each server", async ({ page }
   await expect(overview.logEntries(5)).toHaveText('1 1 1 4 4 5 5 6 6 6 7 7'.split(' '));
   await expect(overview.logRows.last()).toBeInViewport({ ratio: 1 });
   const view = new ClusterView(conclave);
-  await expect(view.label('n1')).toContainText('(10 total)');
-  await expect(view.label('n4')).toContainText('(11 total)');
+  await expect(view.logEntries).toHaveCount(10 + 9 + 4 + 11 + 12 + 7 + 11);
 
   await chooseOption(overview.candidate, 'n2');
   await expect(overview.body).toContainText('Would get 4 votes, needs 4. n2 can win.');

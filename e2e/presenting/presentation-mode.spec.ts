@@ -16,9 +16,6 @@ import { DESKTOP, formatScreen, FULL_HD, setSystemTheme } from '../support/scree
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
-/** An abbreviation such as RVR has at most three letters. */
-const isFullLabel = (text: string): boolean => text.length > 3;
-
 for (const screen of [DESKTOP, FULL_HD]) {
   test(
     `text is large enough for a classroom at ${formatScreen(screen)}, and messages have labels`,
@@ -53,17 +50,17 @@ for (const screen of [DESKTOP, FULL_HD]) {
           if (state === 'election') expect(pills, 'messages have labels').toBeGreaterThan(1);
         }
         if (state === 'election')
-          expect((await readLabels()).filter((text) => !isFullLabel(text))).toEqual([]);
+          expect(new Set(await readLabels())).toEqual(new Set(['RequestVote']));
         await presentation.leave();
       }
       if (screen !== FULL_HD) return;
 
-      await test.step('with 9 nodes, all messages use the same label style', async () => {
+      await test.step('with 9 nodes, a message has its whole name or none', async () => {
         await openMoment(conclave, await findMomentInClusterState('election', 'raft', 9));
         await presentation.enter();
         await waitForPaint(page);
         const labels = await readLabels();
-        expect(new Set(labels.map(isFullLabel)).size, labels.join(', ')).toBe(1);
+        expect(new Set(labels.filter(Boolean))).toEqual(new Set(['RequestVote']));
       });
     },
   );
@@ -176,4 +173,32 @@ test.describe('with a fake clock', () => {
       await expect(getAlgorithmPicker(page)).toBeVisible();
     });
   });
+});
+
+test('an exercise shows its question, a round per press, and then its answer', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto('./#scenario=bully/tanenbaum');
+  const conclave = new ConclavePage(page);
+  const [board, caption] = [
+    page.getByRole('region', { name: 'Exercise' }),
+    new Caption(conclave).text,
+  ];
+  await conclave.button('Show the answer').click();
+  await new PresentationPage(conclave).enter();
+  await expect(board).toContainText('?');
+  await expect(conclave.leaderBar).toBeHidden();
+  for (const [at, count] of [3, 8, 9, 15].entries()) {
+    await page.keyboard.press('PageDown');
+    await expect(caption).toContainText(`Round ${at + 1}:`);
+    await expect(board).toContainText(new RegExp(`^${count} election messages so far`));
+    expect(await caption.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(3);
+  }
+  for (const press of ['the last', 'past the end']) {
+    await page.keyboard.press('PageDown');
+    await expect(board, press).toContainText(
+      /^Winner: 615 election messages.*6 ELECTION3 OK6 COORDINATOR$/,
+    );
+  }
+  await page.keyboard.press('PageUp');
+  await expect(caption).toContainText('Round 4:');
 });

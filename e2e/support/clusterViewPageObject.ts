@@ -15,6 +15,8 @@ export class ClusterView {
   readonly heartbeatLabels: Locator;
   /** The service's server that leads its Raft cluster. */
   readonly serviceLeaders: Locator;
+  /** The entries in the log grid beside the cluster. */
+  readonly logEntries: Locator;
   readonly legend: Locator;
   readonly fullLegendButton: Locator;
   readonly fullLegend: Locator;
@@ -27,6 +29,7 @@ export class ClusterView {
     this.toolbars = page.getByRole('toolbar', { name: /^Actions for/ });
     this.heartbeatLabels = stage.getByText(/^AppendEntries(Reply)?\b/).locator('visible=true');
     this.serviceLeaders = stage.getByRole('button', { name: /^s\d: Raft leader/ });
+    this.logEntries = stage.locator('.layer-logs .cell:visible');
     this.legend = page.getByRole('list', { name: 'Legend', exact: true });
     this.fullLegendButton = conclave.button('Full legend');
     this.fullLegend = page.getByRole('dialog', { name: 'Full legend' });

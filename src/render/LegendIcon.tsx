@@ -9,7 +9,7 @@ import { TALLY_EXAMPLE } from '../scene/formatNodeLabelTexts';
 import { buildHeartPath, buildMessageDotPath } from './messageDotPaths';
 import { buildCrownPath, buildQuorumNotchPath, getNodeShape } from './nodeIconPaths';
 import { STATUS_ICON_PATHS, buildArcPath, buildMessageDropPath } from './stageSvgPaths';
-import { buildMessagePillPath, buildPillIconPath } from './messagePillPaths';
+import { PILL_ARROW_PATH, buildMessagePillPath, buildPillIconPath } from './messagePillPaths';
 import { buildEyeIconPath } from './connectionPainter';
 
 const TOP_ANGLE = -Math.PI / 2;
@@ -26,6 +26,7 @@ export function getLegendIconWidth(key: LegendKey, initial = ''): number {
 
 function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode {
   const plain = initial === '';
+  const sign = buildPillIconPath(shape, 18, 18);
   return (
     <g className={`pill pill--${shape} tone-${tone}`}>
       <path
@@ -33,7 +34,7 @@ function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode 
         d={buildMessagePillPath(shape, plain ? 18 : getLegendIconWidth(shape, initial) - 8, 18)}
       />
       {plain ? (
-        <path className="pill-sign" d={buildPillIconPath(shape, 18, 18)} />
+        <path className={sign ? 'pill-sign' : 'pill-arrow'} d={sign || PILL_ARROW_PATH} />
       ) : (
         <text className="pill-word pill-word--key" y={4.5}>
           {initial}

@@ -146,7 +146,7 @@ export class NodePainter {
       .set('transform', `translate(${n(node.x)} ${n(node.y)})`)
       .set('class', getNodeClass(node));
     parts.hit.set('r', Math.max(13, radius + 4));
-    parts.halo.set('r', outer + 4);
+    parts.halo.set('r', outer + 2.5);
     for (const [name, value] of Object.entries(getNodeShape(node.kind, radius)))
       parts.disc.set(name, value);
     const fontPx = getNodeIdFontPx(node.id, radius);

@@ -21,6 +21,8 @@ import type { Point } from './types';
  * smaller circle leaves too little space for messages.
  */
 const MIN_CIRCLE_RADIUS_RATIO = 0.24;
+/** An audience follows the messages more than the labels. */
+const MIN_PRESENTED_RADIUS_RATIO = 0.3;
 
 /** If nodes would shrink below this radius (px), smaller labels are used instead. */
 const MIN_COMFORTABLE_NODE_RADIUS = 13;
@@ -106,7 +108,10 @@ export function chooseNodeLayout(
 ): NodeLayout {
   const detail = getLabelDetailLevelForNodeCount(topology.ids.length);
   const width = Math.max(1, stage.width);
-  const minRadius = MIN_CIRCLE_RADIUS_RATIO * Math.min(width, stage.height);
+  const minRadius =
+    (stage.present && width >= NARROW_STAGE_WIDTH_PX
+      ? MIN_PRESENTED_RADIUS_RATIO
+      : MIN_CIRCLE_RADIUS_RATIO) * Math.min(width, stage.height);
   // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
   const sampledIds =
     detail === 'dots'

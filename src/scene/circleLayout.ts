@@ -138,7 +138,7 @@ function getSidePadding(nodeRadius: number, beside: boolean, label: NodeLabelSiz
 }
 
 /** The circle is stretched no further than this, unless its nodes need the space. */
-const MAX_ASPECT_RATIO = 1.6;
+const MAX_ASPECT_RATIO = 1.5;
 const COMFORTABLE_SPACING = 56;
 
 /**

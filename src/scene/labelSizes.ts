@@ -49,7 +49,7 @@ function listLargeSizes(
   const isNarrow = width < NARROW_STAGE_WIDTH_PX;
   if (detail === 'dots') return isNarrow ? [] : [LINE];
   if (detail === 'compact') return isNarrow ? [] : [MEDIUM, NARROW, SHORT];
-  if (!isNarrow) return [WIDE, MEDIUM, NARROW, SHORT].filter(({ w }) => w <= width / 5);
+  if (!isNarrow) return [WIDE, MEDIUM, NARROW, SHORT, LINE].filter(({ w }) => w <= width / 5);
   return count >= MIN_NODES_FOR_COMPACT_LAYOUT ? [SHORT] : [NARROW, SHORT];
 }
 

@@ -6,6 +6,7 @@
  */
 import type { Micros } from '../engine/protocol';
 import { wasNotableWhenSent } from '../narration/notableEvents';
+import { hasRounds } from '../narration/rounds';
 import type { InFlightMessage, RunView } from '../session/types';
 import type {
   RoutedMessage,
@@ -88,6 +89,8 @@ function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[
     const one = run.trace.sent(sent);
     if (one.sentUs + longest < earliest) break;
     if (one.dueUs < earliest || one.from === one.to) continue;
+    // Each round is laid out on its own, or one crowded round would cost all later ones their names.
+    if (one.dueUs === earliest && earliest < run.playhead.us && hasRounds(run)) continue;
     if (!all && !wasNotableWhenSent(run, one)) continue;
     earliest = Math.min(earliest, one.sentUs);
     members.push({ ...one, sent, look: getSentMessageAppearance(run, sent) });
@@ -131,7 +134,7 @@ class RouteSolver {
   }
 
   /** Assigns routes to as many of the given messages as fit without overlapping, in order. */
-  private addSome(open: readonly UnroutedMessage[]): false {
+  private addSome(open: readonly UnroutedMessage[]): boolean {
     for (const one of open) {
       const flying = this.flyingAt(one.member.sentUs);
       this.tries = 0;
@@ -139,7 +142,7 @@ class RouteSolver {
       if (found === undefined) this.unplacedCount++;
       else this.runs.set(one.member.sent, found);
     }
-    return false;
+    return open.every(({ member }) => this.runs.has(member.sent));
   }
 
   private flyingAt(us: Micros): readonly RoutedMessage[] {

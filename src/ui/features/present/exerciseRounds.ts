@@ -6,7 +6,7 @@ import type { App } from '../../state/context/appContext';
 
 /** A lesson, a comparison and a counterexample have steps of their own. */
 export function isPlainExercise({ mode, session }: App): boolean {
-  return mode.getState().kind === 'run' && isExercise(session.scenario);
+  return mode.getState().kind === 'exercise' && isExercise(session.scenario);
 }
 
 export function isAtQuestion(run: RunView): boolean {

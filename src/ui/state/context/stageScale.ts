@@ -5,7 +5,7 @@
 import { pageStore } from '../stores/globalUiStore';
 import { getTextScale } from '../../lib/pageWidth';
 
-/** In presentation mode, message labels grow from 14 to 22 px, and node names from 18 to 28 px. */
+/** In presentation mode, message labels grow from 14 to 22 px. */
 export const PRESENTATION_MODE_SCALE = 22 / 14;
 
 /**
@@ -26,15 +26,16 @@ export function getPresentationScreenScale(): number {
 }
 
 /**
- * Below this width, the cluster view shrinks its text (down to `MIN_NARROW_SCALE`) so that the
+ * Below these widths, the cluster view shrinks its text (down to `MIN_NARROW_SCALE`) so that the
  * nodes can keep their size.
  */
 const NARROW_PX = 760;
+const NARROW_SCREEN_PX = 1280;
 const MIN_NARROW_SCALE = 0.75;
 
 function getPresentationScale(widthPx: number): number {
   const scale = getPresentationScreenScale();
-  const fraction = widthPx / scale / NARROW_PX;
+  const fraction = Math.min(widthPx / scale / NARROW_PX, window.innerWidth / NARROW_SCREEN_PX);
   return PRESENTATION_MODE_SCALE * scale * Math.min(1, Math.max(MIN_NARROW_SCALE, fraction));
 }
 
