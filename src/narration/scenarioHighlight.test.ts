@@ -225,7 +225,7 @@ describe('highlights of library scenarios', () => {
     const event = playToHighlight(session);
     expect(event).toBeGreaterThanOrEqual(0);
 
-    const keyEvent = getKeyEvents(session).all.find(
+    const keyEvent = getKeyEvents(session).all.findLast(
       ({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY,
     );
     expect(keyEvent).toBeDefined();

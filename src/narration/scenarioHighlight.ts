@@ -28,11 +28,13 @@ function createHighlightKeyEvent(
   run: RunView,
   event: number,
   host: KeyEvent | undefined,
+  say: string | undefined,
 ): KeyEvent {
-  const { trace, world, scenario } = run;
-  const say = wasChangedByUser(run, event) ? undefined : scenario.point?.say;
+  const { trace, world } = run;
   const sentence: TranslatablePhrase | null =
-    say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
+    say === undefined || wasChangedByUser(run, event)
+      ? null
+      : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
   const { priority } = KEY_EVENT_KINDS.point;
   if (host !== undefined) {
     return {
@@ -64,49 +66,51 @@ interface HighlightCache {
   readonly keyEvents: readonly KeyEvent[];
 }
 
+/** Returns the first highlight with the scenario's own caption that ends in (from, to]. */
+const findCaptioned = (run: RunView, from: number, to: number): KeyEvent | undefined =>
+  run.scenario.point &&
+  getKeyEvents(run).all.find(
+    ({ until, phrase }) => until > from && until <= to && phrase.key === HIGHLIGHT_PHRASE_KEY,
+  );
+
 /**
- * Enables captions for the event that each scenario demonstrates. `findHighlightEvent` returns that
- * event's index in a run, or -1 if it has not happened.
+ * Enables captions for the event that each scenario demonstrates, and for its steps.
+ * `findHighlightEvent` returns such an event's index in a run, or -1 if it has not happened.
  */
-export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => number): void {
+export function enableScenarioHighlights(
+  findHighlightEvent: (run: RunView, step: number) => number,
+): void {
   scenarioHighlightHooks.getPhrase = (run, events) =>
-    getKeyEvents(run).all.find(
-      ({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY,
-    )?.phrase;
-  const caches = new WeakMap<RunView, HighlightCache>();
-  scenarioHighlightHooks.findReached = (run, from, to) => {
-    // Getting the key events also refreshes the cached highlight.
-    if (getKeyEvents(run).all.length === 0) return null;
-    const keyEvent = caches.get(run)?.keyEvent;
-    const isReached =
-      keyEvent?.phrase.key === HIGHLIGHT_PHRASE_KEY &&
-      keyEvent.until > from &&
-      keyEvent.until <= to;
-    return isReached ? keyEvent.until : null;
-  };
-  scenarioHighlightHooks.mark = (run, among) => {
-    const event = findHighlightEvent(run);
-    if (event < 0) {
-      // Drop the cached highlight, which may belong to an earlier scenario or an earlier version of
-      // this run.
-      caches.delete(run);
-      return among;
-    }
-    const { revision } = run;
-    const cached = caches.get(run);
-    const isSame = cached?.revision === revision && cached.event === event;
-    if (isSame && cached.among === among) return cached.keyEvents;
-    const at = among.findIndex(
-      (keyEvent) => keyEvent.kind !== 'broken' && keyEvent.event <= event && event < keyEvent.until,
-    );
-    const host = among[at];
-    const keyEvent =
-      isSame && cached.host === host ? cached.keyEvent : createHighlightKeyEvent(run, event, host);
-    const next = among.findIndex((one) => one.event > event);
-    const insertAt = next < 0 ? among.length : next;
-    const keyEvents =
-      host === undefined ? among.toSpliced(insertAt, 0, keyEvent) : among.with(at, keyEvent);
-    caches.set(run, { revision, event, host, keyEvent, among, keyEvents });
-    return keyEvents;
+    findCaptioned(run, events - 1, events)?.phrase;
+  scenarioHighlightHooks.findReached = (run, from, to) =>
+    findCaptioned(run, from, to)?.until ?? null;
+  const cachesByRun = new WeakMap<RunView, HighlightCache[]>();
+  scenarioHighlightHooks.mark = (run, unmarked) => {
+    const { revision, scenario } = run;
+    const caches = cachesByRun.get(run) ?? [];
+    cachesByRun.set(run, caches);
+    // The highlight itself is marked last, so that it wins a key event that it shares with a step.
+    return [scenario.point, ...(scenario.point?.steps ?? [])].reduceRight((among, point, step) => {
+      const event = findHighlightEvent(run, step);
+      if (event < 0) return among;
+      const cached = caches[step];
+      const isSame = cached?.revision === revision && cached.event === event;
+      if (isSame && cached.among === among) return cached.keyEvents;
+      const at = among.findIndex(
+        (keyEvent) =>
+          keyEvent.kind !== 'broken' && keyEvent.event <= event && event < keyEvent.until,
+      );
+      const host = among[at];
+      const keyEvent =
+        isSame && cached.host === host
+          ? cached.keyEvent
+          : createHighlightKeyEvent(run, event, host, point?.say);
+      const next = among.findIndex((one) => one.event > event);
+      const insertAt = next < 0 ? among.length : next;
+      const keyEvents =
+        host === undefined ? among.toSpliced(insertAt, 0, keyEvent) : among.with(at, keyEvent);
+      caches[step] = { revision, event, host, keyEvent, among, keyEvents };
+      return keyEvents;
+    }, unmarked);
   };
 }

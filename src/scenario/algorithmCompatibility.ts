@@ -382,12 +382,17 @@ class CommandChecker {
    * Checks that the message type and rule named in the scenario's highlighted event exist in the
    * algorithm.
    */
-  checkHighlight({ type, rule }: ScenarioHighlight): void {
-    this.checkName('message', type, this.types, ['point', 'type']);
+  checkHighlight(
+    { type, rule, steps = [] }: ScenarioHighlight,
+    path: readonly PathSegment[],
+  ): void {
+    for (const [index, step] of steps.entries())
+      this.checkHighlight(step, [...path, 'steps', index]);
+    this.checkName('message', type, this.types, [...path, 'type']);
     if (rule === undefined || this.algorithm.rules.some(({ id }) => id === rule)) return;
     const hint = 'See the list of rules in the app for valid rule IDs.';
     const problem = `${this.algorithm.id} has no rule named ${formatValueForErrorMessage(rule)}.`;
-    this.found.add(['point', 'rule'], problem, hint);
+    this.found.add([...path, 'rule'], problem, hint);
   }
 
   private checkName(
@@ -448,7 +453,7 @@ export function checkAlgorithmCompatibility(
   const commands = (scenario.commands ?? []).map((command, index) =>
     commandChecker.check(command, ['commands', index]),
   );
-  if (scenario.point !== undefined) commandChecker.checkHighlight(scenario.point);
+  if (scenario.point !== undefined) commandChecker.checkHighlight(scenario.point, ['point']);
   const params = paramChecker.checkAll(scenario.params ?? {});
   const nodes = mapNodeParams(scenario.nodes, (own, index) =>
     paramChecker.overrides(own, ['nodes', index, 'params']),

@@ -431,6 +431,18 @@ const PARAMETERS: readonly Case[] = [
 
 const HIGHLIGHT: readonly Case[] = [
   ['unknown condition', { ...SMALL, point: { when: 'later' } }, 'point.when', /Use grants/],
+  [
+    'unknown node in a step',
+    { ...SMALL, point: { when: 'seated', steps: [{ when: 'acts', node: 'n9' }] } },
+    'point.steps[0].node',
+    /no node/,
+  ],
+  [
+    'unknown rule in a step',
+    { ...SMALL, point: { when: 'seated', steps: [{ when: 'applies', rule: 'X1' }] } },
+    'point.steps[0].rule',
+    /no rule/,
+  ],
   ['missing condition', { ...SMALL, point: {} }, 'point.when', /missing/],
   ['unknown node', { ...SMALL, point: { when: 'seated', node: 'n9' } }, 'point.node', /no node/],
   [

@@ -180,7 +180,14 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     commands: optionalKey(createCommandListSchema(object)),
     untilMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
     shiftMs: optionalKey(rangeSchema(TIME_BOUNDS)),
-    point: optionalKey(object(highlightSchemaFields)),
+    point: optionalKey(
+      object({
+        ...highlightSchemaFields,
+        steps: optionalKey(
+          listSchema(object(highlightSchemaFields), 0, MAX_PLAYBACK_HINTS, 'steps'),
+        ),
+      }),
+    ),
     watch: optionalKey(listSchema(watchEntry, 0, MAX_PLAYBACK_HINTS, '"watch" entries')),
     notes: optionalKey(multilineTextSchema(MAX_NOTES_CODE_POINTS)),
     view: optionalKey(

@@ -81,7 +81,7 @@ class ScenarioChecker {
       const problem = 'The time window must end after it starts.';
       this.found.add(['view', 'windowMs'], problem, 'Put the earlier time first.');
     }
-    this.highlight();
+    this.highlight(this.scenario.point, ['point']);
     this.commandIds();
     for (const [index, command] of (commands ?? []).entries()) {
       this.command(command, ['commands', index]);
@@ -143,14 +143,14 @@ class ScenarioChecker {
     }
   }
 
-  private highlight(): void {
-    const { point } = this.scenario;
+  private highlight(point: Scenario['point'], path: readonly PathSegment[]): void {
     if (point === undefined) return;
-    const { node = [] } = point;
-    if (typeof node === 'string') this.node(node, ['point', 'node']);
-    else for (const [index, id] of node.entries()) this.node(id, ['point', 'node', index]);
+    const { node = [], steps = [] } = point;
+    if (typeof node === 'string') this.node(node, [...path, 'node']);
+    else for (const [index, id] of node.entries()) this.node(id, [...path, 'node', index]);
     const mismatch = findEventConditionKeyProblem(point);
-    if (mismatch !== null) this.found.add(['point', mismatch.key], mismatch.problem, mismatch.hint);
+    if (mismatch !== null) this.found.add([...path, mismatch.key], mismatch.problem, mismatch.hint);
+    for (const [index, step] of steps.entries()) this.highlight(step, [...path, 'steps', index]);
   }
 
   private network(network: NetworkConfig): void {

@@ -320,6 +320,8 @@ export interface ScenarioHighlight extends EventCondition {
    * Caption shown when the event occurs, for cases where the default caption is not clear enough.
    */
   readonly say?: string;
+  /** Earlier events that lead up to this one, such as the panels of a figure. Each is highlighted too. */
+  readonly steps?: readonly Omit<ScenarioHighlight, 'steps'>[];
 }
 
 /** How the library lists an algorithm or workload. Its `scenarios.ts` may export one as `listing`. */

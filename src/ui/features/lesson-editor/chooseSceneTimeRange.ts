@@ -42,7 +42,7 @@ export async function chooseSceneTimeRange(
   const { point } = run.scenario;
   if (point === undefined)
     return chooseSceneTimeRangeFromStart({ scenario, ...(from && { from }) });
-  const { say: _say, ...condition } = point;
+  const { say: _say, steps: _steps, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
   // Convert the end condition to an absolute time, because "the nth occurrence" would match a
@@ -70,7 +70,7 @@ export async function chooseSceneTimeRangeFromStart({
 function chooseEnd({ scenario, run, from }: LessonScenePreview): SceneBoundary | null {
   const { point, untilMs } = scenario;
   if (point !== undefined) {
-    const { say: _say, ...condition } = point;
+    const { say: _say, steps: _steps, ...condition } = point;
     const met = findFirstMatchingEvent(run, [condition], from.event, run.trace.length);
     if (met !== null) {
       // "The nth occurrence" would match a different event if the lesson scene starts later, so an
