@@ -7,6 +7,7 @@ import { defineScenarios } from '../../sdk/defineScenarios';
 import { BASE } from './scenarios/builders';
 import { featureScenarios } from './scenarios/features';
 import { createFigure7Logs } from './scenarios/figure7Logs';
+import { figure8Scenarios } from './scenarios/figure8';
 import { membershipScenarios } from './scenarios/membership';
 import { textbookScenarios } from './scenarios/textbook';
 import { timerAndDiskScenarios } from './scenarios/timersAndDisks';
@@ -218,6 +219,7 @@ const coreScenarios = defineScenarios(BASE, {
 
 export const scenarios = [
   ...coreScenarios,
+  ...figure8Scenarios,
   ...featureScenarios,
   ...timerAndDiskScenarios,
   ...membershipScenarios,

@@ -50,6 +50,8 @@ const EXPECTED_LEADER_COUNTS: { readonly [id: string]: number } = {
   // The only candidate loses, and no other node times out under textbook timing.
   'figure-7-f': 0,
   'figure-8-e': 0,
+  // The run ends after S5 has lost.
+  'figure-8-steps-e': 0,
   // The cluster is deadlocked.
   'pre-vote-upgrade': 0,
 };
