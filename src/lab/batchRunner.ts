@@ -21,8 +21,9 @@ import { countToEnd, isExercise } from '../session/exerciseAnswer';
 import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
 import { getMetricsEndUs } from '../session/runEndReasonAndTime';
 import { DEFAULT_HEADLESS_UNTIL_MS, runToEnd } from '../session/runToEnd';
-import { computeSplitBrainUs } from '../session/runSummary';
+import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from '../session/runSummary';
 import type { MessageCounts } from '../session/runSummary';
+import { hasTwoEffectiveLeaders } from '../session/safetyViolations';
 import type { LeadershipClaim } from '../session/types';
 import type { ElectionOutcome } from './rightCensoredMetrics';
 import {
@@ -34,6 +35,7 @@ import { PropertyEvaluator } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
 import { selectElectionsToMeasure } from './selectElectionsToMeasure';
 import type { ElectionToMeasure } from './selectElectionsToMeasure';
+import { getHeartbeatAndDetectionMs } from './randomFaultOffset';
 import { MessageCountLog } from './messageCountLog';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */
@@ -57,10 +59,7 @@ interface RunMetrics {
   readonly splitBrainMs: number;
   /** The workload's metrics. Absent if the scenario has no workload. */
   readonly workload?: { readonly [name: string]: number };
-  /**
-   * Leaderless and split-brain time since the start of the comparison. Present only when clusters
-   * are compared.
-   */
+  /** The metrics of the comparison table. Present only when clusters are compared. */
   readonly compared?: ClusterComparisonMetrics;
   /** Present only for an exercise. */
   readonly answer?: RunAnswer;
@@ -72,6 +71,14 @@ type RunAnswer = Pick<ExerciseCounts, 'winner' | 'total' | 'duration'>;
 export interface ClusterComparisonMetrics {
   readonly leaderlessMs: number;
   readonly splitBrainMs: number;
+  /** Time during which two or more leaders could both act. */
+  readonly splitAuthorityMs: number;
+  /** Present if `splitAuthorityMs` was still growing when the run ended. */
+  readonly endsWithSplitAuthority?: true;
+  /** The messages of all types. */
+  readonly messages: number;
+  /** The longest time that a leader crash can go undetected. It depends only on the parameters. */
+  readonly detectionMs: number;
 }
 
 /** Scenario settings that are chosen separately for each seed when clusters are compared. */
@@ -161,7 +168,10 @@ function createRow(
   return row;
 }
 
-function clipSpansFrom(spans: readonly LeadershipClaim[], us: Micros): readonly LeadershipClaim[] {
+function clipSpansFrom<Span extends Pick<LeadershipClaim, 'fromUs' | 'toUs'>>(
+  spans: readonly Span[],
+  us: Micros,
+): readonly Span[] {
   return spans
     .filter(({ toUs }) => toUs === null || toUs > us)
     .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, us) }));
@@ -217,6 +227,10 @@ export class BatchRunner {
       sends: this.log,
     });
     try {
+      if (overrides !== undefined) {
+        while ((kernel.nextUs() ?? Infinity) <= overrides.fromUs && kernel.step());
+        this.log.mark();
+      }
       while (kernel.step());
     } catch (error) {
       if (error instanceof ProgramError)
@@ -276,6 +290,7 @@ export class BatchRunner {
     ).upTo(facts, 0);
     const leaderless = findLeaderlessSpans(history.leadershipPeriods, endUs);
     const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
+    const { leadershipRule } = spec.algorithm;
     const run: RunMetrics = {
       seed,
       traceHash,
@@ -287,6 +302,17 @@ export class BatchRunner {
           leaderlessMs: sumSpansInRange(leaderless, fromUs, endUs) / 1000,
           splitBrainMs:
             computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
+          splitAuthorityMs:
+            computeMultipleEffectiveLeadersUs(
+              clipSpansFrom(history.leadershipPeriods, fromUs),
+              leadershipRule,
+              endUs,
+            ) / 1000,
+          ...(hasTwoEffectiveLeaders({ algorithm: spec.algorithm, world: kernel.view }) && {
+            endsWithSplitAuthority: true,
+          }),
+          messages: this.log.countSinceMark(),
+          detectionMs: getHeartbeatAndDetectionMs(this.complete, this.algorithm).detectionMs,
         },
       }),
       ...(isExercise(this.complete) && { answer: this.getAnswer(traceHash, seed, overrides) }),

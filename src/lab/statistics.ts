@@ -2,7 +2,7 @@
  * Statistics over many runs, without rounding. A run that never recovered counts as slower than
  * every other run, because leaving it out would make the percentiles look too good.
  */
-import type { ClusterComparisonMetrics, ElectionResultRow } from './batchRunner';
+import type { ElectionResultRow } from './batchRunner';
 import type { ElectionOutcome } from './rightCensoredMetrics';
 import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './rightCensoredMetrics';
 import type { BatchPropertyReport } from './batchPropertyChecks';
@@ -151,7 +151,7 @@ export function buildBatchStatisticsReport(
   // The rows of one run are adjacent and repeat its totals, so the totals are read from the first
   // row only.
   const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);
-  const measureCompared = (metric: keyof ClusterComparisonMetrics): MetricDistribution =>
+  const measureCompared = (metric: 'leaderlessMs' | 'splitBrainMs'): MetricDistribution =>
     computeDistribution(
       firstOfRun.map((row) =>
         isMetricCutOffByRunEnd(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),

@@ -8,7 +8,10 @@ import type { RunView } from './types';
  * True during a split brain, when two leaders can both make operations take effect. A stale Raft
  * leader does not count, because its operations cannot take effect.
  */
-export function hasTwoEffectiveLeaders({ algorithm, world }: RunView): boolean {
+export function hasTwoEffectiveLeaders({
+  algorithm,
+  world,
+}: Pick<RunView, 'algorithm' | 'world'>): boolean {
   return algorithm.leadershipRule === 'component' && world.leaderships.length > 1;
 }
 
