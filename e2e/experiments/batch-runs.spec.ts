@@ -97,6 +97,13 @@ test('split brain that never ends is shown as never recovered', FULL, async ({ p
   const csv = (await downloadFile(batch.saveCsv)).text;
   expect(csv.match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
 
+  await test.step('a heading of the comparison table charts its metric', async () => {
+    await page.keyboard.press('Escape');
+    await conclave.button('Two active leaders').click();
+    await expect(batch.metric).toHaveText('Time with two active leaders', { timeout: 60_000 });
+    await expect(batch.cells(/^Raft/).first()).toHaveText(/^0\sm?s$/);
+  });
+
   await test.step('another comparison says which setup differs, and that the results are old', async () => {
     await expect(batch.dialog).not.toContainText(/last experiment|different setup/);
     await page.keyboard.press('Escape');

@@ -1,4 +1,4 @@
-/** The page object for the "Run many times" dialog, with its sweeps and formula plots. */
+/** The page object for the "Run many times" and "Message complexity" dialogs. */
 import type { Locator } from 'playwright/test';
 import { CommandPalettePage } from './commandPalettePageObject';
 import type { ConclavePage } from './conclavePageObject';
@@ -17,6 +17,8 @@ export class BatchRunDialog {
   readonly dots: Locator;
   readonly chart: Locator;
   readonly showNumbers: Locator;
+  readonly addLine: Locator;
+  readonly nodeCounts: Locator;
   readonly saveCsv: Locator;
   readonly saveSvg: Locator;
   /** Returns from a single run to the results. */
@@ -37,6 +39,8 @@ export class BatchRunDialog {
     this.dots = dialog.getByRole('slider', { name: /^Time without a leader, one dot per run/ });
     this.chart = dialog.getByRole('img');
     this.showNumbers = dialog.getByText('Show the numbers');
+    this.addLine = dialog.getByRole('combobox', { name: 'Add a line' });
+    this.nodeCounts = dialog.getByLabel('Values of n');
     this.saveCsv = dialog.getByRole('button', { name: 'Save as CSV' });
     this.saveSvg = dialog.getByRole('button', { name: 'Save chart as SVG' });
     this.backToAllRuns = conclave.button('Back to all runs');

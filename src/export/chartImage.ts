@@ -1,89 +1,88 @@
-/** Exports the app's charts as one SVG image, with a title and an explanatory note. */
+/** Exports a chart as an SVG image, with a title above it and a note below. */
 import { wrapBalancedLines } from './imageCaption';
 import type { SvgDrawing, ImageExportStyle } from './svgDocument';
-import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
+import { renderSvgDocument } from './svgDocument';
 import { SvgNode, appendSvgNode } from './svgTree';
 
-export interface ExportedChart {
-  /** The heading above the chart. Empty if there is only one chart. */
-  readonly name: string;
-  readonly svg: SvgNode;
+export interface ChartSize {
   readonly width: number;
   readonly height: number;
 }
 
-export interface ExportedChartGroup {
+export interface ExportedChart {
   readonly title: string;
   readonly subtitle: string;
-  readonly charts: readonly ExportedChart[];
-  /** A note that explains how to read the charts. */
-  readonly how: string;
+  /** Explains how to read the chart. */
+  readonly note: string;
+  /** Draws the chart as `<svg>` rows, each with a `height`. They exceed the size only if they cannot fit. */
+  readonly draw: (size: ChartSize) => readonly SvgNode[];
 }
 
 const MARGIN = 24;
-const TITLE_PX = 20;
-const TITLE_LINE = 27;
-const NAME_LINE = 26;
-const NOTE_PX = 14;
-const NOTE_LINE = 20;
-const GAP = 16;
+const GAP = 10;
+const TITLE_PX = 24;
+const NOTE_PX = 13;
+const LINE_HEIGHT = 1.35;
+const IMAGE_WIDTH_PX = 1920;
+/** Text has a fixed size in drawing units, so it is largest on the narrowest slide. */
+const MIN_WIDTH = 800;
+const WIDTH_STEP = 32;
+const MAX_WIDTH = 1920;
 
-export function drawChartsForExport({
-  title,
-  subtitle,
-  charts,
-  how,
-}: ExportedChartGroup): SvgDrawing {
-  const inner = Math.max(...charts.map(({ width }) => width));
+function layOutChart(
+  { title, subtitle, note, draw }: ExportedChart,
+  { width, height }: ChartSize,
+): SvgDrawing {
+  const inner = width - 2 * MARGIN;
   const shape = new SvgNode('g');
-  let y = MARGIN;
+  let y = MARGIN - GAP;
   const write = (
-    text: string,
-    line: number,
-    attributes: { readonly [name: string]: string | number },
-  ) => {
-    appendSvgNode(
-      shape,
-      'text',
-      { x: MARGIN, y: y + line * 0.72, fill: 'var(--ink)', ...attributes },
-      text,
-    );
-    y += line;
+    lines: readonly string[],
+    px: number,
+    style: { readonly [name: string]: string } = {},
+  ): void => {
+    for (const line of lines) {
+      appendSvgNode(
+        shape,
+        'text',
+        { x: MARGIN, y: y + px, fill: 'var(--ink)', 'font-size': px, ...style },
+        line,
+      );
+      y += Math.ceil(px * LINE_HEIGHT);
+    }
   };
-  for (const line of wrapBalancedLines(title, TITLE_PX, inner)) {
-    write(line, TITLE_LINE, { 'font-size': TITLE_PX, 'font-weight': 700 });
-  }
-  for (const line of wrapBalancedLines(subtitle, NOTE_PX, inner)) {
-    write(line, NOTE_LINE, { 'font-size': NOTE_PX });
-  }
-  for (const { name, svg, height } of charts) {
-    y += GAP;
-    if (name !== '') write(name, NAME_LINE, { 'font-size': 16, 'font-weight': 700 });
+  // Bold text is about a tenth wider.
+  write(wrapBalancedLines(title, TITLE_PX * 1.1, inner), TITLE_PX, { 'font-weight': '700' });
+  write(wrapBalancedLines(subtitle, NOTE_PX, inner), NOTE_PX);
+  y += GAP;
+  const noteLines = wrapBalancedLines(note, NOTE_PX, inner);
+  const footer = noteLines.length * Math.ceil(NOTE_PX * LINE_HEIGHT) + 2 * GAP;
+  for (const row of draw({ width: inner, height: height - y - footer })) {
     const group = appendSvgNode(shape, 'g', { transform: `translate(${MARGIN} ${y})` });
-    for (const child of [...svg.children]) group.appendChild(child);
-    y += height;
+    for (const child of [...row.children]) group.appendChild(child);
+    y += Number(row.attribs['height']);
   }
   y += GAP;
-  for (const line of wrapBalancedLines(how, NOTE_PX, inner)) {
-    write(line, NOTE_LINE, { 'font-size': NOTE_PX, fill: 'var(--muted)' });
-  }
-  return { shape, width: inner + 2 * MARGIN, height: y + MARGIN / 2, title, text: how };
+  write(noteLines, NOTE_PX, { fill: 'var(--muted)' });
+  return { shape, width, height: Math.max(height, Math.round(y + GAP)), title, text: note };
 }
 
-/**
- * Renders the charts as an SVG document. If `wide` is true, the charts are centered on a 16:9
- * canvas.
- */
-export function renderChartsSvg(
-  charts: ExportedChartGroup,
+/** Returns the 16:9 layout with the largest text in which everything fits. */
+function layOutSlide(chart: ExportedChart, width: number): SvgDrawing {
+  const height = (width * 9) / 16;
+  const drawing = layOutChart(chart, { width, height });
+  return drawing.height === height || width >= MAX_WIDTH
+    ? drawing
+    : layOutSlide(chart, width + WIDTH_STEP);
+}
+
+/** The image is 16:9 if `wide` is true. Otherwise it is 4:3, or taller if the chart needs it. */
+export function renderChartSvg(
+  chart: ExportedChart,
   style: ImageExportStyle & { readonly wide: boolean },
-  scale: number,
 ): string {
-  const drawing = drawChartsForExport(charts);
-  const unit = Math.ceil(Math.max(drawing.width / 16, drawing.height / 9));
-  return renderSvgDocument(
-    style.wide ? centerSvgDrawing(drawing, 16 * unit, 9 * unit) : drawing,
-    style,
-    scale,
-  );
+  const drawing = style.wide
+    ? layOutSlide(chart, MIN_WIDTH)
+    : layOutChart(chart, { width: MIN_WIDTH, height: (MIN_WIDTH * 3) / 4 });
+  return renderSvgDocument(drawing, style, IMAGE_WIDTH_PX / drawing.width);
 }

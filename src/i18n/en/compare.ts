@@ -61,6 +61,7 @@ export const compareTexts = {
     'Metrics for each cluster since {{since}}, when every cluster had a leader. Lower is better.',
   'compare.since': 'This run, measured from when every cluster had a leader ({{since}}):',
   'compare.best': 'Best (lower is better)',
+  'compare.chart': '{{about}}. Click for a chart over many runs.',
   'compare.figure.noticed': 'Worst-case detection time',
   'compare.tip.noticed': 'The longest a leader crash can go undetected with these parameters',
   'compare.figure.leaderlessMs': 'Time without a leader',

@@ -3,6 +3,7 @@ export const dialogTexts = {
   'dialog.close': 'Close',
 
   'receipt.title': 'Homework submission',
+  'complexity.title': 'Message complexity',
   'scenarios.title': 'Scenarios',
 
   'share.title': 'Share this run',

@@ -62,6 +62,7 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   legend: createLazyDialog(otherDialogs, 'LegendDialog'),
   answers: createLazyDialog(loaders.answers, 'GradingDialog'),
   batch: createLazyDialog(otherDialogs, 'BatchRunDialog'),
+  complexity: createLazyDialog(otherDialogs, 'MessageComplexityDialog'),
   export: createLazyDialog(loaders.export, 'ExportDialog'),
   solution: createLazyDialog(loaders.solution, 'SolutionDialog'),
   worksheet: createLazyDialog(loaders.exams, 'WorksheetDialog'),

@@ -10,6 +10,7 @@ export { CompareDialog } from '../features/compare/CompareDialog';
 export { BatchRunDialog } from '../features/experiments/BatchRunDialog';
 export { GlossaryDialog } from '../features/glossary/GlossaryDialog';
 export { AboutScenarioDialog } from '../features/library/AboutScenarioDialog';
+export { MessageComplexityDialog } from '../features/message-complexity/MessageComplexityDialog';
 export { ShortcutsDialog } from '../features/shortcuts/ShortcutsDialog';
 export { WhatIfDialog } from '../features/what-if/WhatIfDialog';
 export { AboutConclaveDialog } from './AboutConclaveDialog';

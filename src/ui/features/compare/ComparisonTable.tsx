@@ -8,6 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/appContext';
+import { openMetricChart } from '../../state/stores/metricChartStore';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
 import { openDialog } from '../settings/RunSetupPickers';
@@ -17,6 +18,7 @@ import { LeaderBar } from '../leader-bar/LeaderBar';
 import type { ComparisonMetricColumn } from './comparisonMetrics';
 import {
   computeComparisonMetricColumns,
+  getChartMetricId,
   getWorstCaseDetectionMs,
   isExerciseComparison,
 } from './comparisonMetrics';
@@ -33,6 +35,19 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
   const isExercise = isExerciseComparison(runs);
   const detectionMs = isExercise ? null : runs.map(getWorstCaseDetectionMs);
   const since = formatTime(ledUs, i18n.language);
+  const renderHeading = (metric: string): ReactNode =>
+    isLesson ? (
+      t(`compare.figure.${metric}`)
+    ) : (
+      <Button
+        variant="link"
+        className="compare-table__chart"
+        tip={t('compare.chart', { about: t(`compare.tip.${metric}`) })}
+        onPress={() => openMetricChart(getChartMetricId(metric))}
+      >
+        {t(`compare.figure.${metric}`)}
+      </Button>
+    );
   return (
     <table className="table table--compact compare-table">
       <caption className="visually-hidden">
@@ -64,12 +79,12 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
           </th>
           {detectionMs !== null && (
             <th scope="col" className="compare-table__why" data-tip={t('compare.tip.noticed')}>
-              {t('compare.figure.noticed')}
+              {renderHeading('noticed')}
             </th>
           )}
           {columns.map(({ metric }) => (
             <th key={metric} scope="col" data-tip={t(`compare.tip.${metric}`)}>
-              {t(`compare.figure.${metric}`)}
+              {renderHeading(metric)}
             </th>
           ))}
         </tr>

@@ -21,6 +21,19 @@ const COMMON_METRICS: readonly RunMetricName[] = [
 /** Workload metrics that count incorrect results. */
 const WORKLOAD_ERROR_METRICS: readonly string[] = ['doubleCharges', 'staleReads'];
 
+const CHART_METRIC_IDS: { readonly [column: string]: string } = {
+  noticed: 'detectionMs',
+  messages: 'allMessages',
+  electionMessages: 'answer.total',
+  duration: 'answer.duration',
+};
+
+/** Returns the metric of "Run many times" that measures the same as a column. */
+export const getChartMetricId = (column: string): string =>
+  WORKLOAD_ERROR_METRICS.includes(column)
+    ? `workload.${column}`
+    : (CHART_METRIC_IDS[column] ?? column);
+
 export interface ComparisonMetricColumn {
   readonly metric: string;
   /** One value per cluster. Null if the cluster does not have this metric. */

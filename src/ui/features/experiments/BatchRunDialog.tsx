@@ -3,7 +3,6 @@
  * chart and a table.
  */
 import type { ReactNode } from 'react';
-import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
@@ -18,6 +17,8 @@ import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
+import { metricChartStore } from '../../state/stores/metricChartStore';
+import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { Table } from '../../components/Table';
 import { ExportButton } from '../notices/ExportButton';
@@ -25,7 +26,7 @@ import { downloadText } from '../../lib/download';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { SweepChart } from './SweepChart';
+import { explainSweepChart, SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { DotPlot } from './DotPlot';
 import { describeFaults, getSweepLabel, listSweepHints } from './experimentLabels';
@@ -34,7 +35,6 @@ import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentState, ExperimentResultGroup } from './experimentStore';
 import { experimentStore, hasSeveralClusters } from './experimentStore';
 import { ExperimentForm } from './ExperimentForm';
-import { FormulaResults } from './FormulaResults';
 import { PropertyResults } from './PropertyResults';
 import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import type { ExperimentCluster } from './planExperiment';
@@ -84,7 +84,9 @@ export function BatchRunDialog(): ReactNode {
       <ExperimentForm />
       <EarlierResultsNote />
       <ExperimentResults />
-      <FormulaResults />
+      <Button variant="link" onPress={() => pageStore.setState({ dialog: 'complexity' })}>
+        {t('batch.complexity')}
+      </Button>
     </div>
   );
 }
@@ -113,9 +115,8 @@ function ExperimentResults(): ReactNode {
   const app = useApp();
   const getMetricName = useMetricNameFormatter();
   const state = useStore(experimentStore);
-  const outcome = useRef<HTMLElement>(null);
   const { points, progress, problems, failed } = state;
-  const [id, setId] = useState<string | null>(null);
+  const id = useStore(metricChartStore, (chosen) => chosen.metric);
   const [problem] = problems;
   if (problem !== undefined) {
     const { problem: what, hint } = problem;
@@ -123,32 +124,34 @@ function ExperimentResults(): ReactNode {
   }
   if (failed !== null) return <p role="alert">{t('batch.failed', { why: failed })}</p>;
   const [first] = points;
-  const metrics = getExperimentMetrics(points.map(({ report }) => report));
+  const metrics = getExperimentMetrics(
+    points.map(({ report }) => report),
+    hasSeveralClusters(points),
+  );
   const metric = metrics.find((one) => one.id === id) ?? metrics[0];
   if (first === undefined || metric === undefined) return null;
   const selection =
     getDefaultElectionToMeasure(first.report.scenario) === 'fault' ? 'fault' : 'last';
-  const { coversWholeRun } = metric;
-  const about = coversWholeRun ? '' : t(`batch.figure.about.${selection}`);
+  const { scope } = metric;
+  const about =
+    scope === 'run' ? '' : t(`batch.figure.about.${scope === 'election' ? selection : scope}`);
   const notes = listNotes(t, state, metric);
   const faults = describeFaults(t, first.report.scenario);
+  const chart = <ResultChart state={state} metric={metric} metrics={metrics} />;
+  const { title, how } = getChartTexts(t, state, getMetricName(metric), metric, i18n.language);
   return (
-    <section
-      ref={outcome}
-      className="stack stack--loose stack--start"
-      aria-busy={progress !== null}
-    >
+    <section className="stack stack--loose stack--start" aria-busy={progress !== null}>
       <Select
         label={t('batch.figure')}
         layout="row"
         value={metric.id}
         options={metrics.map((one) => ({ value: one.id, label: getMetricName(one) }))}
-        onChange={setId}
+        onChange={(chosen) => metricChartStore.setState({ metric: chosen })}
       />
       <p>
         <strong>{faults}</strong> {about}
       </p>
-      <ResultChart state={state} metric={metric} metrics={metrics} />
+      {chart}
       <Notes state={state} notes={notes} />
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="row">
@@ -157,11 +160,11 @@ function ExperimentResults(): ReactNode {
           save={() => downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv')}
         />
         <ChartExportButtons
-          within={outcome}
+          chart={chart}
           name="runs"
-          notes={notes}
+          notes={[how, about, ...notes]}
           faults={faults}
-          {...getChartTexts(t, state, getMetricName(metric), about, i18n.language)}
+          title={title}
         />
       </div>
     </section>
@@ -173,22 +176,22 @@ function getChartTexts(
   t: TranslateFn,
   { over, points }: ExperimentState,
   title: string,
-  about: string,
+  metric: ExperimentMetric,
   language: string,
-) {
+): { readonly title: string; readonly how: string } {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
   return over === null || first === undefined
     ? {
         title: points.length > 1 ? title : `${title}: ${first?.name}`,
-        how: `${t('batch.chart.dots', { count })} ${about}`.trim(),
+        how: t('batch.chart.dots', { count }),
       }
     : {
         title: t('batch.bands', {
           figure: hasSeveralClusters(points) ? title : `${first.name}: ${title}`,
           over: getSweepLabel(t, points, over, language),
         }),
-        how: null,
+        how: explainSweepChart(t, points, over, metric),
       };
 }
 
@@ -221,10 +224,11 @@ function ResultChart({ state: { over, points }, metric, metrics }: ResultChartPr
   const max = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   return (
     <>
-      {points.map((point) => (
+      {points.map((point, index) => (
         <section key={point.name} className="batch__cluster">
           {points.length > 1 && <h3>{point.name}</h3>}
           <DotPlot
+            cluster={{ name: point.name, index, count: points.length }}
             report={point.report}
             metric={metric}
             max={max}

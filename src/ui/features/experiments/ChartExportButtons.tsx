@@ -1,24 +1,27 @@
 /** Buttons that export the dialog's chart as SVG or PNG. The export code loads on first use. */
 import { ImageDown } from 'lucide-react';
-import type { ReactNode, RefObject } from 'react';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
+import { createPortal, flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import type { ChartSize } from '../../../export/chartImage';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 import { Checkbox } from '../../components/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
+import { ExportSizeContext } from './useChartSize';
 
 interface Props {
-  readonly within: RefObject<HTMLElement | null>;
+  /** Rendered again outside the page, so that the image does not depend on the size of the window. */
+  readonly chart: ReactNode;
   /** The file name, without its extension. */
   readonly name: string;
   readonly title: string;
   /** A description of the injected faults, for the exported chart. Null if the chart is not of the open run. */
   readonly faults: string | null;
-  /** Explains how to read the chart. Null uses the text shown in the dialog. */
-  readonly how: string | null;
+  /** Sentences that explain how to read the chart. */
   readonly notes: readonly string[];
 }
 
@@ -26,7 +29,7 @@ const FORMATS = ['svg', 'png'] as const;
 const OPTION_NAMES = ['wide', 'night', 'transparent'] as const;
 
 export function ChartExportButtons(props: Props): ReactNode {
-  const { within, title, faults, how, notes } = props;
+  const { chart, title, faults, notes } = props;
   const { t } = useTranslation();
   const { session } = useApp();
   const theme = useStore(pageStore, (state) => state.theme);
@@ -37,17 +40,25 @@ export function ChartExportButtons(props: Props): ReactNode {
     transparent: false,
   });
   const style = { ...options, look: options.night ? 'night' : 'paper' } as const;
+  const [copy, setCopy] = useState<ReactNode>(null);
+  const render = (size: ChartSize): Element => {
+    const host = document.createElement('div');
+    flushSync(() =>
+      setCopy(createPortal(<ExportSizeContext value={size}>{chart}</ExportSizeContext>, host)),
+    );
+    const rendered = host.cloneNode(true) as Element;
+    setCopy(null);
+    return rendered;
+  };
   const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
-    const { saveChartsAsImage } = await import('../export/exportCharts');
+    const { saveChartAsImage } = await import('../export/exportCharts');
     const { formatBugLabel } = await import('../../../export/bugLabel');
-    if (within.current === null) return;
-    await saveChartsAsImage({
-      within: within.current,
+    await saveChartAsImage({
+      render,
       name: props.name,
       title,
       subtitle: faults === null ? '' : `${faults} ${formatBugLabel(session)}`.trim(),
-      how,
-      notes,
+      note: notes.join(' '),
       style,
       as,
     });
@@ -55,7 +66,6 @@ export function ChartExportButtons(props: Props): ReactNode {
   const buttons = FORMATS.map((kind) => (
     <ExportButton
       key={kind}
-
       icon={ImageDown}
       label={t(`batch.chart.${kind}`)}
       save={() => save(kind)}
@@ -63,6 +73,7 @@ export function ChartExportButtons(props: Props): ReactNode {
   ));
   return (
     <>
+      {copy}
       {buttons}
       {OPTION_NAMES.map((name) => (
         <Checkbox

@@ -4,12 +4,12 @@
  */
 import { scaleLinear, ticks as createTicks } from 'd3';
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
-import { useMemo, useRef, useState } from 'react';
+import { use, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { wrapGreedily } from '../../../export/imageCaption';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ComparedClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
-import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { findNearestDot, layoutDotPlot } from './dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
@@ -18,9 +18,13 @@ import {
   useMetricValueFormatter,
   useMetricNameFormatter,
 } from './useMetricFormatters';
+import { ExportSizeContext, useChartSize } from './useChartSize';
 import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 
 const DOTS_PX = 170;
+const MIN_DOTS_PX = 50;
+/** The width of a cluster's name beside its row. */
+const NAME_PX = 120;
 /** Each marker's label has its own line, because the markers can be close together. */
 const MARK_LINE_PX = 18;
 const TOP_PX = 2 * MARK_LINE_PX + 4;
@@ -37,6 +41,8 @@ const NEVER_PX = 104;
 const NEVER_GAP_PX = 28;
 
 interface Props {
+  /** In an export, compared clusters are the rows of one chart, and only the last has the axis. */
+  readonly cluster: { readonly name: string; readonly index: number; readonly count: number };
   readonly report: ComparedClusterReport;
   readonly metric: ExperimentMetric;
   /** The largest value on the axis. */
@@ -46,13 +52,20 @@ interface Props {
   readonly onOpen: (row: ClusterComparisonRow) => void;
 }
 
-export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): ReactNode {
+export function DotPlot({ cluster, report, metric, max, hasCensored, onOpen }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const axis = useMetricAxis(metric);
   const formatValue = useMetricValueFormatter(metric);
   const getMetricName = useMetricNameFormatter();
   const container = useRef<HTMLDivElement>(null);
-  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_WIDTH_PX);
+  const size = useChartSize(container, TOP_PX + DOTS_PX + AXIS_PX);
+  const rowCount = use(ExportSizeContext) === null ? 1 : cluster.count;
+  const isRow = rowCount > 1;
+  const hasAxis = !isRow || cluster.index === rowCount - 1;
+  const gapPx = hasCensored ? AXIS_PX : 6;
+  const dotsPx = Math.max(MIN_DOTS_PX, (size.height - AXIS_PX + gapPx) / rowCount - gapPx - TOP_PX);
+  const leftPx = Y_AXIS_WIDTH_PX + (isRow ? NAME_PX : 0);
+  const widthPx = Math.max(0, size.width - leftPx);
   const axisPx = hasCensored ? Math.max(0, widthPx - NEVER_PX - NEVER_GAP_PX) : widthPx;
   const neverX = widthPx - NEVER_PX / 2;
   const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(axisPx / TICK_PX)));
@@ -67,8 +80,8 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     // Runs that never recovered have no order, so their dots fill the width of their area.
     const placeDot = (value: number, index: number): number =>
       x(value) + (value === Infinity ? ((index % 8) - 3.5) * (NEVER_PX / 10) : 0);
-    return { scale, x, dots: layoutDotPlot(values, placeDot, DOTS_PX) };
-  }, [rows, metric, max, axisPx, neverX, ticks]);
+    return { scale, x, dots: layoutDotPlot(values, placeDot, dotsPx) };
+  }, [rows, metric, max, axisPx, neverX, ticks, dotsPx]);
   const { scale, x, dots } = layout;
   const [chosen, setChosen] = useState(-1);
   const at = Math.min(chosen, rows.length - 1);
@@ -110,8 +123,8 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     event.preventDefault();
     setChosen(Math.min(rows.length - 1, Math.max(0, Math.max(0, at) + step)));
   };
-  if (rows.length === 0) {
-    // Render the "no data" message as an SVG, so that an exported chart includes this cluster too.
+  if (rows.length === 0 && !isRow) {
+    // Render the "no data" message as an SVG, so that it is exported too.
     return (
       <div className="batch__chart" ref={container}>
         <svg className="batch__plot" height={AXIS_PX} role="img" aria-label={t('batch.none')}>
@@ -122,8 +135,8 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
       </div>
     );
   }
-  const countTicks = createTicks(0, DOTS_PX / dots.stepPx, COUNT_TICKS).map((count) => ({
-    y: DOTS_PX - count * dots.stepPx,
+  const countTicks = createTicks(0, dotsPx / dots.stepPx, isRow ? 2 : COUNT_TICKS).map((count) => ({
+    y: dotsPx - count * dots.stepPx,
     label: formatNumber(count, 0, i18n.language),
   }));
   const spread = metric.measure(report);
@@ -138,7 +151,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     <div className="batch__chart" ref={container}>
       <svg
         className="batch__plot"
-        height={TOP_PX + DOTS_PX + AXIS_PX}
+        height={TOP_PX + dotsPx + (hasAxis ? AXIS_PX : gapPx)}
         role="slider"
         tabIndex={0}
         aria-label={t('batch.dots', { figure: getMetricName(metric) })}
@@ -151,20 +164,35 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
         onPointerMove={(event) => event.pointerType === 'mouse' && setChosen(nearest(event))}
         onPointerUp={handlePointerUp}
       >
-        <g transform={`translate(${Y_AXIS_WIDTH_PX} ${TOP_PX})`}>
+        {isRow &&
+          wrapGreedily(cluster.name, 18, NAME_PX, 0).map((line, index, { length }) => (
+            <text
+              key={index}
+              className="batch__name"
+              y={TOP_PX + dotsPx / 2 + (index + 0.8 - length / 2) * MARK_LINE_PX}
+            >
+              {line}
+            </text>
+          ))}
+        <g transform={`translate(${leftPx} ${TOP_PX})`}>
+          {rows.length === 0 && (
+            <text className="batch__empty" y={-10}>
+              {t('batch.none')}
+            </text>
+          )}
           <YAxis
-            title={t('batch.axis.runs')}
+            title={t(isRow ? 'batch.runs' : 'batch.axis.runs')}
             ticks={countTicks}
             widthPx={axisPx}
-            heightPx={DOTS_PX}
+            heightPx={dotsPx}
           />
           {hasCensored && (
             <g className="batch__never">
-              <rect x={widthPx - NEVER_PX} width={NEVER_PX} height={DOTS_PX} />
-              <text x={neverX} y={DOTS_PX + 18}>
+              <rect x={widthPx - NEVER_PX} width={NEVER_PX} height={dotsPx} />
+              <text x={neverX} y={dotsPx + 18}>
                 {t('batch.never')}
               </text>
-              <text x={neverX} y={DOTS_PX + 18 + MARK_LINE_PX}>
+              <text x={neverX} y={dotsPx + 18 + MARK_LINE_PX}>
                 {t('batch.promises.count', { count: spread.neverRecovered })}
               </text>
             </g>
@@ -173,6 +201,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
           {p50 !== null && (
             <PercentileMarker
               x={x(p50)}
+              bottom={dotsPx}
               line={isLeft ? 1 : 2}
               label={t('batch.half', { value: formatValue(p50) })}
               isLeft={isLeft && x(p50) + Y_AXIS_WIDTH_PX > MEDIAN_LABEL_PX}
@@ -181,6 +210,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
           {p95 !== null && (
             <PercentileMarker
               x={x(p95)}
+              bottom={dotsPx}
               line={isLeft ? 2 : 1}
               label={t('batch.most', { value: formatValue(p95) })}
               isLeft={isLeft}
@@ -189,14 +219,17 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
           {dot !== undefined && (
             <circle className="batch__chosen" cx={dot.x} cy={dot.y} r={dots.radius + 3} />
           )}
-          <text className="batch__axis-title" x={axisPx / 2} y={DOTS_PX + 38}>
-            {axis.title}
-          </text>
-          {scale.ticks(ticks).map((tick) => (
-            <text key={tick} className="batch__tick" x={x(tick)} y={DOTS_PX + 18}>
-              {axis.formatTick(tick)}
+          {hasAxis && (
+            <text className="batch__axis-title" x={axisPx / 2} y={dotsPx + 38}>
+              {axis.title}
             </text>
-          ))}
+          )}
+          {hasAxis &&
+            scale.ticks(ticks).map((tick) => (
+              <text key={tick} className="batch__tick" x={x(tick)} y={dotsPx + 18}>
+                {axis.formatTick(tick)}
+              </text>
+            ))}
         </g>
       </svg>
       <p className="batch__told">{row === undefined ? t('batch.dots.how') : describeDot(at)}</p>
@@ -222,6 +255,7 @@ function buildDotsPath(
 
 interface PercentileMarkerProps {
   readonly x: number;
+  readonly bottom: number;
   readonly label: string;
   /** The text line that the label is on, counted upward from the top of the dots. */
   readonly line: number;
@@ -229,11 +263,11 @@ interface PercentileMarkerProps {
   readonly isLeft: boolean;
 }
 
-function PercentileMarker({ x, label, line, isLeft }: PercentileMarkerProps): ReactNode {
+function PercentileMarker({ x, bottom, label, line, isLeft }: PercentileMarkerProps): ReactNode {
   const top = -line * MARK_LINE_PX;
   return (
     <g className="batch__mark">
-      <line x1={x} x2={x} y1={top} y2={DOTS_PX} />
+      <line x1={x} x2={x} y1={top} y2={bottom} />
       <text x={isLeft ? x - 5 : x + 5} y={top + 12} textAnchor={isLeft ? 'end' : 'start'}>
         {label}
       </text>

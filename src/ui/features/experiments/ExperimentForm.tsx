@@ -3,12 +3,9 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Json } from '../../../engine/protocol';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { listPlottedFormulas } from '../../../lab/formulaSweep';
-import { isNodeCount, parseSweepValues } from '../../../lab/parseAndApplySweepValues';
+import { parseSweepValues } from '../../../lab/parseAndApplySweepValues';
 import { formatSweepValues, listSweepSuggestions } from '../../../lab/sweepSuggestions';
-import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';
@@ -17,7 +14,7 @@ import { ProgressBar } from '../../components/ProgressBar';
 import { useApp } from '../../state/context/appContext';
 import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
-import { formulaPlotRequestStore } from '../../state/stores/formulaPlotRequest';
+import { metricChartStore } from '../../state/stores/metricChartStore';
 import { canShuffleNodes } from './planExperiment';
 import { useClusters } from './useClusters';
 
@@ -27,32 +24,22 @@ const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
  */
 const MAX_SWEEP_VALUES = 12;
 
-/** The sweep over the node count that measures only the formulas. No parameter can have this name. */
-const FORMULAS_ONLY = 'nodes:formulas';
-const FORMULA_NODE_COUNTS: readonly Json[] = [3, 5, 8, 12, 16, 20, 25];
-
 export function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();
   const { controls } = useApp();
   const progress = useStore(experimentStore, (state) => state.progress);
   const clusters = useClusters();
-  const [runs, setRuns] = useState(1000);
-  const isPlotRequested = useStore(formulaPlotRequestStore);
-  const [over, setOver] = useState(isPlotRequested ? FORMULAS_ONLY : '');
-  const [values, setValues] = useState(
-    isPlotRequested ? formatSweepValues(FORMULA_NODE_COUNTS) : '',
-  );
+  // A requested chart should appear quickly.
+  const [runs, setRuns] = useState(metricChartStore.getState().isRequested ? 100 : 1000);
+  const [over, setOver] = useState('');
+  const [values, setValues] = useState('');
   const [varies, setVaries] = useState(true);
   const [shuffles, setShuffles] = useState(true);
   const [judged, setJudged] = useState(false);
   const [first] = clusters;
-  const isFormulasOnly = over === FORMULAS_ONLY;
-  const suggestions = clusters
+  const sweepOptions = clusters
     .flatMap(({ scenario, algorithm }) => listSweepSuggestions(scenario, algorithm))
     .filter(({ name }, at, all) => all.findIndex((one) => one.name === name) === at);
-  const sweepOptions = clusters.some(({ scenario }) => listPlottedFormulas(scenario).length > 0)
-    ? suggestions.toSpliced(1, 0, { name: FORMULAS_ONLY, values: FORMULA_NODE_COUNTS })
-    : suggestions;
   const choose = (name: string): void => {
     setOver(name);
     setValues(formatSweepValues(sweepOptions.find((one) => one.name === name)?.values ?? []));
@@ -63,9 +50,7 @@ export function ExperimentForm(): ReactNode {
     if (found.length === 0) return t('batch.values.none');
     if (found.length > MAX_SWEEP_VALUES)
       return t('batch.values.tooMany', { count: found.length, most: MAX_SWEEP_VALUES });
-    return isFormulasOnly && !found.every(isNodeCount)
-      ? t('batch.values.nodes', { most: MAX_NODES })
-      : null;
+    return null;
   };
   const reason = findProblem();
   const { commands = [], timing, shiftMs } = first?.scenario ?? {};
@@ -73,7 +58,7 @@ export function ExperimentForm(): ReactNode {
   const begin = (): void => {
     // Pause the open run, because the dialog now covers it.
     controls.pause();
-    const swept = over === '' ? null : { name: isFormulasOnly ? 'nodes' : over, values: found };
+    const swept = over === '' ? null : { name: over, values: found };
     void runExperiment({
       clusters,
       runs,
@@ -81,12 +66,11 @@ export function ExperimentForm(): ReactNode {
       shuffleNodes: shuffles,
       checkProperties: judged,
       over: swept,
-      isFormulasOnly,
     });
   };
   useEffect(() => {
-    if (!formulaPlotRequestStore.getState()) return;
-    formulaPlotRequestStore.setState(false);
+    if (!metricChartStore.getState().isRequested) return;
+    metricChartStore.setState({ isRequested: false });
     begin();
   });
   return (
@@ -97,18 +81,16 @@ export function ExperimentForm(): ReactNode {
         if (reason === null && progress === null) begin();
       }}
     >
-      {!isFormulasOnly && (
-        <Select
-          label={t('batch.runs')}
-          layout="cells"
-          value={runs}
-          options={RUN_COUNT_OPTIONS.map((value) => ({
-            value,
-            label: formatNumber(value, 0, i18n.language),
-          }))}
-          onChange={setRuns}
-        />
-      )}
+      <Select
+        label={t('batch.runs')}
+        layout="cells"
+        value={runs}
+        options={RUN_COUNT_OPTIONS.map((value) => ({
+          value,
+          label: formatNumber(value, 0, i18n.language),
+        }))}
+        onChange={setRuns}
+      />
       <Select
         label={t('batch.over')}
         layout="cells"
@@ -117,10 +99,7 @@ export function ExperimentForm(): ReactNode {
           { value: '', label: t('batch.over.none') },
           ...sweepOptions.map(({ name }) => ({
             value: name,
-            label:
-              name === FORMULAS_ONLY
-                ? t('batch.over.formulas')
-                : getSweepLabel(t, clusters, name, i18n.language),
+            label: getSweepLabel(t, clusters, name, i18n.language),
           })),
         ]}
         onChange={choose}
@@ -134,7 +113,7 @@ export function ExperimentForm(): ReactNode {
           onChange={setValues}
         />
       )}
-      {!isFormulasOnly && canVaryFaults && (
+      {canVaryFaults && (
         <Checkbox
           label={t('batch.varies')}
           tip={t('batch.varies.why')}
@@ -142,12 +121,10 @@ export function ExperimentForm(): ReactNode {
           onChange={setVaries}
         />
       )}
-      {!isFormulasOnly && canShuffleNodes(clusters) && (
+      {canShuffleNodes(clusters) && (
         <Checkbox label={t('batch.shuffles')} checked={shuffles} onChange={setShuffles} />
       )}
-      {!isFormulasOnly && (
-        <Checkbox label={t('batch.judged')} checked={judged} onChange={setJudged} />
-      )}
+      <Checkbox label={t('batch.judged')} checked={judged} onChange={setJudged} />
       {progress === null ? (
         <Button variant="primary" disabledReason={reason} onPress={begin}>
           {t('batch.start')}

@@ -3,16 +3,17 @@
  * and a published curve for reference.
  */
 import { scaleLinear } from 'd3';
+import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findPublishedReferenceCurves, getCurveValue } from '../../../lab/publishedReferenceCurves';
 import { groupBy } from '../../../lib/groupBy';
-import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import type { ExperimentResultGroup } from './experimentStore';
+import { hasSeveralClusters } from './experimentStore';
 import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import { SeriesLegend, getLegendHeightPx, getSeriesStyle } from './SeriesLegend';
 import { layOutSweepAxis } from './sweepAxisLayout';
@@ -21,10 +22,11 @@ import {
   useMetricValueFormatter,
   useMetricNameFormatter,
 } from './useMetricFormatters';
+import { useChartSize } from './useChartSize';
 import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 import { Table } from '../../components/Table';
 
-const HEIGHT_PX = 230;
+const MIN_PLOT_PX = 230;
 const AXIS_PX = 44;
 const TICKS = 5;
 /** The height of the area above the axis for runs that never recovered. */
@@ -44,16 +46,42 @@ interface Props {
   readonly metric: ExperimentMetric;
 }
 
+/** A published curve describes one algorithm, and would look like another cluster in a comparison. */
+function findCurve(
+  points: Props['points'],
+  over: string,
+  metric: ExperimentMetric,
+): ReturnType<typeof findPublishedReferenceCurves>[number] | undefined {
+  const scenario = hasSeveralClusters(points) ? undefined : points[0]?.report.scenario;
+  return (
+    scenario &&
+    findPublishedReferenceCurves(scenario, over).find((one) => one.measure === metric.id)
+  );
+}
+
+export function explainSweepChart(
+  t: TFunction,
+  points: Props['points'],
+  over: string,
+  metric: ExperimentMetric,
+): string {
+  const how = t(hasSeveralClusters(points) ? 'batch.bands.compared' : 'batch.bands.how');
+  return `${how} ${findCurve(points, over, metric)?.description ?? ''}`;
+}
+
 export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNode {
   const { t } = useTranslation();
   const formatValue = useMetricValueFormatter(metric);
   const getMetricName = useMetricNameFormatter();
   const axis = useMetricAxis(metric);
   const container = useRef<HTMLDivElement>(null);
-  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_WIDTH_PX);
+  const size = useChartSize(container, 0);
+  const widthPx = Math.max(0, size.width - Y_AXIS_WIDTH_PX);
   const spreads = points.map(({ report }) => metric.measure(report));
   const clusters = [...groupBy(points, ({ name }) => name)];
   const isComparison = clusters.length > 1;
+  const legendPx = isComparison ? getLegendHeightPx(clusters.length) : 0;
+  const heightPx = Math.max(MIN_PLOT_PX, size.height - legendPx - AXIS_PX);
   const xTicks = layOutSweepAxis(
     (clusters[0]?.[1] ?? []).map(({ value }) => ({ value, label: formatSweepValue(t, value) })),
     widthPx,
@@ -63,11 +91,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
     name,
     reports: xTicks.map((tick) => own.find(({ value }) => value === tick.value)?.report),
   }));
-  // A published curve describes one algorithm, and would look like another cluster in a comparison.
-  const scenario = isComparison ? undefined : points[0]?.report.scenario;
-  const curve =
-    scenario &&
-    findPublishedReferenceCurves(scenario, over).find((one) => one.measure === metric.id);
+  const curve = findCurve(points, over, metric);
   const published = xTicks.map(({ value }) => (curve ? getCurveValue(curve, value) : null));
   const max = Math.max(
     1,
@@ -76,7 +100,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   );
   const hasCensored = spreads.some(({ neverRecovered }) => neverRecovered > 0);
   const ticks = hasCensored ? TICKS - 2 : TICKS;
-  const scale = scaleLinear([0, max], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(ticks);
+  const scale = scaleLinear([0, max], [heightPx, hasCensored ? NEVER_PX + 16 : 8]).nice(ticks);
   const y = (value: number): number => (value === Infinity ? NEVER_PX - 9 : scale(value));
   const toCoordinates = (values: readonly (number | null)[]): readonly Coordinates[] =>
     xTicks.flatMap(({ x }, at) => {
@@ -100,13 +124,12 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
     ...listPercentileHeaders(t, hasCensored),
     curve !== undefined && t('batch.published'),
   ];
-  const legendPx = isComparison ? getLegendHeightPx(lines.length) : 0;
   const label = t('batch.bands', { figure: getMetricName(metric), over: sweepLabel });
   return (
     <div className="batch__chart" ref={container}>
       <svg
         className="batch__plot"
-        height={legendPx + HEIGHT_PX + AXIS_PX}
+        height={legendPx + heightPx + AXIS_PX}
         role="img"
         aria-label={label}
       >
@@ -136,7 +159,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
             title={axis.title}
             ticks={scale.ticks(ticks).map((tick) => ({ y: y(tick), label: axis.formatTick(tick) }))}
             widthPx={widthPx}
-            heightPx={HEIGHT_PX}
+            heightPx={heightPx}
           />
           {lines.map(({ name, reports }, index) => {
             const medians = trace(reports, 'p50');
@@ -173,22 +196,20 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
           ))}
           {xTicks.map(({ label: text, x, hasRoom }) => (
             <g key={text}>
-              <line className="batch__axis" x1={x} x2={x} y1={HEIGHT_PX} y2={HEIGHT_PX + 4} />
+              <line className="batch__axis" x1={x} x2={x} y1={heightPx} y2={heightPx + 4} />
               {hasRoom && (
-                <text className="batch__tick" x={x} y={HEIGHT_PX + 18}>
+                <text className="batch__tick" x={x} y={heightPx + 18}>
                   {text}
                 </text>
               )}
             </g>
           ))}
-          <text className="batch__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
+          <text className="batch__axis-title" x={widthPx / 2} y={heightPx + 38}>
             {sweepLabel}
           </text>
         </g>
       </svg>
-      <p className="batch__told">
-        {t(isComparison ? 'batch.bands.compared' : 'batch.bands.how')} {curve?.description}
-      </p>
+      <p className="batch__told">{explainSweepChart(t, points, over, metric)}</p>
       {lines.map(({ name, reports }) => (
         <Table key={name} className="batch__table" caption={isComparison && name} columns={columns}>
           {xTicks.map((tick, at) => {

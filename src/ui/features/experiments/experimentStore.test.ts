@@ -105,22 +105,19 @@ it('sweeps every cluster of a comparison, and says which one lacks the parameter
   const second = { name: 'Bully', scenario: { ...CRASH, algorithm: 'bully' }, algorithm: bully };
   const sweep = async (over: ExperimentRequest['over']) => {
     const request = { ...REQUEST, runs: 2, clusters: [...REQUEST.clusters, second], over };
-    const answer = (job: never): Promise<unknown> =>
-      'scenarios' in job ? BATCH_JOB_HANDLERS.compare(job) : BATCH_JOB_HANDLERS.formula(job);
     await runExperiment(
       request,
-      createPoolFactory(() => createFakeWorker(answer)),
+      createPoolFactory(() => createFakeWorker()),
     );
     return experimentStore.getState();
   };
-  const { points, formulas } = await sweep({ name: 'nodes', values: [3, 4, 3] });
+  const { points } = await sweep({ name: 'nodes', values: [3, 4, 3] });
   expect(points.map(({ name, report }) => `${name} ${String(report.scenario.nodes)}`)).toEqual([
     'Raft 3',
     'Bully 3',
     'Raft 4',
     'Bully 4',
   ]);
-  expect(formulas.map(({ name }) => name)).toEqual(['Raft', 'Bully (textbook)']);
   const timeouts = await sweep({
     name: 'electionTimeoutMs',
     values: [

@@ -6,11 +6,8 @@ import { createStore } from 'zustand/vanilla';
 import type { RunStoppedAtLimit } from '../../../lab/batchRunner';
 import type { ComparedClusterReport } from '../../../lab/clusterComparison';
 import { runClusterComparison } from '../../../lab/clusterComparison';
-import type { FormulaSeries } from '../../../lab/formulaSweep';
-import { listPlottedFormulas, planFormulaSweep, runFormulaSweep } from '../../../lab/formulaSweep';
 import { splitSeedRange } from '../../../lab/runBatchExperiment';
 import { loadProperties } from '../../../properties/registry';
-import { getNamedVariant } from '../../../scenario/exercise/definitions';
 import type { Problem } from '../../../scenario/types';
 import type { ExperimentCluster, ExperimentRequest, PlannedCluster } from './planExperiment';
 import { planExperiment } from './planExperiment';
@@ -25,11 +22,6 @@ export interface ExperimentResultGroup extends Omit<PlannedCluster, 'scenario'> 
 export const hasSeveralClusters = (points: readonly ExperimentResultGroup[]): boolean =>
   points.some(({ name }) => name !== points[0]?.name);
 
-export interface ClusterFormulas {
-  readonly name: string;
-  readonly series: readonly FormulaSeries[];
-}
-
 export interface ExperimentState {
   /** The clusters that were open when the experiment began. */
   readonly clusters: readonly ExperimentCluster[];
@@ -37,8 +29,6 @@ export interface ExperimentState {
   readonly progress: number | null;
   readonly points: readonly ExperimentResultGroup[];
   readonly over: string | null;
-  /** The measurements against each algorithm's formulas, in a sweep over `nodes`. */
-  readonly formulas: readonly ClusterFormulas[];
   /** True if the user stopped the experiment early. */
   readonly isStopped: boolean;
   /** Runs that the simulator stopped at one of its limits. */
@@ -53,7 +43,6 @@ const EMPTY_STATE: ExperimentState = {
   progress: null,
   points: [],
   over: null,
-  formulas: [],
   isStopped: false,
   limited: [],
   problems: [],
@@ -61,11 +50,6 @@ const EMPTY_STATE: ExperimentState = {
 };
 
 export const experimentStore = createStore<ExperimentState>(() => EMPTY_STATE);
-
-function formatNameWithVariant({ name, scenario, algorithm }: ExperimentCluster): string {
-  const variant = getNamedVariant(scenario) ?? algorithm.variantNames[0];
-  return variant === undefined ? name : `${name} (${variant})`;
-}
 
 let activePool: WorkerPool | null = null;
 
@@ -76,31 +60,12 @@ export async function runExperiment(
 ): Promise<void> {
   activePool?.stop();
   activePool = null;
-  const plan = planExperiment(
-    request.isFormulasOnly ? { ...request, over: { name: 'nodes', values: [] } } : request,
-  );
+  const plan = planExperiment(request);
   if (!plan.ok) return experimentStore.setState({ ...EMPTY_STATE, problems: plan.problems });
   const seeds = { runs: request.runs, firstSeed: 1 };
   // Compared clusters run as one batch, because their faults are delayed until all have a leader.
   const groups = plan.value;
-  const values = request.over?.name === 'nodes' ? request.over.values : [];
-  const nodeCounts = values.filter((value) => typeof value === 'number');
-  const formulaPlans = request.clusters
-    .map((cluster) => ({
-      cluster,
-      jobs: planFormulaSweep(
-        { scenario: cluster.scenario, nodeCounts, ...seeds },
-        cluster.algorithm,
-      ),
-    }))
-    // A request for only the formulas needs an answer even if none applies.
-    .filter(
-      ({ cluster, jobs }) =>
-        jobs.length > 0 ||
-        (request.isFormulasOnly && listPlottedFormulas(cluster.scenario).length > 0),
-    );
-  const jobs =
-    splitSeedRange(seeds).length * groups.length + formulaPlans.flatMap((one) => one.jobs).length;
+  const jobs = splitSeedRange(seeds).length * groups.length;
   let done = 0;
   const pool = start(() => {
     done++;
@@ -134,13 +99,6 @@ export async function runExperiment(
         limited: [...limited, ...stopped],
       }));
       if (experimentStore.getState().isStopped) break;
-    }
-    for (const { cluster, jobs: own } of formulaPlans) {
-      const series = await runFormulaSweep(own, cluster.algorithm, pool.runJobs);
-      if (activePool !== pool) return;
-      if (experimentStore.getState().isStopped) break;
-      const found = { name: formatNameWithVariant(cluster), series };
-      experimentStore.setState(({ formulas }) => ({ formulas: [...formulas, found] }));
     }
   } catch (error) {
     if (activePool !== pool) return;

@@ -29,8 +29,6 @@ export interface ExperimentRequest {
   readonly checkProperties: boolean;
   /** The parameter to sweep and its values, or null for no sweep. */
   readonly over: { readonly name: string; readonly values: readonly Json[] } | null;
-  /** In a sweep over `nodes`, measures only the formulas and not the clusters' own scenarios. */
-  readonly isFormulasOnly?: boolean;
 }
 
 /** Lists the unset parameters that accept `random`, such as a ring's node order. */

@@ -1,6 +1,6 @@
-/** Exports the charts on the page as one image, by reading their SVG back from the DOM. */
-import type { ExportedChart } from '../../../export/chartImage';
-import { renderChartsSvg } from '../../../export/chartImage';
+/** Exports a chart as an image, by reading its SVG back from the DOM. */
+import type { ChartSize, ExportedChart } from '../../../export/chartImage';
+import { renderChartSvg } from '../../../export/chartImage';
 import type { ImageExportStyle } from '../../../export/svgDocument';
 import { SvgNode } from '../../../export/svgTree';
 import { downloadBlob, downloadText } from '../../lib/download';
@@ -16,46 +16,24 @@ function elementToShape(element: Element): SvgNode {
   return shape;
 }
 
-const readChart = (svg: SVGSVGElement): ExportedChart => ({
-  name: svg.closest('section')?.querySelector('h3')?.textContent ?? '',
-  svg: elementToShape(svg),
-  width: svg.clientWidth,
-  height: svg.clientHeight,
-});
-
-export interface ChartExportRequest {
-  readonly within: Element;
+export interface ChartExportRequest extends Omit<ExportedChart, 'draw'> {
+  /** Renders the chart at a size, and returns the element that contains it. */
+  readonly render: (size: ChartSize) => Element;
   readonly name: string;
-  readonly title: string;
-  readonly subtitle: string;
-  /** Explains how to read the chart. Null uses the text shown in the dialog. */
-  readonly how: string | null;
-  /** Notes to print below the chart, after the explanation of how to read it. */
-  readonly notes: readonly string[];
   readonly style: ImageExportStyle & { readonly wide: boolean };
   readonly as: 'svg' | 'png';
 }
 
-/** Charts are sized for a dialog, so enlarge them to be readable on a slide. */
-const SCALE = 1.5;
-
-export async function saveChartsAsImage({
-  within,
+export async function saveChartAsImage({
+  render,
   name,
-  title,
-  subtitle,
-  how,
-  notes,
   style,
   as,
+  ...texts
 }: ChartExportRequest): Promise<void> {
-  const charts = [...within.querySelectorAll<SVGSVGElement>('svg.batch__plot')].map(readChart);
-  const explanation = how ?? within.querySelector('.batch__told')?.textContent ?? '';
-  const svg = renderChartsSvg(
-    { title, subtitle, how: [explanation.trim(), ...notes].join(' '), charts },
-    style,
-    SCALE,
-  );
+  const draw = (size: ChartSize): readonly SvgNode[] =>
+    [...render(size).querySelectorAll('svg.batch__plot')].map(elementToShape);
+  const svg = renderChartSvg({ ...texts, draw }, style);
   if (as === 'svg') downloadText(`${name}.svg`, svg, 'image/svg+xml');
   else downloadBlob(`${name}.png`, await svgToPng(svg));
 }

@@ -14,7 +14,7 @@ import {
 } from '../../../session/exerciseAnswer';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { openFormulaPlot } from '../../state/stores/formulaPlotRequest';
+import { pageStore } from '../../state/stores/globalUiStore';
 import './overviewAnswer.css';
 
 /**
@@ -73,7 +73,11 @@ export function OverviewFormulas(): ReactNode {
       ))}
       {!isExercise && <p className="exercise-answer__note">{t('formulas.realistic')}</p>}
       {!isInLesson && (
-        <Button variant="outlined" className="formulas__plot" onPress={openFormulaPlot}>
+        <Button
+          variant="outlined"
+          className="formulas__plot"
+          onPress={() => pageStore.setState({ dialog: 'complexity' })}
+        >
           {t('formulas.plot')}
         </Button>
       )}

@@ -1,5 +1,5 @@
 /** The items of the menus that act on the open run: Nodes, Analyze and More faults. */
-import { Hammer, ListOrdered, MousePointer2, Unplug, ZoomIn } from 'lucide-react';
+import { ChartLine, Hammer, ListOrdered, MousePointer2, Unplug, ZoomIn } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -8,6 +8,7 @@ import { MenuSection, Submenu } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
 
 /** The largest cluster in the menu. Scenarios may have more nodes. */
@@ -41,10 +42,16 @@ export function NodeCountMenuItems(): ReactNode {
 }
 
 export function AnalyzeMenuItems(): ReactNode {
+  const { t } = useTranslation();
   return (
     <>
       <PageActionMenuItem action="compare" />
       <PageActionMenuItem action="batch" />
+      <PageMenuItem
+        label={t('menus.complexity')}
+        icon={ChartLine}
+        onAction={() => pageStore.setState({ dialog: 'complexity' })}
+      />
       <PageActionMenuItem action="breakIt" icon={Hammer} />
       <PageActionMenuItem action="stops" />
       <PageActionMenuItem action="solution" icon={ListOrdered} />

@@ -27,7 +27,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   worksheet: 'exam paper roster key PDF',
   quiz: 'Moodle Canvas QTI LMS',
   whatIf: 'mutant remove rule mistake',
-  batch: 'runs parameter sweep percentiles statistics',
+  batch: 'runs parameter sweep percentiles statistics chart plot complexity',
   setup: 'setup options configuration workload',
   exercise: 'textbook homework exam question problem solve answer custom order logs zxid',
   lessons: 'syllabus course units',

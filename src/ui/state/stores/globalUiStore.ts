@@ -27,6 +27,7 @@ export type DialogId =
   | 'legend'
   | 'answers'
   | 'batch'
+  | 'complexity'
   | 'worksheet'
   | 'quiz'
   | 'export';
