@@ -48,6 +48,19 @@ describe('the measurements', () => {
 });
 
 describe('a layout', () => {
+  const parse = (text: string): Edge[] => text.split(' ').map(([a = '', b = '']) => [a, b]);
+
+  it.each([
+    ['a cube', '01 12 23 30 45 56 67 74 04 15 26 37'],
+    ['a prism', '01 12 20 34 45 53 03 14 25'],
+    ['K(2,3)', '02 03 04 12 13 14'],
+    ['K4 with a tail', '01 02 03 12 13 23 34'],
+  ])('of %s has no crossings', (_, text) => {
+    const edges = parse(text);
+    for (const size of [LAPTOP, PHONE])
+      expect(checkLayout(build({ edges }, new Set(edges.flat()).size), size)).toBe(0);
+  });
+
   it.each(['line', 'ring', 'star', 'grid'] as const)('of a %s has no crossings', (kind) => {
     for (const count of [1, 2, 3, 4, 5, 8, 13, 25, 37, 50]) {
       for (const size of [LAPTOP, PHONE]) expect(checkLayout(build({ kind }, count), size)).toBe(0);
@@ -70,7 +83,6 @@ describe('a layout', () => {
   });
 
   it('keeps edges away from nodes in graphs that are not planar', () => {
-    const parse = (text: string): Edge[] => text.split(' ').map(([a = '', b = '']) => [a, b]);
     const petersen = parse('01 12 23 34 40 05 16 27 38 49 57 79 96 68 85');
     const bipartite = parse('03 04 05 13 14 15 23 24 25');
     const complete = parse('01 02 03 04 12 13 14 23 24 34');

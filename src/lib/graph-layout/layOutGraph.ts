@@ -14,6 +14,8 @@ import {
   stretchPoints,
 } from './planeGeometry';
 import type { Point } from './planeGeometry';
+import { listBarycentricLayouts } from './barycentricLayout';
+import type { RefinedLayout } from './refineLayout';
 import { refineLayout } from './refineLayout';
 import { placeGrid, placeLine, placeRing, placeStar } from './regularShapes';
 import { computeStressLayout } from './stressLayout';
@@ -25,6 +27,10 @@ const STRESS_STARTS = 8;
 const REFINEMENT_BUDGET = 160;
 /** Searches are made for these aspect ratios only, so that resizing does not shuffle the nodes. */
 const ASPECT_RATIOS = [0.6, 1, 1.6, 2.4, 3.6];
+/** A crossing is better than an edge that passes this close to a node, as a fraction of the height. */
+const MIN_EDGE_GAP = 0.06;
+/** In a larger graph, a barycentric drawing crowds the nodes in its middle. */
+const MAX_NODES_FOR_BARYCENTRIC = 20;
 const LABEL_DIRECTIONS = listDirections(6);
 
 /** Searched layouts by aspect ratio. Dragging a node asks for the layout in every frame. */
@@ -56,12 +62,25 @@ function searchLayout(
   const ratio = ASPECT_RATIOS.reduce((a, b) => (getError(b) < getError(a) ? b : a));
   const results = searchResults.get(topology) ?? new Map<number, readonly Point[]>();
   searchResults.set(topology, results);
-  const points =
-    results.get(ratio) ??
-    listStartingPoints(topology, edges)
+  const refine = (starts: readonly Point[][]): readonly RefinedLayout[] =>
+    starts
       .map((start) => (ratio < 1 ? start.map(({ x, y }) => ({ x: y, y: x })) : start))
       .map((start) => refineLayout(stretchPoints(start, ratio, 1), edges, ratio, 1))
-      .reduce((a, b) => (b.cost < a.cost ? b : a)).points;
+      .toSorted((a, b) => a.cost - b.cost);
+  const isPlanar = (points: readonly Point[]): boolean => countCrossings(points, edges) === 0;
+  const findPlanar = (layouts: readonly RefinedLayout[]): RefinedLayout | undefined =>
+    layouts.find(
+      ({ points }) => isPlanar(points) && measureGaps(points, edges).toEdge > MIN_EDGE_GAP,
+    );
+  const search = (): readonly Point[] => {
+    const layouts = refine(listStartingPoints(topology, edges));
+    const best = findPlanar(layouts) ?? (layouts[0] as RefinedLayout);
+    const { size } = topology.neighbors;
+    if (isPlanar(best.points) || size > MAX_NODES_FOR_BARYCENTRIC) return best.points;
+    const starts = listBarycentricLayouts(size, edges).filter(isPlanar).slice(0, STRESS_STARTS);
+    return (findPlanar(refine(starts)) ?? best).points;
+  };
+  const points = results.get(ratio) ?? search();
   results.set(ratio, points);
   return points;
 }

@@ -25,13 +25,18 @@ const EDGE_GAP_COST = 0.08;
 const EDGE_LENGTH_COST = 0.7;
 const CROSSING_COST = 12;
 
+export interface RefinedLayout {
+  readonly points: readonly Point[];
+  readonly cost: number;
+}
+
 /** Returns the improved points, which stay within the rectangle, and the cost of the result. */
 export function refineLayout(
   start: readonly Point[],
   edges: readonly Pair[],
   width: number,
   height: number,
-): { readonly points: readonly Point[]; readonly cost: number } {
+): RefinedLayout {
   const points = [...start];
   const cellArea = (width * height) / points.length;
   const neighbors = points.map((_, node) =>
