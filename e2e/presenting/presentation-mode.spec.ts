@@ -202,3 +202,23 @@ test('an exercise shows its question, a round per press, and then its answer', a
   await page.keyboard.press('PageUp');
   await expect(caption).toContainText('Round 4:');
 });
+
+test('a figure with steps takes one press for each', FULL, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#scenario=raft/figure-8-steps-d');
+  const conclave = new ConclavePage(page);
+  await expect(conclave.node('S1')).toBeVisible();
+  await new PresentationPage(conclave).enter();
+  for (const [key, step, entries] of [
+    ['PageDown', 'a', 7],
+    ['PageDown', 'b', 8],
+    ['PageDown', 'c', 10],
+    ['PageDown', 'd', 10],
+    ['PageDown', 'd', 10],
+    ['PageUp', 'c', 10],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(new Caption(conclave).text).toContainText(`(${step})`);
+    await expect(new ClusterView(conclave).logEntries).toHaveCount(entries);
+  }
+});

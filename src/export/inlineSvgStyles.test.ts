@@ -25,12 +25,12 @@ describe('inlineStyles', () => {
   });
 
   it('applies the more specific selector regardless of order', () => {
-    expect(renderStyled('circle', 'node-disc', 'node')).toContain('fill="#f1ece3"');
-    expect(renderStyled('circle', 'node-disc', 'node is-seated')).toContain('fill="#e69f00"');
+    expect(renderStyled('circle', 'node-disc', 'node')).toContain('fill="#ffffff"');
+    expect(renderStyled('circle', 'node-disc', 'node is-seated')).toContain('fill="#f2c14e"');
   });
 
   it('inherits CSS variables from ancestors', () => {
-    expect(renderStyled('path', 'pill-sign', 'pill tone-no')).toContain('stroke="#d55e00"');
+    expect(renderStyled('path', 'pill-sign', 'pill tone-no')).toContain('stroke="#b04c00"');
   });
 
   it('removes attributes that only the app needs', () => {
@@ -39,7 +39,7 @@ describe('inlineStyles', () => {
   });
 
   it('draws a text outline as a separate element under the text', () => {
-    const text = renderStyled('text', 'label-name');
+    const text = renderStyled('text', 'label-text label-name');
     expect(text.match(/<text/g)).toHaveLength(2);
     expect(text.indexOf('stroke="#faf7f2"')).toBeLessThan(text.indexOf('fill="#1f2430"'));
     expect(text).not.toContain('paint-order');

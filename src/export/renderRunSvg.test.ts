@@ -73,7 +73,7 @@ it('labels the leaders on the leader bar and explains its symbols', async () => 
   expect(texts).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));
 });
 
-it('tells apart logs that end with the same terms', async () => {
+it('draws the whole log of every server', async () => {
   const logs = { n1: [1, 6, 6, 6, 6], n2: [1, 6, 6, 6, 6, 6], n3: [1] };
   const run = await createTestSession({
     v: 2,
@@ -84,11 +84,6 @@ it('tells apart logs that end with the same terms', async () => {
   });
   run.seekUs(50_000);
   const texts = extractTexts(renderRunSvg(run, DEFAULT_OPTIONS));
-  // An outlined text is exported twice: its outline, then its fill.
-  expect(texts.filter((text) => text.endsWith('total)'))).toEqual([
-    '(5 total)',
-    '(5 total)',
-    '(6 total)',
-    '(6 total)',
-  ]);
+  const cells = Object.values(logs).flat().join(' ');
+  expect(texts.filter((text) => /^[16]$/.test(text)).join(' ')).toContain(cells);
 });

@@ -72,7 +72,8 @@ export function openPresenterNotes(app: App): void {
 }
 
 /**
- * Handles a presentation remote's key during a lesson or an exercise. Otherwise, the key is left to the
+ * Handles a presentation remote's key in a lesson, an exercise or a scenario with steps.
+ * Otherwise, the key is left to the
  * global shortcuts.
  */
 function handleClickerKey(app: App, click: ClickerAction): boolean {
@@ -82,6 +83,7 @@ function handleClickerKey(app: App, click: ClickerAction): boolean {
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
   const isDriven =
     isPlainExercise(app) ||
+    (app.mode.getState().kind === 'run' && app.session.scenario.point?.steps !== undefined) ||
     isLessonPanelOpen(stores.lesson.getState()) ||
     presentationStore.getState().dark;
   // While the Partition tool is active or a node is being moved, the arrow keys and Enter control

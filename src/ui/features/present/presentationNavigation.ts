@@ -2,7 +2,7 @@
  * Next and Back navigation for presentations, through a lesson's scenes, an exercise's rounds or the key
  * events of another run. The lesson controller decides what each scene shows.
  */
-import { getKeyEvents } from '../../../narration/keyEventList';
+import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/keyEventList';
 import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
 import { hasRounds } from '../../../narration/rounds';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
@@ -28,6 +28,7 @@ import { presentationStore } from './presentationStore';
 const SEARCH_STEP_US = 1000;
 /** How far ahead to search for the next key event, in simulated time. */
 const MAX_KEY_EVENT_SEARCH_US = 60_000_000;
+const MAX_STEP_SEARCH_EVENTS = 60_000;
 const MAX_TASK_SEARCH_US = 10_000_000;
 
 /**
@@ -49,7 +50,7 @@ export async function advancePresentation(app: App): Promise<void> {
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
   if (isPlainExercise(app)) app.controls.stepToRound(findNextRound);
-  else if (active === null) app.controls.keyEventForward();
+  else if (active === null) stepThroughRun(app, 1);
   else if (step === 'play') await playToNextStop(app, active);
   else if (step === 'hurry') skipAhead(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
@@ -64,7 +65,7 @@ export function stepPresentationBack(app: App): void {
   if (getPendingPresentationStep(app) === 'wait') return;
   if (active === null) {
     if (isPlainExercise(app)) app.controls.stepToRound(findPreviousRound);
-    else app.controls.keyEventBack();
+    else stepThroughRun(app, -1);
     return;
   }
   const { at, run, loaded, revealed } = active;
@@ -82,6 +83,24 @@ export function stepPresentationBack(app: App): void {
     else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
+}
+
+/** Moves by one of the scenario's own steps, such as those of a figure, or else by one key event. */
+function stepThroughRun({ session, controls }: App, by: 1 | -1): void {
+  const { scenario, playhead, commands } = session;
+  // After the presenter's own fault, the steps may no longer happen.
+  if (!scenario.point?.steps || commands.some(({ origin }) => origin === 'hand'))
+    return by > 0 ? controls.keyEventForward() : controls.keyEventBack();
+  session.computeTo(getRunEndUs(scenario) ?? MAX_KEY_EVENT_SEARCH_US, MAX_STEP_SEARCH_EVENTS);
+  const stops = getKeyEvents(session)
+    .all.filter(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY)
+    .map(({ until }) => until);
+  const { event } = playhead;
+  controls.seekEvent(
+    by > 0
+      ? (stops.find((stop) => stop > event) ?? event)
+      : (stops.findLast((stop) => stop < event) ?? 0),
+  );
 }
 
 /** Presents lesson scene `at` from its start. */
