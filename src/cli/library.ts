@@ -172,7 +172,7 @@ export async function testProgram(
 
 /**
  * Returns the worked solution of an exercise as a self-contained HTML document, like `conclave
- * solution`. Rejects with `Refused` if the source is invalid, lacks textbook timing or is too long.
+ * solution`. Rejects with `Refused` if the source is invalid, is not an exercise or is too long.
  */
 export async function renderSolution(source: Scenario | string): Promise<string> {
   const loaded = await open(source);

@@ -5,13 +5,15 @@ import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../fuzz/search/types';
 import type { ProgramWarning } from '../lib/programWarnings';
 import {
+  describeAnswerEnd,
   describeAnswerTime,
   describeElections,
   describeOtherLeaders,
 } from '../session/describeAnswer';
-import { formatMessageDelays, formatNodesInSentence } from '../session/describeExercise';
+import { formatNodesInSentence } from '../session/describeExercise';
 import { computeExerciseAnswer } from '../session/exerciseAnswer';
 import type { EvaluatedFormula, ExerciseAnswer, MessageTypeCount } from '../session/exerciseAnswer';
+import { formatDuration } from '../session/exerciseTime';
 import { buildRunSummary } from '../session/runSummary';
 import type { Summary } from '../session/runSummary';
 import type { Session } from '../session/types';
@@ -23,7 +25,7 @@ import {
 } from './terminalFormatting';
 
 export interface RunReport extends Summary {
-  /** Present only under textbook timing. */
+  /** Present only for an exercise. */
   readonly answer?: ExerciseAnswer;
   /** Present only if the scenario is a counterexample to the search's recovery check, and fails it. */
   readonly recoveryViolation?: FoundViolation;
@@ -69,7 +71,8 @@ export function formatAnswerLines(
   const { winner, noWinnerReason, messages, total, otherMessages, delays, duration } = answer;
   const elections = describeElections(run, answer);
   const timeNote =
-    duration > delays || elections.length > 0 ? `. ${describeAnswerTime(answer)}` : '';
+    duration > delays || elections.length > 0 ? `. ${describeAnswerTime(run, answer)}` : '';
+  const end = describeAnswerEnd(run, answer);
   const rows = [
     ['Winner', winner ?? `None. ${noWinnerReason}`],
     ...(answer.otherLeaders.length === 0 ? [] : [['', describeOtherLeaders(run, answer)]]),
@@ -79,7 +82,8 @@ export function formatAnswerLines(
     ]),
     ['Messages', total === 0 ? '0' : `${formatNumber(total)} (${formatCounts(messages)})`],
     ...(otherMessages.length === 0 ? [] : [['Other messages', formatCounts(otherMessages)]]),
-    ['Time', `${formatMessageDelays(duration)}${timeNote}`],
+    ['Time', `${formatDuration(run.scenario, duration)}${timeNote}`],
+    ...(end === '' ? [] : [['', end]]),
     ...elections.map((text, at) => [at === 0 ? 'Elections' : '', text]),
     ...answer.formulas.map((one) => [
       CASE_LABELS[one.case],
@@ -90,7 +94,7 @@ export function formatAnswerLines(
       `${label}: ${valueLabel}${options.length > 1 ? ` (${storedIn}.${id})` : ''}`,
     ]),
   ];
-  return formatTableSection(answer.isFinal ? 'Answer' : 'Answer so far', rows, width);
+  return formatTableSection(answer.isFinal || end !== '' ? 'Answer' : 'Answer so far', rows, width);
 }
 
 interface ComparedAnswer extends Pick<Session, 'scenario'> {

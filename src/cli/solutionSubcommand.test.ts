@@ -16,6 +16,40 @@ describe('solution', () => {
     expect(await renderSolution(EXERCISE)).toBe(stdout);
   });
 
+  it('solves a split vote whose timeouts and link delays are given in milliseconds', async () => {
+    const delays = { 'B>C': 25, 'B>D': 10, 'B>E': 30, 'C>D': 15, 'C>E': 5, 'D>E': 20 };
+    const links = Object.entries(delays).flatMap(([name, delayMs]) =>
+      [name, name.split('>').toReversed().join('>')].map((one) => [one, { delayMs }]),
+    );
+    const nodes = Object.entries({ B: 150, C: 150, D: 450, E: 480 }).map(
+      ([id, electionTimeoutMs]) => ({ id, params: { electionTimeoutMs } }),
+    );
+    const files = {
+      'a.json': {
+        v: 2,
+        algorithm: 'raft',
+        nodes: ['A', ...nodes],
+        network: { links: Object.fromEntries(links) },
+        initial: { leader: 'A', down: ['A'] },
+        untilMs: 290,
+      },
+    };
+    expect(JSON.parse((await runCli(['run', 'a.json'], files)).stdout).answer).toMatchObject({
+      winner: null,
+      total: 14,
+      duration: 60,
+      votes: [
+        { candidate: 'B', voters: ['D'] },
+        { candidate: 'C', voters: ['E'] },
+      ],
+    });
+    const { stdout } = await runCli(['solution', 'a.json'], files);
+    expect(stdout).toContain('Election timeout: 150 ms for servers B and C;');
+    expect(stdout).toContain('25 ms on link B–C');
+    expect(stdout).toMatch(/No candidate has the support of a majority .* and 60 ms\./);
+    expect(stdout.match(/(?<=<h3>)\d+/g)?.join(' ')).toBe('150 155 160 165 170 175 180 200 210');
+  });
+
   it.each([
     [['solution', 'realistic.json'], 'Add "timing": "textbook"'],
     [['solution', 'exercise.json', '--out', 'a.pdf'], 'Use --out a.html'],

@@ -1,11 +1,16 @@
 /** The sentences about an exercise's answer that the Overview, Compare, the worked solution and the CLI share. */
-import { formatMessageDelays, formatNodes, formatNodesInSentence } from './describeExercise';
+import type { Scenario } from '../scenario/types';
+import { formatNodes, formatNodesInSentence } from './describeExercise';
 import type { ElectionCounts, ExerciseAnswer } from './exerciseAnswer';
+import { findQuestionEnd, formatDuration, formatInstant } from './exerciseTime';
 import type { RunView } from './types';
 
 /** Formats the cost of an election, as in "15 messages in 4 message delays". */
-export function formatElectionCost({ total, duration }: ElectionCounts): string {
-  return `${total} message${total === 1 ? '' : 's'} in ${formatMessageDelays(duration)}`;
+export function formatElectionCost(
+  scenario: Scenario,
+  { total, duration }: ElectionCounts,
+): string {
+  return `${total} message${total === 1 ? '' : 's'} in ${formatDuration(scenario, duration)}`;
 }
 
 /** Returns a sentence about the nodes that disagree with the winner about who leads, or ''. */
@@ -30,16 +35,30 @@ export function describeElections(
       winner === null
         ? 'It has no winner'
         : `The winner is ${formatNodesInSentence(run, [winner])}`;
-    return `Election ${at + 1} starts at time ${startsAt} and takes ${formatElectionCost(election)}. ${result}.`;
+    return `Election ${at + 1} starts at ${formatInstant(run.scenario, startsAt)} and takes ${formatElectionCost(run.scenario, election)}. ${result}.`;
   });
 }
 
+/** Returns a sentence if the run stopped at the time that the question names, or else ''. */
+export function describeAnswerEnd(
+  { scenario }: Pick<RunView, 'scenario'>,
+  { isFinal }: ExerciseAnswer,
+): string {
+  const end = isFinal ? null : findQuestionEnd(scenario);
+  return end === null ? '' : `The answer covers the run up to ${formatInstant(scenario, end)}.`;
+}
+
 /** Says what the answer's time measures. */
-export function describeAnswerTime({ delays, duration, elections }: ExerciseAnswer): string {
+export function describeAnswerTime(
+  { scenario }: Pick<RunView, 'scenario'>,
+  { delays, duration, elections }: ExerciseAnswer,
+): string {
   const pauses = elections.length > 1 ? ', including the time between the elections' : '';
   if (duration === delays)
     return `Time runs from the first election message until the last one arrives${pauses}.`;
   const lastArrival =
-    elections.length === 0 ? '' : ` The last message arrives after ${formatMessageDelays(delays)}.`;
+    elections.length === 0
+      ? ''
+      : ` The last message arrives after ${formatDuration(scenario, delays)}.`;
   return `Time runs until the nodes have decided on the winner${pauses}.${lastArrival}`;
 }

@@ -40,7 +40,7 @@ it('says when the last message arrives if the nodes decide later', async () => {
     nodes: 3,
     initial: { down: ['n3'] },
   });
-  expect(describeAnswerTime(computeExerciseAnswer(run)!)).toBe(
+  expect(describeAnswerTime(run, computeExerciseAnswer(run)!)).toBe(
     'Time runs until the nodes have decided on the winner. The last message arrives after 2 message delays.',
   );
 });
@@ -54,9 +54,21 @@ it.each(['etcd', 'consul'])(
 );
 
 it.each([
-  ['bully', { pingEveryMs: 4 }, 'Parameters: pingEveryMs = 4, pingWaitMs = 2.'],
-  ['bully', { pingEveryMs: 4, pingWaitMs: 3 }, 'Parameters: pingEveryMs = 4, pingWaitMs = 3.'],
-  ['ring', { pingEveryMs: 4 }, 'Parameters: pingEveryMs = 4, pingWaitMs = 3.'],
+  [
+    'bully',
+    { pingEveryMs: 4 },
+    'Ping interval: 4 message delays. Ping timeout: 2 message delays. Consider only what happens up to and including time 10.',
+  ],
+  [
+    'bully',
+    { pingEveryMs: 4, pingWaitMs: 3 },
+    'Ping interval: 4 message delays. Ping timeout: 3 message delays. Consider only what happens up to and including time 10.',
+  ],
+  [
+    'ring',
+    { pingEveryMs: 4 },
+    'Ping interval: 4 message delays. Ping timeout: 3 message delays. Consider only what happens up to and including time 10.',
+  ],
   ['floodmax', { optimized: true }, 'Messages: sent only with new IDs (OptFloodMax).'],
 ])('states every setting on which the answer depends: %s %o', async (algorithm, params, text) => {
   const run = await play({ algorithm, timing: 'textbook', nodes: 3, params, untilMs: 10 });

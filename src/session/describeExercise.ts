@@ -3,6 +3,8 @@ import type { Micros, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { findExerciseDefinition, getNamedVariant } from '../scenario/exercise/definitions';
 import { describeArrivalOrder } from '../scenario/exercise/describeArrivalOrder';
+import { omitLinkDelays } from '../scenario/exercise/linkDelays';
+import { listTimeoutParams } from '../scenario/exercise/timeouts';
 import {
   TEXTBOOK_DELAY_US,
   getDependentTimeouts,
@@ -11,6 +13,8 @@ import {
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { Command, Scenario } from '../scenario/types';
 import { describeCommandOutcome } from './describeCommand';
+import { describeLinkDelays, describeTimeRules, describeTimeout } from './describeTwists';
+import { hasLinkDelays } from './exerciseTime';
 import { getNodeCapacity } from './getNodeCapacity';
 import { countStartupEvents, readAtEvent } from './readAtEvent';
 import type { CommandRecord, RunView, Session } from './types';
@@ -227,6 +231,7 @@ function describeCommand(run: Session, record: CommandRecord): readonly string[]
   const { us, command, outcome } = record;
   const sentence = describeNodeAction(run, us, command, outcome?.targets ?? []);
   if (sentence !== null) return [sentence];
+  if (command.do === 'heal') return [`${formatCommandTime(us)}, the network heals.`];
   const groups = command.do === 'partition' ? command.groups : [];
   // Other partitions have overlapping sides, or name their nodes by role.
   const named = groups.flat();
@@ -238,11 +243,50 @@ function describeCommand(run: Session, record: CommandRecord): readonly string[]
   return [`${subject} is partitioned into ${sides}.`];
 }
 
+/** States the parameters that the scenario gives, except for those that are `described` elsewhere. */
+function describeParams(run: RunView, described: readonly string[]): readonly string[] {
+  const { scenario, algorithm } = run;
+  const nodes = typeof scenario.nodes === 'number' ? [] : scenario.nodes;
+  const textbook = getTextbookTiming(scenario, algorithm);
+  const shared = { ...scenario.params, ...(textbook && getDependentTimeouts(scenario, textbook)) };
+  const timeouts = listTimeoutParams(algorithm, getNamedVariant(scenario));
+  const omit = (values: object, keys: readonly string[]): object =>
+    Object.fromEntries(
+      Object.entries(values).filter(
+        ([key]) => !keys.includes(key) && !timeouts.some(({ name }) => name === key),
+      ),
+    );
+  return [
+    ...timeouts.flatMap((timeout) => {
+      const { name } = timeout;
+      // A default matters once a node differs from it, or a slow link can make it expire.
+      const needsDefault =
+        nodes.some(({ params }) => params?.[name] !== undefined) ||
+        (hasLinkDelays(scenario) && textbook?.timerParams?.[name] === undefined);
+      const values = { ...(needsDefault && textbook?.params), ...shared };
+      const value = described.includes(name) ? undefined : values[name];
+      return describeTimeout(scenario, timeout, value, (ids) => formatNodesInSentence(run, ids));
+    }),
+    ...formatValues(
+      'Parameters',
+      omit(shared, ['variant', 'initiators', 'capacity', ...described]),
+    ),
+    ...nodes.flatMap(({ id, params = {} }) =>
+      formatValues(
+        `Parameters of ${formatNodesInSentence(run, [id])}`,
+        omit(params, ['draws', 'capacity']),
+      ),
+    ),
+  ];
+}
+
 export interface ExerciseTextOptions {
   /** True if the sentences go with the bare figure. */
   readonly hasFigure?: boolean;
   /** True if the question is only about the state before the election. */
   readonly omitsStarters?: boolean;
+  /** True if the caller states the timing and the time range in its own words. */
+  readonly omitsTimeRules?: boolean;
   /** The parameters that the caller states in its own words. */
   readonly describedParams?: readonly string[];
 }
@@ -251,10 +295,15 @@ export interface ExerciseTextOptions {
 export function describeExercise(
   run: Session,
   algorithmName: string,
-  { hasFigure = false, omitsStarters = false, describedParams = [] }: ExerciseTextOptions = {},
+  {
+    hasFigure = false,
+    omitsStarters = false,
+    omitsTimeRules = false,
+    describedParams = [],
+  }: ExerciseTextOptions = {},
 ): readonly string[] {
   const { world, algorithm, scenario } = run;
-  const { initial = {}, params = {}, network, nodes: given } = scenario;
+  const { initial = {}, params = {}, network } = scenario;
   const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
   const isRing = algorithm.presentation.layout === 'ring';
   const areIdsNeeded = canIdsDecide(run);
@@ -265,15 +314,12 @@ export function describeExercise(
   });
   const name = definition?.nameInSentence ?? algorithmName;
   const verb = isRing ? 'form a ring, in this order clockwise, and run' : 'run';
-  const omit = (values: object, keys: readonly string[]): object =>
-    Object.fromEntries(Object.entries(values).filter(([key]) => !keys.includes(key)));
   const [atStart, later] = [true, false].map((isAtStart) =>
     run.commands
       .filter(({ us }) => (us === 0) === isAtStart)
+      .toSorted((a, b) => a.us - b.us)
       .flatMap((record) => describeCommand(run, record)),
   );
-  const textbook = getTextbookTiming(scenario, algorithm);
-  const shown = { ...params, ...(textbook && getDependentTimeouts(scenario, textbook)) };
   const conventions = (definition?.conventions ?? []).flatMap(({ id, label, options }) => {
     const chosen = options.find(({ value }) => value === params[id]);
     return chosen && !describedParams.includes(id)
@@ -299,17 +345,10 @@ export function describeExercise(
     describeDraws(run),
     [
       ...conventions.map(({ text }) => text),
-      ...formatValues(
-        'Parameters',
-        omit(shown, ['variant', 'initiators', 'capacity', ...described]),
-      ),
-      ...(typeof given === 'number' ? [] : given).flatMap(({ id, params: own = {} }) =>
-        formatValues(
-          `Parameters of ${formatNodesInSentence(run, [id])}`,
-          omit(own, ['draws', 'capacity']),
-        ),
-      ),
-      ...formatValues('Network', network),
+      ...describeParams(run, described),
+      ...describeLinkDelays(scenario),
+      ...formatValues('Network', omitLinkDelays(network)),
+      ...(omitsTimeRules ? [] : describeTimeRules(run)),
     ],
   ];
   return paragraphs.map((sentences) => sentences.join(' ')).filter(Boolean);

@@ -18,6 +18,7 @@ import type {
 import { formatNodes, formatNodesInSentence } from './describeExercise';
 import type { ElectionTimes } from './exerciseElections';
 import { findEndOfElection, groupByElection, measureElection } from './exerciseElections';
+import { findQuestionEnd, hasExplicitTiming } from './exerciseTime';
 import { isVoteGrantMessage } from './isVoteGrantMessage';
 import { describeRunEndReason } from './runEndReasonAndTime';
 import type { Playhead, RunView } from './types';
@@ -160,8 +161,12 @@ function explainNoWinner(
 ): string {
   const { ended, scenario } = run;
   if (ended === null) return 'The election is still in progress.';
-  if (ended.reason !== 'quiet')
-    return `The run stopped because ${describeRunEndReason(ended.reason)}.`;
+  if (ended.reason !== 'quiet') {
+    if (ended.reason !== 'until' || findQuestionEnd(scenario) === null)
+      return `The run stopped because ${describeRunEndReason(ended.reason)}.`;
+    if (needsMajority === undefined || sends.some(({ endedBy }) => endedBy < 0))
+      return 'No leader is established when the run stops.';
+  }
   const last = sends.at(-1);
   if (last === undefined) return 'No node started an election.';
   const claimants = listClaimants(run);
@@ -191,7 +196,7 @@ function explainNoWinner(
   return noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.';
 }
 
-function findDefinition(scenario: Scenario): ExerciseDefinition | null {
+export function findDefinition(scenario: Scenario): ExerciseDefinition | null {
   return findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
 }
 
@@ -301,9 +306,14 @@ function listElections(
   });
 }
 
-/** True if the run has an answer, which needs textbook timing. */
+/** True if the run is counted as in a textbook wherever it appears, also in lessons and experiments. */
 export function isExercise(scenario: Scenario): boolean {
   return scenario.timing === 'textbook' && findDefinition(scenario) !== null;
+}
+
+/** True if the run has an answer and a worked solution. */
+export function hasAnswer(scenario: Scenario): boolean {
+  return isExercise(scenario) || (findDefinition(scenario) !== null && hasExplicitTiming(scenario));
 }
 
 /** True once the playhead has passed the last event. Events on hold may still change the answer. */
@@ -320,7 +330,7 @@ export interface ExerciseProgress {
   readonly time: number;
 }
 
-/** Returns null unless the run is an exercise. */
+/** Returns null unless the run has an answer. */
 export function getExerciseProgress(run: RunView): ExerciseProgress | null {
   const answer = isAnswerReached(run) ? computeExerciseAnswer(run) : null;
   const counts = answer ?? countUpToPlayhead(run);
@@ -329,22 +339,25 @@ export function getExerciseProgress(run: RunView): ExerciseProgress | null {
 
 /**
  * Counts the messages sent before the playhead, using nothing that happens after it. Returns null
- * unless the scenario uses textbook timing.
+ * unless the run has an answer.
  */
 export function countUpToPlayhead(run: RunView): ExerciseCounts | null {
-  return countBetween(run, 0, run.playhead, () => run.world);
+  return hasAnswer(run.scenario) ? countRange(run, 0, run.playhead, () => run.world) : null;
 }
 
-/** Like `countUpToPlayhead`, for the messages sent from event `fromEvent` until `to`, whose state `getWorld` returns. */
-export function countBetween(
+/** Under textbook timing, counts the messages sent from event `fromEvent` until `to`, whose state `getWorld` returns. */
+export function countBetween(...range: Parameters<typeof countRange>): ExerciseCounts | null {
+  return isExercise(range[0].scenario) ? countRange(...range) : null;
+}
+
+function countRange(
   run: RunView,
   fromEvent: number,
   to: Playhead,
   getWorld: () => WorldView,
 ): ExerciseCounts | null {
-  const { scenario } = run;
-  const definition = findDefinition(scenario);
-  if (scenario.timing !== 'textbook' || definition === null) return null;
+  const definition = findDefinition(run.scenario);
+  if (definition === null) return null;
   let world: WorldView | undefined;
   const sends = listSends(run)
     .filter(({ sentBy }) => sentBy >= fromEvent && sentBy < to.event)
@@ -373,12 +386,12 @@ export function countToEnd(run: RunView, fromEvent = 0): ExerciseCounts | null {
 
 /**
  * Returns the answer for the part of the run that has been computed, regardless of the playhead.
- * Returns null unless the scenario uses textbook timing.
+ * Returns null unless the run has an answer.
  */
 export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
   const { scenario, trace } = run;
   const definition = findDefinition(scenario);
-  if (scenario.timing !== 'textbook' || definition === null) return null;
+  if (!hasAnswer(scenario) || definition === null) return null;
   const all = listSends(run);
   const sends = all.filter(({ index }) => trace.isElectionMessage(index));
   const { winner, ...counts } = countMessages(run, definition, all, [0, trace.length]);

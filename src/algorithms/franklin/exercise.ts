@@ -56,6 +56,11 @@ export const exercises: ExerciseDefinitions = {
       (asksRounds || counts('ELECTED')) && 'It then sends ELECTED once around the ring.',
     ],
     deriveMessages,
+    phases: {
+      rule: 'An active node survives a phase if its ID is higher than those of its nearest active neighbors on both sides.',
+      readMessage: ({ type, phase, id }) =>
+        type === 'ELECTED' ? null : { phase: Number(phase), bid: String(id) },
+    },
     getFormulas: () => [
       {
         case: 'best',

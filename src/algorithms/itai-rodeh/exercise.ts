@@ -87,6 +87,16 @@ export const exercises: ExerciseDefinitions = {
     ],
     deriveMessages,
     deriveWinner,
+    phases: {
+      rule: 'The active nodes that draw the highest number survive a phase.',
+      readMessage: ({ type, phase, number, hops }, from) =>
+        type === 'ELECTED'
+          ? null
+          : {
+              phase: Number(phase),
+              ...(hops === 1 && { bid: from, note: `draws ${Number(number)}` }),
+            },
+    },
     getFormulas: () => [
       {
         case: 'best',

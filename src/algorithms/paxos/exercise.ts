@@ -54,6 +54,7 @@ export const exercises: ExerciseDefinitions = {
       asked.runsTimer('heartbeat') && describeHeartbeats((params as MultiParams).heartbeatUs),
     ],
     fields: ['leader', 'down', 'starters', 'logs'],
+    startingTimeout: 'retryMs',
     majority: 'votes',
     conventions: [TO_CRASHED_NODES],
     getFormulas: () => [{ ...ONE_PROPOSER, text: '2(n − 1)', evaluate: (n) => 2 * (n - 1) }],

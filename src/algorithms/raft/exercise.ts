@@ -16,6 +16,7 @@ export const exercises: ExerciseDefinitions = {
     ],
     exampleIds: 'S1-S5',
     fields: ['leader', 'down', 'starters', 'logs', 'terms', 'votes'],
+    startingTimeout: 'electionTimeoutMs',
     majority: 'votes',
     conventions: [TO_CRASHED_NODES],
     getFormulas: () => [

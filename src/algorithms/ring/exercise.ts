@@ -271,6 +271,11 @@ export const exercises: ExerciseDefinitions = {
     ...INTACT_RING,
     nameInSentence: 'the Hirschberg-Sinclair algorithm',
     variantLabel: 'Hirschberg-Sinclair: probe in both directions',
+    phases: {
+      rule: 'An active node survives a phase if both of its probes return, because they meet no better ID. Probes go 1 hop in phase 0, and twice as far in each further phase.',
+      readMessage: ({ type, phase, id }) =>
+        type === 'ELECTED' ? null : { phase: Number(phase), bid: String(id) },
+    },
     getFormulas: () => [
       {
         case: 'upperBound',
@@ -286,6 +291,16 @@ export const exercises: ExerciseDefinitions = {
     nameInSentence: 'Peterson’s algorithm',
     variantLabel: 'Peterson (Dolev-Klawe-Rodeh)',
     conventions: [WINNER, PETERSON_LEADER],
+    phases: {
+      rule: 'An active node survives a phase if the first ID that it receives beats both the second and the one that it holds. It then holds that first ID.',
+      // The messages have no phase number, but each phase sends one first message over every link.
+      readMessage: ({ type, id, second }, from, lastPhase) => {
+        if (type === 'ELECTED') return null;
+        if (second) return { phase: lastPhase };
+        const bid = String(id);
+        return { phase: lastPhase + 1, bid, ...(bid !== from && { note: `holds ${bid}` }) };
+      },
+    },
     getFormulas: () => [
       {
         case: 'upperBound',

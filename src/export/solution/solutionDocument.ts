@@ -2,17 +2,21 @@
  * Turns a worked solution into an element tree, which the page shows and prints, and into a
  * self-contained HTML file. The tree has no inline styles, so it satisfies the page's CSP.
  */
+import type { Scenario } from '../../scenario/types';
 import {
+  describeAnswerEnd,
   describeAnswerTime,
   describeElections,
   describeOtherLeaders,
 } from '../../session/describeAnswer';
-import {
-  formatMessageDelays,
-  formatNodes,
-  formatNodesInSentence,
-} from '../../session/describeExercise';
+import { formatNodes, formatNodesInSentence } from '../../session/describeExercise';
 import { formatFormulaInputs } from '../../session/exerciseAnswer';
+import {
+  formatDuration,
+  formatInstant,
+  getTimeUnit,
+  hasLinkDelays,
+} from '../../session/exerciseTime';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { groupBy } from '../../lib/groupBy';
@@ -24,6 +28,7 @@ import { describeTree } from './bareFigure';
 import { drawFigure } from './drawFigure';
 import { formatFullList } from '../../lib/formatNameList';
 import { SMALL_FIGURE_WIDTH } from './figureLayout';
+import type { SolutionPhase, SolutionPhases } from './solutionPhases';
 import type { StepMessage } from './solutionSteps';
 import type { VoteTable } from './voteTables';
 import type { AskedQuestion, WorkedSolution } from './workedSolution';
@@ -87,16 +92,35 @@ function addSection(parent: SvgNode, heading: string, kind = 'whole'): SvgNode {
 const addNote = (parent: SvgNode, text: string): SvgNode =>
   add(parent, 'p', { class: 'solution__note' }, text);
 
-function formatStepHeading({ kind, firstRound, lastRound }: Step): string {
+const formatRange = (first: number, last: number): string =>
+  last > first ? `${first} to ${last}` : `${first}`;
+
+function formatStepHeading({ kind, firstRound, lastRound }: Step, scenario: Scenario): string {
+  const time = formatRange(firstRound - 1, lastRound - 1);
+  const rounds = `Round${lastRound > firstRound ? 's' : ''} ${formatRange(firstRound, lastRound)}`;
+  if (scenario.timing !== 'textbook') return `${time} ms`;
+  if (hasLinkDelays(scenario)) return `Time ${time} (${rounds.toLowerCase()})`;
   if (kind === 'closing') return 'End: the last messages arrive';
   if (kind === 'ending') return 'End: no more messages';
-  return lastRound > firstRound ? `Rounds ${firstRound} to ${lastRound}` : `Round ${firstRound}`;
+  return rounds;
 }
 
-function addStep(list: SvgNode, step: Step, total: number): void {
+function listArrivalLines(messages: readonly StepMessage[], scenario: Scenario): readonly string[] {
+  const arrivals = messages
+    .flatMap(({ from, to, arrivesAt, isCounted }) =>
+      arrivesAt === null || !isCounted ? [] : { arrivesAt, link: `${from}\u00A0→\u00A0${to}` },
+    )
+    .toSorted((a, b) => a.arrivesAt - b.arrivesAt);
+  return [...groupBy(arrivals, ({ arrivesAt }) => arrivesAt)].map(
+    ([time, group]) =>
+      `Arriving at ${formatInstant(scenario, time)}: ${[...new Set(group.map(({ link }) => link))].join(', ')}.`,
+  );
+}
+
+function addStep(list: SvgNode, step: Step, total: number, scenario: Scenario): void {
   const { layout, messages, sentences, kind } = step;
   const item = add(list, 'li');
-  add(item, 'h3', {}, formatStepHeading(step));
+  add(item, 'h3', {}, formatStepHeading(step, scenario));
   const messageLines = listMessageLines(messages, step.figure?.nodes.length ?? 0);
   if (layout !== null) {
     const text = [messageLines.join(' ') || 'No messages.', ...describeTree(layout)].join(' ');
@@ -113,7 +137,10 @@ function addStep(list: SvgNode, step: Step, total: number): void {
   const labelStyle = layout?.labelStyle ?? 'none';
   // Short labels are clear on a ring, but not among arrows that cross.
   const isClear = labelStyle === 'full' || (labelStyle === 'short' && layout?.isRing === true);
-  if (kind !== 'aftermath' && !isClear) for (const line of messageLines) addNote(item, line);
+  if (kind !== 'aftermath' && kind !== 'idle' && !isClear)
+    for (const line of messageLines) addNote(item, line);
+  if (hasLinkDelays(scenario))
+    for (const line of listArrivalLines(messages, scenario)) addNote(item, line);
   const counted = countTypes(messages.filter(({ isCounted }) => isCounted));
   const others = countTypes(messages.filter(({ isCounted }) => !isCounted));
   const tally = [
@@ -130,7 +157,7 @@ function formatLegend(steps: readonly Step[]): string {
   if (nodes.length === 0)
     return `Pictures are drawn only for up to ${MAX_PICTURED_NODES} nodes and ${MAX_PICTURES} rounds.`;
   const notes: readonly (readonly [boolean, string])[] = [
-    [true, 'Each picture shows the messages sent in one round.'],
+    [true, 'Each picture shows the messages sent in one step.'],
     [arrows.some(({ line }) => line === 'reply'), 'Dashed arrows are replies.'],
     [arrows.some(({ line }) => line === 'uncounted'), 'Dotted arrows are not counted.'],
     [arrows.some(({ isLost }) => isLost), 'A message that ends in a cross is lost.'],
@@ -148,16 +175,51 @@ function formatLegend(steps: readonly Step[]): string {
   return notes.flatMap(([applies, text]) => (applies ? text : [])).join(' ');
 }
 
-function addSteps(parent: SvgNode, heading: string, steps: readonly Step[]): void {
+const formatPhaseName = ({ number }: SolutionPhase): string =>
+  number === null ? 'Announcement' : `Phase ${number}`;
+
+function addPhaseTable(section: SvgNode, { rule, phases }: SolutionPhases): void {
+  add(section, 'p', {}, rule);
+  addTable(
+    section,
+    ['Phase', 'Active', 'Survivors', 'Messages'],
+    phases.map((phase) => [
+      phase.number ?? formatPhaseName(phase),
+      phase.active.join(', '),
+      phase.survivors.join(', '),
+      phase.messages,
+    ]),
+  );
+  if (phases.some(({ firstRound }, at) => firstRound <= (phases[at - 1]?.lastRound ?? 0)))
+    addNote(
+      section,
+      'The phases overlap, because some nodes finish one before others do. Each step is listed under the latest phase that has begun.',
+    );
+}
+
+function addSteps(
+  parent: SvgNode,
+  heading: string,
+  { steps, byPhase, scenario }: WorkedSolution,
+): void {
   const section = addSection(parent, heading, 'steps');
+  if (byPhase !== null) addPhaseTable(section, byPhase);
   addNote(section, formatLegend(steps));
   const width = steps.find(({ layout }) => layout !== null)?.layout?.frame.width;
   const size = width === undefined ? 'text' : width <= SMALL_FIGURE_WIDTH ? 'small' : 'large';
-  const list = add(section, 'ol', { class: `solution__${size}` });
+  let list: SvgNode | null = null;
   let total = 0;
   for (const step of steps) {
+    for (const phase of byPhase?.phases ?? []) {
+      if (phase.firstRound !== step.firstRound) continue;
+      const header = add(section, 'div', { class: 'solution__phase' });
+      add(header, 'h2', {}, `${formatPhaseName(phase)}: ${formatCount(phase.messages, 'message')}`);
+      if (phase.summary !== '') add(header, 'p', {}, phase.summary);
+      list = null;
+    }
+    list ??= add(section, 'ol', { class: `solution__${size}` });
     total += step.messages.filter(({ isCounted }) => isCounted).length;
-    addStep(list, step, total);
+    addStep(list, step, total, scenario);
   }
 }
 
@@ -181,8 +243,14 @@ function addVotes(
   );
 }
 
+const TIMING_CONVENTIONS: Readonly<Record<ReturnType<typeof getTimeUnit>, string>> = {
+  'message delays': 'A round lasts one message delay.',
+  rounds: 'A round lasts one standard message delay, and round 1 starts at time 0.',
+  ms: 'Timeouts and delays that the question does not give have Conclave’s defaults.',
+};
+
 function addAnswer(parent: SvgNode, heading: string, solution: WorkedSolution): void {
-  const { answer, arrivalOrder } = solution;
+  const { answer, arrivalOrder, scenario } = solution;
   const { winner, messages, total, duration, uncounted, otherMessages, formulas } = answer;
   const section = addSection(parent, heading);
   const elections = describeElections(solution, answer);
@@ -199,9 +267,13 @@ function addAnswer(parent: SvgNode, heading: string, solution: WorkedSolution): 
     section,
     'p',
     { class: 'solution__result' },
-    `${outcome} ${subject} ${formatCount(total, 'message')}${byType} and ${formatMessageDelays(duration)}.`,
+    `${outcome} ${subject} ${formatCount(total, 'message')}${byType} and ${formatDuration(scenario, duration)}.`,
   );
-  for (const sentence of [describeOtherLeaders(solution, answer), ...elections])
+  for (const sentence of [
+    describeAnswerEnd(solution, answer),
+    describeOtherLeaders(solution, answer),
+    ...elections,
+  ])
     if (sentence !== '') add(section, 'p', {}, sentence);
   if (formulas[0] !== undefined) {
     addTable(
@@ -218,8 +290,8 @@ function addAnswer(parent: SvgNode, heading: string, solution: WorkedSolution): 
   add(section, 'h3', {}, 'Conventions');
   const leftOut = otherMessages.map(({ type, count }) => `${count} ${type}`);
   const conventions = [
-    'A round lasts one message delay. A node’s messages to itself are not counted.',
-    describeAnswerTime(answer),
+    `${TIMING_CONVENTIONS[getTimeUnit(scenario)]} A node’s messages to itself are not counted.`,
+    describeAnswerTime(solution, answer),
     ...(arrivalOrder === null ? [] : [arrivalOrder]),
     ...answer.conventions.map(({ label, valueLabel }) => `${label}: ${valueLabel}.`),
     ...(uncounted > 0 ? [`These conventions leave out ${formatCount(uncounted, 'message')}.`] : []),
@@ -254,12 +326,12 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   const task = add(addSection(article, 'Question'), 'div', { class: 'solution__question' });
   const words = add(task, 'div');
   for (const text of asked?.givens ?? [question.join(' ')]) add(words, 'p', {}, text);
-  const general =
-    'Which node wins, if any? How many messages and message delays does the election take?';
+  const unit = getTimeUnit(solution.scenario);
+  const general = `Which node wins, if any? How many messages and ${unit === 'ms' ? 'milliseconds' : unit} does the election take?`;
   add(words, 'p', {}, asked?.text ?? general);
   addDrawing(task, solution.questionFigure);
   if (asked) addAskedAnswer(article, asked);
-  addSteps(article, asked ? 'The run, round by round' : 'Solution', solution.steps);
+  addSteps(article, asked ? 'The run, round by round' : 'Solution', solution);
   for (const table of solution.voteTables) addVotes(article, solution, table);
   if (finalLogs !== null) {
     const { drawing, unit, changes } = finalLogs;

@@ -9,6 +9,7 @@ import { getRunHistory } from '../../narration/runHistoryIndex';
 import { describeStep } from '../../narration/stepCaptions';
 import { formatNodesInSentence } from '../../session/describeExercise';
 import { createCountingTest } from '../../session/exerciseAnswer';
+import { hasLinkDelays } from '../../session/exerciseTime';
 import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { readFigure } from './bareFigure';
@@ -21,6 +22,8 @@ export interface StepMessage extends Pick<SentMessageRecord, 'from' | 'to' | 'ty
   readonly shortLabel: string;
   readonly isReply: boolean;
   readonly isLost: boolean;
+  /** When the message is delivered, in ms. Null if it never is. */
+  readonly arrivesAt: number | null;
   /** True if the message counts toward the answer's total. */
   readonly isCounted: boolean;
 }
@@ -46,7 +49,7 @@ const SHORT_SUMMARY_LENGTH = 160;
 const LONG_SUMMARY_LENGTH = 320;
 
 function readMessage(run: RunView, index: number, isCounted: boolean): StepMessage {
-  const { from, to, type, fate, endedBy } = run.trace.sent(index);
+  const { from, to, type, fate, endedBy, endedUs } = run.trace.sent(index);
   const message = run.message(index);
   const style = run.algorithm.presentation.messages[message.type]?.(message);
   const value = style?.contents ?? style?.carries;
@@ -61,6 +64,7 @@ function readMessage(run: RunView, index: number, isCounted: boolean): StepMessa
     shortLabel: value === undefined ? initial : `${initial}(${value})`,
     isReply: isReplyShape(face.shape),
     isLost: endedBy >= 0 && fate !== 'delivered' && fate !== 'crashed',
+    arrivesAt: fate === 'delivered' ? endedUs / 1000 : null,
     isCounted,
   };
 }
@@ -151,6 +155,28 @@ function describeRound(
   return decisive.length <= MAX_SENDER_CAPTIONS ? describeAll(decisive) : [summary];
 }
 
+/** True if the round has only heartbeats, or, with link delays, messages to a node that started crashed. */
+function isUneventful(
+  run: RunView,
+  { events, sentences, sent, delivered, dropped }: RoundSummary,
+): boolean {
+  if (sentences.length === 0 && sent.length === 0) return true;
+  const { trace, algorithm, scenario, commands } = run;
+  const [start, end] = events;
+  const wasAlwaysDown = ({ fate, to }: SentMessageRecord): boolean =>
+    fate === 'crashed' && scenario.initial?.down?.includes(to) === true;
+  const isRoutine = (index: number): boolean =>
+    !trace.isElectionMessage(index) && algorithm.presentation.routine(run.message(index));
+  return (
+    [...sent, ...delivered].every(isRoutine) &&
+    dropped.every(
+      (index) => isRoutine(index) || (hasLinkDelays(scenario) && wasAlwaysDown(trace.sent(index))),
+    ) &&
+    getRunHistory(run).factsIn(start, end).length === 0 &&
+    !commands.some(({ outcome }) => outcome && outcome.event >= start && outcome.event < end)
+  );
+}
+
 /** Returns the last round with an election message, a command or a new claim to leadership. */
 function findLastElectionRound({ trace, commands, selfBeliefs }: RunView): number {
   let lastUs = Math.max(
@@ -182,13 +208,16 @@ export function listSolutionSteps(
     const round = summarizeRound(run, number, say, { maxLength: LONG_SUMMARY_LENGTH });
     const rounds = { firstRound: number, lastRound: number };
     sends += round.sent.length;
-    if (round.sentences.length === 0 && round.sent.length === 0) {
-      const firstRound = steps.at(-1)?.kind === 'idle' ? steps.pop()?.firstRound : number;
-      const idle = { sentences: [round.summary], messages: [], figure: null };
-      steps.push({ ...rounds, ...idle, firstRound: firstRound ?? number, kind: 'idle' });
+    const messages = readMessages(round.sent);
+    if (isUneventful(run, round)) {
+      const before = steps.at(-1)?.kind === 'idle' ? steps.pop() : undefined;
+      const routine = [...(before?.messages ?? []), ...messages];
+      const sentence =
+        routine.length > 0 ? 'No election message is sent or received.' : round.summary;
+      const idle = { sentences: [sentence], messages: routine, figure: null };
+      steps.push({ ...rounds, ...idle, firstRound: before?.firstRound ?? number, kind: 'idle' });
       continue;
     }
-    const messages = readMessages(round.sent);
     const sentences = describeRound(run, round, say);
     run.seekEvent(round.events[1]);
     const figure = { ...readFigure(run), arrows: createArrows(messages) };
@@ -209,5 +238,8 @@ export function listSolutionSteps(
       figure: null,
     });
   }
-  return steps;
+  // With link delays, most rounds are spent waiting for a message.
+  return hasLinkDelays(run.scenario)
+    ? steps.filter(({ kind, messages }) => kind !== 'idle' || messages.length > 0)
+    : steps;
 }

@@ -12,6 +12,7 @@ import { readAtEvent } from '../../session/readAtEvent';
 import { computeExerciseAnswer } from '../../session/exerciseAnswer';
 import type { ExerciseSource } from '../../session/exerciseSource';
 import { findExerciseSource } from '../../session/exerciseSource';
+import { findQuestionEnd } from '../../session/exerciseTime';
 import { describeRunEndReason } from '../../session/runEndReasonAndTime';
 import { describeOverwrittenEntries } from '../../session/overwrittenEntries';
 import { runToEnd } from '../../session/runToEnd';
@@ -22,6 +23,8 @@ import type { SvgDrawing } from '../svgDocument';
 import { drawBareFigure, drawLogs } from './bareFigure';
 import type { FigureLayout } from './figureLayout';
 import { layOutFigures } from './figureLayout';
+import type { SolutionPhases } from './solutionPhases';
+import { listSolutionPhases } from './solutionPhases';
 import type { SolutionStep } from './solutionSteps';
 import { listSolutionSteps } from './solutionSteps';
 import type { VoteTable } from './voteTables';
@@ -47,6 +50,7 @@ export interface WorkedSolution {
   readonly questionFigure: SvgDrawing;
   /** No step has a layout if the exercise is too large for pictures. */
   readonly steps: readonly (SolutionStep & { readonly layout: FigureLayout | null })[];
+  readonly byPhase: SolutionPhases | null;
   readonly voteTables: readonly VoteTable[];
   readonly finalLogs: {
     readonly drawing: SvgDrawing;
@@ -77,10 +81,14 @@ export function runExercise(scenario: Scenario, algorithm: Algorithm): Session {
   return runToEnd(scenario, algorithm, () => []);
 }
 
-function findObstacle({ ended, trace }: Session, { isFinal }: ExerciseAnswer): string | null {
-  if (!isFinal && ended?.reason !== 'quiet') {
+function findObstacle(
+  { ended, trace, scenario }: Session,
+  { isFinal }: ExerciseAnswer,
+): string | null {
+  const endsAsAsked = ended?.reason === 'until' && findQuestionEnd(scenario) !== null;
+  if (!isFinal && !endsAsAsked) {
     const why = ended === null ? 'it was not computed' : describeRunEndReason(ended.reason);
-    return `A worked solution needs a run that ends by itself, but this one stopped because ${why}. Remove "untilMs", and any parameter that turns on pings, heartbeats or retries.`;
+    return `A worked solution needs a run that ends by itself, but this one stopped because ${why}. If events, timeouts or link delays keep it going, set "untilMs" (Stop at time) to the end of the question. Otherwise, remove it.`;
   }
   const rounds = trace.length === 0 ? 0 : getRoundNumber(trace.timeUs(trace.length - 1));
   if (trace.sends <= MAX_MESSAGES && rounds <= MAX_ROUNDS) return null;
@@ -128,6 +136,7 @@ export async function buildWorkedSolution(
         sentences: step.sentences.map((text) => applyNodeNoun(run, text)),
         layout: (step.figure && layouts[figures.indexOf(step.figure)]) ?? null,
       })),
+      byPhase: listSolutionPhases(run, answer),
       voteTables: (predictor ? listVoteTables(run, answer, predictor, say) : []).map((table) => ({
         ...table,
         votes: table.votes.map((vote) => ({ ...vote, reason: applyNodeNoun(run, vote.reason) })),

@@ -16,10 +16,12 @@ export const exerciseAnswerTexts = {
   'exerciseAnswer.edit': 'Edit',
   'exerciseAnswer.messages': 'Messages in total',
   'exerciseAnswer.messagesSoFar': 'Messages so far',
-  'exerciseAnswer.time': 'Time in message delays',
+  'exerciseAnswer.time': 'Time in {{unit}}',
   'exerciseAnswer.electedAt':
     'The leader bar shows {{node}} as elected at {{time}}, when enough nodes know the result.',
   'exerciseAnswer.timeSoFar': 'Message delays so far',
+  'exerciseAnswer.timeSoFar_rounds': 'Rounds so far',
+  'exerciseAnswer.timeSoFar_ms': 'Time so far in ms',
   'exerciseAnswer.toCrashed': '{{count}} to a crashed node',
   'exerciseAnswer.uncounted': 'Not counted: {{list}}',
   'exerciseAnswer.conventions': 'Conventions (books differ)',

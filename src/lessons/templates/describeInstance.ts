@@ -12,6 +12,7 @@ import {
 import type { AskedTopics, ExerciseDefinition } from '../../scenario/types';
 import { computeExerciseAnswer, listSends } from '../../session/exerciseAnswer';
 import { formatAlgorithmName } from '../../session/exerciseSource';
+import { formatInstant, hasLinkDelays } from '../../session/exerciseTime';
 import type { RunView } from '../../session/types';
 import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';
@@ -70,8 +71,7 @@ function describeTimeRange({ scene, scenario }: PlayableScene): readonly string[
   const { from, until, ask, task } = scene;
   // In a task, the student decides what happens.
   if (task !== undefined && ask === undefined) return [];
-  const format = (ms: number): string =>
-    scenario.timing === 'textbook' ? `time ${ms}` : `${ms} ms`;
+  const format = (ms: number): string => formatInstant(scenario, ms);
   const limits = [
     ...(from && 'atMs' in from && from.atMs > 0 ? [`after ${format(from.atMs)}`] : []),
     ...(until && 'atMs' in until ? [`up to and including ${format(until.atMs)}`] : []),
@@ -110,6 +110,7 @@ function describeTiming(
   asked: AskedTopics,
   { majority, fields }: ExerciseDefinition,
 ): readonly string[] {
+  if (hasLinkDelays(run.scenario)) return [];
   const hasVotes = majority !== undefined && fields.includes('starters');
   const isRace =
     run.commands.some(({ us }) => us > 0) || (hasVotes && listStarters(run).length > 1);
@@ -149,13 +150,14 @@ export function describeInstance(
     ...describeExercise(run, formatAlgorithmName(scenario, algorithm), {
       hasFigure,
       omitsStarters,
+      omitsTimeRules: true,
       describedParams,
     }),
     ...(hasFigure ? [] : describeLogs(run)),
     rules.filter(Boolean).join(' '),
     [
       ...(definition ? describeTiming(run, asked, definition) : []),
-      ...describeCounting(run, asked),
+      ...(definition ? describeCounting(run, asked) : []),
       ...(definition ? describeLostMessages(run, asked) : []),
       ...describeTimeRange(scene),
     ].join(' '),

@@ -107,6 +107,15 @@ export interface Derivation<Result> {
   readonly result: Result;
 }
 
+/** The part that a message plays in an election that has phases. */
+export interface PhaseMessage {
+  readonly phase: number;
+  /** Identifies a candidate's bid. The first node to send it in a phase is that candidate. */
+  readonly bid?: string;
+  /** What the candidate competes with, if not with its own ID. */
+  readonly note?: string;
+}
+
 export interface ExerciseDefinition {
   /** Completes "The nodes run …". Defaults to the algorithm's name. */
   readonly nameInSentence?: string;
@@ -127,6 +136,8 @@ export interface ExerciseDefinition {
    * started by a `timeout` command.
    */
   readonly startersParam?: string;
+  /** The timeout that makes a node start an election, so that the form needs no default starter. */
+  readonly startingTimeout?: string;
   /** The parameters that the algorithm needs to get past a crashed node, by timing. */
   readonly paramsIfDown?: {
     readonly [timing in 'textbook' | 'realistic']: { readonly [name: string]: Json };
@@ -158,6 +169,17 @@ export interface ExerciseDefinition {
   readonly deriveMessages?: (run: SolvedExercise, type?: string) => Derivation<number> | null;
   readonly deriveRounds?: (run: SolvedExercise) => Derivation<number> | null;
   readonly deriveWinner?: (run: SolvedExercise) => Derivation<NodeId> | null;
+  /** Organizes the worked solution by phase. */
+  readonly phases?: {
+    /** Says which nodes survive a phase. */
+    readonly rule: string;
+    /** Returns null for the announcement. `lastPhase` is that of the sender's previous message, or 0. */
+    readonly readMessage: (
+      message: AnyMessage,
+      from: NodeId,
+      lastPhase: number,
+    ) => PhaseMessage | null;
+  };
   /** For a randomized algorithm: returns parameters for each of n nodes that fix all its random choices. */
   readonly createDraws?: (
     n: number,

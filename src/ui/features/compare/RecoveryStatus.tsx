@@ -99,7 +99,7 @@ function formatExerciseVerdict(run: RunView, t: TFunction): VerdictText | null {
   if (answer.winner === null)
     return { how: 'never', text: t('compare.exercise.noWinner'), why: answer.noWinnerReason };
   const costs = answer.elections.length > 1 ? answer.elections : [answer];
-  const cost = costs.map(formatElectionCost).join(', then ');
+  const cost = costs.map((one) => formatElectionCost(run.scenario, one)).join(', then ');
   const text = t('compare.exercise.winner', { node: answer.winner });
   if (answer.otherLeaders.length > 0)
     return { how: 'unsafe', text, why: `${cost}. ${describeOtherLeaders(run, answer)}` };

@@ -17,8 +17,8 @@ import { runExercise, solveExercise } from '../../../export/solution/workedSolut
 import { exportTexts } from '../../../i18n/en/export';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { computeCorrectResponse, describeInstance } from '../../../lessons';
-import { hasRounds } from '../../../narration/rounds';
 import type { Scenario } from '../../../scenario/types';
+import { hasAnswer } from '../../../session/exerciseAnswer';
 import { Button } from '../../components/Button';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 import { ExportButton } from '../notices/ExportButton';
@@ -39,7 +39,7 @@ export function SolutionDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   useEffect(() => app.controls.pause(), [app]);
-  if (hasRounds(app.session)) return <Solution />;
+  if (hasAnswer(app.session.scenario)) return <Solution />;
   return (
     <div className="column">
       <p>{t('solution.needsTiming')}</p>

@@ -10,6 +10,7 @@ import { useStore } from 'zustand';
 import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { ROUND_US } from '../../../narration/rounds';
 import {
+  describeAnswerEnd,
   describeAnswerTime,
   describeElections,
   describeOtherLeaders,
@@ -27,6 +28,7 @@ import type {
 } from '../../../session/exerciseAnswer';
 import { getExerciseProgress } from '../../../session/exerciseAnswer';
 import { findLeadership } from '../../../session/exerciseElections';
+import { getTimeUnit } from '../../../session/exerciseTime';
 import { describeOverwrittenEntries } from '../../../session/overwrittenEntries';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
@@ -129,7 +131,7 @@ function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
         ))}
         {hasInitialLogs(session) && <PossibleWinners />}
         {logOutcome !== '' && <p>{logOutcome}</p>}
-        {!isFinal && <p>{t('exerciseAnswer.incomplete')}</p>}
+        {!isFinal && <p>{describeAnswerEnd(session, answer) || t('exerciseAnswer.incomplete')}</p>}
       </div>
     </div>
   );
@@ -166,6 +168,7 @@ function ArrivalOrderNote(): ReactNode {
 function Counts({ answer, counts, time }: ExerciseProgress): ReactNode {
   const { messages, total, uncounted, otherMessages } = counts;
   const isFinal = answer !== null;
+  const unit = getTimeUnit(useApp().session.scenario);
   const { t, i18n } = useTranslation();
   const format = (count: number): string => formatNumber(count, 0, i18n.language);
   const title = t(isFinal ? 'exerciseAnswer.messages' : 'exerciseAnswer.messagesSoFar');
@@ -195,7 +198,12 @@ function Counts({ answer, counts, time }: ExerciseProgress): ReactNode {
             </tr>
           )}
           <tr className="overview__total">
-            <th scope="row">{t(isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar')}</th>
+            <th scope="row">
+              {t(isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar', {
+                unit,
+                context: unit,
+              })}
+            </th>
             <td>{formatNumber(time, Number.isInteger(time) ? 0 : 1, i18n.language)}</td>
           </tr>
         </tbody>
@@ -213,7 +221,7 @@ function TimeNote({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
     period !== undefined && period.fromUs > 0 && period.fromUs !== answer.duration * ROUND_US;
   return (
     <p className="exercise-answer__note">
-      {describeAnswerTime(answer)}{' '}
+      {describeAnswerTime(session, answer)}{' '}
       {differs &&
         t('exerciseAnswer.electedAt', {
           node: formatNodesInSentence(session, [period.leader]),

@@ -1,6 +1,6 @@
 /**
  * The Overview panel: the leader, the election, the nodes and their logs at the playhead, for any
- * algorithm. Under textbook timing, the answer replaces the leader and the election.
+ * algorithm. In an exercise, the answer replaces the leader and the election.
  */
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
@@ -8,7 +8,7 @@ import { useStore } from 'zustand';
 import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { hasRounds } from '../../../narration/rounds';
-import { isAnswerReached } from '../../../session/exerciseAnswer';
+import { hasAnswer, isAnswerReached } from '../../../session/exerciseAnswer';
 import { useApp } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { CourseInvitation } from '../syllabus/CourseInvitation';
@@ -32,7 +32,8 @@ const TextbookExerciseEnd = createLazyComponent(
 export function OverviewPanel(): ReactNode {
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
-  const isExercise = hasRounds(session);
+  const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
+  const isExercise = hasRounds(session) || (!isInLesson && hasAnswer(session.scenario));
   const isAnswered = useStore(stores.player, () => isAnswerReached(session));
   return (
     <div className="overview">

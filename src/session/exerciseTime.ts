@@ -1,0 +1,49 @@
+/** How an exercise measures time, and when its question ends. */
+import { listLinkDelays } from '../scenario/exercise/linkDelays';
+import { getCandidateIds } from '../scenario/expandNodeList';
+import type { Scenario } from '../scenario/types';
+import { DEFAULT_HEADLESS_UNTIL_MS } from './runToEnd';
+
+export const hasLinkDelays = ({ network }: Scenario): boolean => listLinkDelays(network).length > 0;
+
+/** A message delay is no unit if the links differ. */
+export function getTimeUnit(scenario: Scenario): 'ms' | 'rounds' | 'message delays' {
+  if (scenario.timing !== 'textbook') return 'ms';
+  return hasLinkDelays(scenario) ? 'rounds' : 'message delays';
+}
+
+export function formatDuration(scenario: Scenario, amount: number | string): string {
+  const unit = getTimeUnit(scenario);
+  return `${amount} ${String(amount) === '1' && unit !== 'ms' ? unit.slice(0, -1) : unit}`;
+}
+
+export const formatInstant = ({ timing }: Scenario, ms: number): string =>
+  timing === 'textbook' ? `time ${ms}` : `${ms} ms`;
+
+/**
+ * Returns the time up to which the question asks, or null if it is about the whole run. A twist can keep
+ * an election going forever. Without one, an end time only cuts the answer short.
+ */
+export function findQuestionEnd(scenario: Scenario): number | null {
+  const { untilMs = DEFAULT_HEADLESS_UNTIL_MS, commands = [], nodes } = scenario;
+  const hasTwist =
+    hasLinkDelays(scenario) ||
+    commands.some((command) => command.atMs !== 0 || command.do !== 'timeout') ||
+    [scenario, ...(typeof nodes === 'number' ? [] : nodes)].some(({ params = {} }) =>
+      Object.keys(params).some((name) => name.endsWith('Ms')),
+    );
+  return hasTwist && untilMs !== DEFAULT_HEADLESS_UNTIL_MS ? untilMs : null;
+}
+
+/** True for a question in milliseconds: it has an end, and gives the delay of every link between live nodes. */
+export function hasExplicitTiming(scenario: Scenario): boolean {
+  const { nodes, initial, network, workload } = scenario;
+  if (workload !== undefined || !hasLinkDelays(scenario) || findQuestionEnd(scenario) === null)
+    return false;
+  const live = getCandidateIds(nodes).filter((id) => !initial?.down?.includes(id));
+  return live.every((from) =>
+    live.every(
+      (to) => from === to || typeof network?.links?.[`${from}>${to}`]?.delayMs === 'number',
+    ),
+  );
+}
