@@ -170,6 +170,7 @@ test('the exercise form, grading and a comparison have no violations', FULL, asy
   await expect(conclave.alerts).toContainText('cannot decrease');
   await expectNoAxeViolations(page, 'log grid with an error');
   await form.choose('Bully');
+  await form.addTwist('link delay', '1', '2', '3');
   await form.conventions.click();
   await expectNoAxeViolations(page, 'conventions');
   await page.keyboard.press('Escape');

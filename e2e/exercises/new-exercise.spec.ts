@@ -51,7 +51,7 @@ for (const { name, isPhone, options, algorithm, ids, starter, winner, counts } o
   });
 }
 
-test('Edit keeps the user’s actions, and says when one no longer fits', async ({ page }) => {
+test('Edit keeps the user’s actions and twists, and says what does not fit', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
   await conclave.open(
@@ -85,6 +85,24 @@ test('Edit keeps the user’s actions, and says when one no longer fits', async 
   await crash.uncheck();
   await form.showAnswer.click();
   await expect(answer.winner('n2')).toBeVisible();
+
+  await answer.edit.click();
+  await form.addTwist('event', 'n3', '2');
+  await form.addTwist('link delay', 'n1', 'n3', '4');
+  await form.showAnswer.click();
+  const round = form.twistCell('Event 1', 'After round');
+  await expect(round).toBeFocused();
+  await expect(round).toHaveAccessibleDescription(/no effect.*already down/);
+  await form.type(form.twistCell('Event 1', 'Nodes'), 'n2');
+  await form.stepThrough.click();
+  await expect(answer.region).toContainText(/At time 2, node n2 crashes.*4 rounds on link n1–n3/);
+  await answer.show.click();
+  await expect(answer.winner('n1')).toBeVisible();
+  await expect.poll(() => conclave.getLinkInUrl()?.document['network']).toBeDefined();
+  await conclave.openWithFullLoad(new URL(page.url()).hash);
+  await answer.edit.click();
+  await expect(round).toHaveValue('2');
+  await expect(form.twistCell('Link delay 1', 'Rounds')).toHaveValue('4');
 });
 
 test('an error is linked to its field, and nothing typed is lost', FULL, async ({ page }) => {

@@ -45,6 +45,19 @@ export class ExerciseForm {
     return this.field(`${server}, index ${index}`);
   }
 
+  /** Adds a row, and fills in its text fields with the keyboard. */
+  async addTwist(kind: string, ...cells: readonly string[]): Promise<void> {
+    await this.dialog.getByRole('button', { name: `Add ${kind}` }).press('Enter');
+    for (const text of cells) {
+      await this.conclave.page.keyboard.press('Tab');
+      await this.conclave.page.keyboard.type(text);
+    }
+  }
+
+  twistCell(row: string, name: string): Locator {
+    return this.dialog.getByRole('group', { name: row }).getByRole('textbox', { name });
+  }
+
   /** The checkbox of a command or setting that the form has no field for. */
   keptPart(name: string | RegExp): Locator {
     return this.dialog.getByRole('checkbox', { name });

@@ -13,8 +13,8 @@ const BULLY = {
   algorithm: 'bully',
   nodes: [1, 2, { id: '3', params: { okWaitMs: 5 } }, 4],
   seed: 'abc',
-  params: { coordinatorWaitMs: 9, shortcut: false },
-  network: { links: { '1>2': { delayMs: 2 } } },
+  params: { coordinatorWaitMs: 9, incumbent: 'coordinator', shortcut: false },
+  network: { links: { '1>2': { delayMs: 2, duplicate: 1 } } },
   initial: { leader: 4, down: [4] },
   commands: [{ atMs: 0, do: 'timeout', node: 1 }, CRASH],
 };
@@ -55,16 +55,31 @@ it('changes only what the form changed', async () => {
     'commands.1',
     'description',
     'network',
-    'nodes.3.okWaitMs',
-    'params.coordinatorWaitMs',
+    'params.incumbent',
   ]);
   expect(await edit({ starters: '2', conventions: { shortcut: true } })).toMatchObject({
     scenario: {
       ...scenario,
-      params: { coordinatorWaitMs: 9, shortcut: true },
+      params: { coordinatorWaitMs: 9, incumbent: 'coordinator', shortcut: true },
       commands: [{ atMs: 0, do: 'timeout', node: ['2'] }, CRASH],
     },
   });
+});
+
+it('removes the twists, but not the other settings of their link', async () => {
+  const edited = await (await open(BULLY)).edit({ twists: [] });
+  expect(edited).toHaveProperty('scenario.network', { links: { '1>2': { duplicate: 1 } } });
+  expect(JSON.stringify(edited)).not.toContain('WaitMs');
+});
+
+it('keeps a timeout that a row cannot show, and reports when it no longer fits', async () => {
+  const nodes = ['A', { id: 'B', params: { electionTimeoutMs: [5, 9] } }];
+  const { edit } = await open({ algorithm: 'raft', nodes });
+  expect(await edit({ starters: 'A' })).toMatchObject({ scenario: { nodes: [{}, nodes[1]] } });
+  expect(await edit({ starters: 'A', algorithm: 'bully' })).toHaveProperty([
+    'problems',
+    'kept.nodes.B.electionTimeoutMs',
+  ]);
 });
 
 it('keeps a crash at time 0 before the start, and ranks that the IDs do not show', async () => {
@@ -84,8 +99,8 @@ it('keeps a crash at time 0 before the start, and ranks that the IDs do not show
 });
 
 it.each<[Partial<ExerciseValues>, readonly string[]]>([
-  [{ ids: '1, 2, 4' }, ['commands.1']],
-  [{ algorithm: 'raft' }, ['nodes.3.okWaitMs', 'params.coordinatorWaitMs']],
+  [{ ids: '1, 2, 4', twists: [] }, ['commands.1']],
+  [{ algorithm: 'raft', twists: [] }, ['params.incumbent']],
 ])('reports what no longer fits after %j, until it is dropped', async (changes, parts) => {
   const { edit } = await open(BULLY);
   const refused = await edit(changes);

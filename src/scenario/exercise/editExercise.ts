@@ -5,11 +5,13 @@
 import type { Algorithm } from '../../engine/protocol';
 import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
 import { getAlgorithmLibraryEntries } from '../scenarioLibrary';
-import type { Command, ExerciseDefinition, Problem, Scenario } from '../types';
+import type { Command, ExerciseDefinition, NetworkConfig, Problem, Scenario } from '../types';
 import { validateScenario } from '../validateScenario';
 import { findExerciseDefinition, getNamedVariant, listStartersByParam } from './definitions';
 import type { ExerciseResult, ExerciseValues } from './exerciseScenario';
 import { buildExerciseScenario, isStartCommand, readExerciseValues } from './exerciseScenario';
+import { addLinkDelays, listLinkDelays, omitLinkDelays } from './linkDelays';
+import { readEvent } from './twists';
 
 /** A scenario's parts by path, such as `network`, `params.okWaitMs`, `nodes.3.draws` or `commands.1`. */
 type Parts = ReadonlyMap<string, unknown>;
@@ -33,13 +35,13 @@ const getDefinition = (scenario: Scenario): ExerciseDefinition =>
   findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario)) as ExerciseDefinition;
 
 /** True for the commands that the field "Starts the election" stands for. */
-function isShownCommand(scenario: Scenario, command: Command): boolean {
+function isShownStart(scenario: Scenario, command: Command): boolean {
   const hasField = getDefinition(scenario).fields.includes('starters');
   return hasField && isStartCommand(command) && listStartersByParam(scenario) === null;
 }
 
 function splitIntoParts(scenario: Scenario): Map<string, unknown> {
-  const { nodes, commands = [], ...rest } = scenario;
+  const { nodes, commands = [], network, ...rest } = scenario;
   const parts = new Map<string, unknown>();
   for (const [key, value] of Object.entries(rest)) {
     if (DESCRIPTION_KEYS.includes(key))
@@ -48,17 +50,20 @@ function splitIntoParts(scenario: Scenario): Map<string, unknown> {
       for (const [name, inner] of Object.entries(value)) parts.set(`${key}.${name}`, inner);
     else parts.set(key, value);
   }
+  const settings = omitLinkDelays(network);
+  if (Object.keys(settings).length > 0) parts.set('network', settings);
   const priorities = getCandidatePriorities(nodes);
   for (const [at, id] of getCandidateIds(nodes).entries())
     parts.set(`priority.${id}`, priorities[at]);
   for (const { id, params = {} } of typeof nodes === 'number' ? [] : nodes)
     for (const [name, value] of Object.entries(params)) parts.set(`nodes.${id}.${name}`, value);
   for (const [at, command] of commands.entries())
-    if (!isShownCommand(scenario, command)) parts.set(`commands.${at}`, command);
+    if (!isShownStart(scenario, command) && readEvent(scenario, command) === null)
+      parts.set(`commands.${at}`, command);
   return parts;
 }
 
-/** Takes the nodes and the start from `edited`. Returns the path of each command, for errors. */
+/** Takes the nodes, start, events and link delays from `edited`. Returns the path of each command, for errors. */
 function joinParts(
   parts: Parts,
   edited: Scenario,
@@ -70,12 +75,21 @@ function joinParts(
     );
   const nest = (key: string, prefix = key): object =>
     listUnder(prefix).length > 0 ? { [key]: Object.fromEntries(listUnder(prefix)) } : {};
-  // The order matters if a fault at time 0 comes before the start.
-  const startIndex = original.commands?.findIndex((one) => isShownCommand(original, one)) ?? -1;
+  // The order of simultaneous commands matters, so the form's commands take the places of the old ones.
+  const { commands: old = [] } = original;
+  const startIndex = old.findIndex((one) => isShownStart(original, one));
+  const eventIndexes = old.flatMap((one, at) => (readEvent(original, one) === null ? [] : at));
   const commands = [
     ...listUnder('commands').map(([at, command]) => ({ at: Number(at), command })),
-    ...(edited.commands ?? []).map((command) => ({ at: startIndex, command })),
+    ...(edited.commands ?? []).map((command) => ({
+      at: isStartCommand(command) ? startIndex : (eventIndexes.shift() ?? old.length),
+      command,
+    })),
   ].toSorted((a, b) => a.at - b.at);
+  const network = addLinkDelays(
+    (parts.get('network') ?? {}) as NetworkConfig,
+    listLinkDelays(edited.network),
+  );
   const document = {
     ...Object.fromEntries(
       [...parts].filter(([path]) => !path.includes('.') && path !== 'description'),
@@ -87,6 +101,7 @@ function joinParts(
       ...nest('params', `nodes.${id}`),
     })),
     ...Object.assign({}, ...NESTED_KEYS.map((key) => nest(key))),
+    ...(Object.keys(network).length > 0 && { network }),
     ...(commands.length > 0 && { commands: commands.map(({ command }) => command) }),
   };
   return { document, commandPaths: commands.map(({ at }) => `commands.${at}`) };

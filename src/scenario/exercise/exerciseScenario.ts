@@ -16,6 +16,7 @@ import type {
 } from '../types';
 import { validateScenario } from '../validateScenario';
 import { failWithProblem } from '../validationProblems';
+import { applyTwists } from './applyTwists';
 import { applyConvention, getConventionValues } from './conventions';
 import { findExerciseDefinition, getNamedVariant, listStartersByParam } from './definitions';
 import type { PerNodeExerciseField } from './definitionTypes';
@@ -30,6 +31,8 @@ import {
   parseTerm,
   parseZxid,
 } from './parseLogs';
+import type { Twist } from './twists';
+import { readTwists } from './twists';
 
 type ByNode<T> = { readonly [node: NodeId]: T };
 
@@ -54,6 +57,9 @@ export interface ExerciseValues {
   /** The node that each node has voted for, or "none". */
   readonly votes: ByNode<string>;
   readonly capacities: ByNode<string>;
+  readonly twists: readonly Twist[];
+  /** The time at which the run stops. Empty if it ends by itself. */
+  readonly until: string;
   readonly timing: 'textbook' | 'realistic';
   /** Conventions that are left out have their default. */
   readonly conventions: ConventionValues;
@@ -72,6 +78,8 @@ export const EMPTY_EXERCISE: Omit<ExerciseValues, 'algorithm'> = {
   terms: {},
   votes: {},
   capacities: {},
+  twists: [],
+  until: '',
   timing: 'textbook',
   conventions: {},
 };
@@ -163,7 +171,7 @@ function assembleScenario(
   reader: FieldReader,
   needsStarters: boolean,
 ): Scenario {
-  const { algorithm, variant, timing } = values;
+  const { algorithm, variant, timing, twists } = values;
   const topology = reader.readTopology();
   const [leader, secondLeader] = reader.readNodes('leader');
   const down = reader.readNodes('down');
@@ -182,12 +190,16 @@ function assembleScenario(
     );
   if (
     needsStarters &&
+    !twists.some(
+      ({ kind, choice }) => kind === 'timeout' || ['restart', 'timeout'].includes(choice),
+    ) &&
     starters.length === 0 &&
     fields.includes('starters') &&
     timing === 'textbook'
   )
     reader.report('starters', 'No node starts an election.', 'Enter one or more IDs, or "all".');
   const startsByParam = startersParam !== undefined && leader === undefined;
+  const hasCrash = down.length > 0 || twists.some(({ choice }) => choice === 'crash');
   const hasStarters = starters.length > 0;
   const capacities = reader.readPerNode('capacities', parseCapacity);
   return {
@@ -203,7 +215,7 @@ function assembleScenario(
     ...omitIfEmpty('params', {
       ...(variant !== null && { variant }),
       ...(hasStarters && startsByParam && { [startersParam]: starters }),
-      ...(down.length > 0 && paramsIfDown?.[timing]),
+      ...(hasCrash && paramsIfDown?.[timing]),
     }),
     ...omitIfEmpty('initial', {
       ...(leader !== undefined && { leader }),
@@ -280,9 +292,20 @@ export function buildExerciseScenario(
   }
   if (Object.keys(reader.problems).length > 0) return { ok: false, problems: reader.problems };
   const checked = validateScenario(scenario, algorithm, 'link');
-  if (checked.ok) return { ok: true, scenario: checked.value };
-  for (const { path, problem, hint } of checked.problems)
-    reader.report(getFieldOfPath(path, definition, values, nodes.value), problem, hint);
+  const built = checked.ok
+    ? applyTwists(
+        { scenario: checked.value, algorithm, nodes: nodes.value },
+        values.twists,
+        values.until,
+      )
+    : checked;
+  if (built.ok) return { ok: true, scenario: built.value };
+  for (const { path, problem, hint } of built.problems)
+    reader.report(
+      checked.ok ? path : getFieldOfPath(path, definition, values, nodes.value),
+      problem,
+      hint,
+    );
   return { ok: false, problems: reader.problems };
 }
 
@@ -415,6 +438,8 @@ export function readExerciseValues(
         typeof params?.['capacity'] === 'number' ? [[id, String(params['capacity'])]] : [],
       ),
     ),
+    twists: readTwists(scenario, algorithm),
+    until: String(scenario.untilMs ?? ''),
     timing: scenario.timing ?? 'realistic',
     conventions: getConventionValues(scenario, definition.conventions),
   };

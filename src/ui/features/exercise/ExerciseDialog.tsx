@@ -16,8 +16,9 @@ import {
 } from '../../../scenario/exercise/definitions';
 import { describeArrivalOrder } from '../../../scenario/exercise/describeArrivalOrder';
 import { applyExerciseEdit } from '../../../scenario/exercise/editExercise';
-import type { ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
+import type { ExerciseProblems, ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
+import { listEmptyTwistFields } from '../../../scenario/exercise/twists';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
@@ -36,6 +37,7 @@ import type { ExerciseDraft } from './exerciseDraft';
 import { NODE_FIELDS, resolveDraft, setDraftAlgorithm } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
 import { ChoiceField, FieldProblem } from './fieldParts';
+import { findRunProblems } from './findRunProblems';
 import { IdsField } from './IdsField';
 import { KeptPartsField } from './KeptPartsField';
 import { NodeListField } from './NodeListField';
@@ -43,6 +45,7 @@ import type { ExerciseStart } from './openExercise';
 import { openExercise } from './openExercise';
 import { GRID_KINDS, ServerGrid } from './ServerGrid';
 import { TopologyFields } from './TopologyFields';
+import { TwistFields } from './TwistFields';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 import './exerciseDialog.css';
 
@@ -93,15 +96,21 @@ export function ExerciseDialog(): ReactNode {
     const timer = setTimeout(() => setChecked(draft), PROBLEM_DELAY_MS);
     return () => clearTimeout(timer);
   }, [draft]);
+  const [refused, setRefused] = useState<{ draft: ExerciseDraft; problems: ExerciseProblems }>();
   const problems = useMemo(() => {
+    if (refused?.draft === draft) return refused.problems;
     if (algorithm === null || checked.algorithm !== draft.algorithm) return {};
     const [before, now] = [checked, draft].map((one) => buildScenario(one, algorithm, t));
     if (before?.ok !== false || now?.ok !== false) return {};
+    // A new row is not wrong just because it has not been filled in yet.
+    const unfilled = listEmptyTwistFields(draft.twists ?? []);
     // A problem disappears as soon as it is fixed.
     return Object.fromEntries(
-      Object.entries(before.problems).filter(([field]) => field in now.problems),
+      Object.entries(before.problems).filter(
+        ([field]) => field in now.problems && !unfilled.includes(field),
+      ),
     );
-  }, [algorithm, checked, draft, t]);
+  }, [algorithm, checked, draft, refused, t]);
 
   const submit = async (at: ExerciseStart): Promise<void> => {
     const loaded =
@@ -109,8 +118,14 @@ export function ExerciseDialog(): ReactNode {
     setLoadFailed(loaded === null);
     if (loaded === null) return;
     const built = buildScenario(draft, loaded, t);
-    if (!built.ok) {
-      flushSync(() => setChecked(draft));
+    const found = built.ok
+      ? findRunProblems(built.scenario, loaded, draft.twists ?? [], t)
+      : built.problems;
+    if (!built.ok || Object.keys(found).length > 0) {
+      flushSync(() => {
+        setChecked(draft);
+        setRefused({ draft, problems: found });
+      });
       form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
       return;
     }
@@ -161,6 +176,7 @@ export function ExerciseDialog(): ReactNode {
           <FieldProblem key={name} field={name} problems={problems} />
         ),
       )}
+      <TwistFields {...field} algorithm={algorithm} />
       <KeptPartsField {...field} />
       <ChoiceField
         label={t('exercise.timing')}

@@ -6,6 +6,7 @@ import type { EditableExercise } from '../../../scenario/exercise/editExercise';
 import { openExerciseForEditing } from '../../../scenario/exercise/editExercise';
 import { readExerciseValues } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
+import { hasAnswer } from '../../../session/exerciseAnswer';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';
 import type { ExerciseDraft } from './exerciseDraft';
 import { NODE_FIELDS, createDraft, createDraftFromValues, setDraftNodes } from './exerciseDraft';
@@ -88,7 +89,7 @@ export function startDraftFromRequest(): void {
 /** Starts from the open run if it is an exercise that the form has not shown yet. */
 export function startDraftFromRun(scenario: Scenario, algorithm: Algorithm): void {
   const { source, isEdited, draft, exercise: before } = draftStore.getState();
-  const isExercise = scenario.timing === 'textbook';
+  const isExercise = scenario.timing === 'textbook' || hasAnswer(scenario);
   const exercise = isExercise ? openExerciseForEditing(scenario, algorithm) : null;
   const values = exercise?.values ?? null;
   // What was dropped from one exercise says nothing about the commands of another.

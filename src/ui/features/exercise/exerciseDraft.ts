@@ -27,7 +27,7 @@ export const EMPTY_ROW: GridRow = { logs: [], zxids: '', terms: '', votes: '' };
 export interface ExerciseDraft
   extends
     Pick<ExerciseValues, 'algorithm' | 'variant' | 'timing' | 'conventions'>,
-    Partial<Pick<ExerciseValues, 'ids' | 'topology' | 'edges' | NodeField>> {
+    Partial<Pick<ExerciseValues, 'ids' | 'topology' | 'edges' | 'twists' | 'until' | NodeField>> {
   /** The last IDs that could be parsed. The other fields use them while `ids` is being typed. */
   readonly validIds?: string;
   /** Rows are stored by position, so that renaming the servers keeps their logs. */
@@ -108,7 +108,7 @@ function readNodeField(
 
 /** Fills in the defaults. The draft's algorithm must support exercises. */
 export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
-  const { algorithm, variant, timing, conventions, rows } = draft;
+  const { algorithm, variant, timing, conventions, rows, twists = [], until = '' } = draft;
   const definition = findExerciseDefinition(algorithm, variant);
   if (definition === null) throw new Error(`${algorithm} does not support exercises.`);
   const { exampleIds = '1-5', startsWithCrashedLeader, fields } = definition;
@@ -122,7 +122,9 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
     (startsWithCrashedLeader ? (listNamedNodes(leader, nodes)[0] ?? '') : '');
   const crashed = fields.includes('down') ? listNamedNodes(down, nodes) : [];
   const chosen = readNodeField(draft, 'starters', nodes);
-  const starters = chosen ?? nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
+  const startsByTimeout = twists.some(({ choice }) => choice === definition.startingTimeout);
+  const firstLive = nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
+  const starters = chosen ?? (startsByTimeout ? '' : firstLive);
   const readColumn = (field: PerNodeExerciseField) =>
     Object.fromEntries(nodes.map(({ id }, at) => [id, [rows[at]?.[field] ?? ''].flat().join(' ')]));
   const values: ExerciseValues = {
@@ -136,6 +138,8 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
     leader,
     down,
     starters,
+    twists,
+    until,
     logs: readColumn('logs'),
     zxids: readColumn('zxids'),
     terms: readColumn('terms'),
@@ -147,10 +151,19 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
 
 /** Creates the draft of an existing exercise. Fields that have their default keep following the IDs. */
 export function createDraftFromValues(values: ExerciseValues): ExerciseDraft {
-  const { algorithm, variant, timing, conventions, topology, edges } = values;
+  const { algorithm, variant, timing, conventions, topology, edges, twists, until } = values;
   const graph = { ...(topology !== '' && { topology }), ...(edges !== '' && { edges }) };
   const base = setDraftIds(
-    { algorithm, variant, timing, conventions, ...graph, rows: [] },
+    {
+      algorithm,
+      variant,
+      timing,
+      conventions,
+      ...graph,
+      twists,
+      ...(until !== '' && { until }),
+      rows: [],
+    },
     values.ids,
   );
   const rows = resolveDraft(base).nodes.map(({ id }): GridRow => {

@@ -1,5 +1,6 @@
 /** Opens a scenario from the exercise form, paused at its answer or at its start. */
 import type { Scenario } from '../../../scenario/types';
+import { hasAnswer } from '../../../session/exerciseAnswer';
 import { seekToAnswer } from '../../state/actions/exerciseActions';
 import type { App } from '../../state/context/appContext';
 
@@ -12,6 +13,6 @@ export async function openExercise(app: App, scenario: Scenario, at: ExerciseSta
   if (at === 'start') return;
   stores.view.setState({ panel: 'overview' });
   // Under realistic timing, heartbeats keep the run going after the election.
-  if (scenario.timing === 'textbook') seekToAnswer(app);
+  if (hasAnswer(scenario)) seekToAnswer(app);
   else controls.nextLeader();
 }
