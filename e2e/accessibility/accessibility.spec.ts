@@ -112,10 +112,10 @@ test('200% text size also enlarges the text in the cluster view', FULL, async ({
   await page.setViewportSize({ width: 1920, height: 1200 });
   const conclave = await openRaftRun(page, 'rest');
   const texts = [
-    new ClusterView(conclave).name('n1'),
+    new ClusterView(conclave).label('n1').getByText(/^term/),
     new Caption(conclave).text,
     new FirstScreen(conclave).play,
-    conclave.title,
+    conclave.logo,
   ];
   const before = await Promise.all(texts.map(getFontSize));
   await enableLargeText(page);

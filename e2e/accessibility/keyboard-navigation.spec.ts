@@ -68,7 +68,7 @@ test('arrow keys reach all of 1 to 25 nodes, which share one tab stop', FULL, as
       await findFirstMatchingMoment(scenario, ({ world }) => world.leaderships.length > 0),
     );
     await expect(conclave.nodes).toHaveCount(nodes);
-    await conclave.title.click();
+    await conclave.logo.click();
     await tabTo(conclave.nodes);
     const reached = new Set<string>();
     for (let presses = 0; presses < nodes; presses += 1) {

@@ -23,7 +23,7 @@ test('the first frame shows a playing cluster, which replaces a crashed leader',
   expect(await conclave.leaders.count(), 'a leader in the first picture').toBe(1);
   await conclave.expectPlaying(true);
   await expect(page).toHaveTitle(/Conclave/);
-  await expect(conclave.title).toBeVisible();
+  await expect(conclave.logo.getByText('leader election')).toBeVisible();
   await expect(conclave.title).toHaveText('Conclave: leader election');
   await expect(getAlgorithmPicker(page)).toContainText('Raft');
   await expect(conclave.pageLink('Learn')).toBeVisible();

@@ -14,7 +14,7 @@ async function expectBullyFailover(conclave: ConclavePage, nodes: number): Promi
   // Raft's leader may be the same node, so first wait for a label without a term.
   await expect(conclave.node(`n${nodes}`)).not.toHaveAccessibleName(/term/);
   await conclave.expectLeader(`n${nodes}`);
-  await conclave.title.click();
+  await conclave.logo.click();
   await page.keyboard.press('c');
   await conclave.expectCrashed(`n${nodes}`);
   await page.keyboard.press('n');

@@ -63,6 +63,7 @@ export class ConclavePage {
   readonly dialog: Locator;
   /** The page's heading, which shows the scenario's name. */
   readonly title: Locator;
+  readonly logo: Locator;
   readonly alerts: Locator;
   readonly undo: Locator;
   readonly redo: Locator;
@@ -81,6 +82,7 @@ export class ConclavePage {
     this.details = page.getByRole('complementary', { name: 'Details' });
     this.notices = page.getByRole('log', { name: 'Notifications' });
     this.dialog = page.getByRole('dialog');
+    this.logo = page.locator('.top-bar__brand');
     this.title = page.getByRole('heading', { level: 1 });
     this.alerts = page.getByRole('alert');
     this.undo = this.button('Undo').first();

@@ -44,7 +44,7 @@ async function stepAndExpectPosition(
   conclave: ConclavePage,
   { event, hash, us }: RunPosition,
 ): Promise<void> {
-  await conclave.title.click();
+  await conclave.logo.click();
   for (let step = 0; step < EXTRA_EVENTS; step += 1) await conclave.page.keyboard.press('.');
   await expect
     .poll(() => conclave.getLinkInUrl()?.at, { message: 'the same future as in Node' })

@@ -15,8 +15,6 @@ export const presentationModeTexts = {
   'present.messagesSoFar_other': '{{count}} election messages so far',
   'present.messages_one': '{{count}} election message',
   'present.messages_other': '{{count}} election messages',
-  'present.delays_one': '{{time}} message delay',
-  'present.delays_other': '{{time}} message delays',
   'present.black': 'Black screen',
   'present.dark': 'The screen is blacked out. Press Next to show the presentation again.',
   'present.blocked':

@@ -9,6 +9,7 @@ import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getExerciseProgress } from '../../../session/exerciseAnswer';
+import { formatDuration } from '../../../session/exerciseTime';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeQuestion } from '../inspector/describeQuestion';
 import { isAtQuestion, isPlainExercise } from './exerciseRounds';
@@ -27,7 +28,8 @@ function Question(): ReactNode {
 
 function Counts(): ReactNode {
   const { t, i18n } = useTranslation();
-  const progress = getExerciseProgress(useApp().session);
+  const { session } = useApp();
+  const progress = getExerciseProgress(session);
   if (progress === null) return null;
   const { answer, counts, time } = progress;
   const format = (value: number): string =>
@@ -47,7 +49,7 @@ function Counts(): ReactNode {
             count: counts.total,
           })}
         </b>
-        {answer !== null && <b>{t('present.delays', { count: time, time: format(time) })}</b>}
+        {answer !== null && <b>{formatDuration(session.scenario, format(time))}</b>}
       </p>
       <p>
         {counts.messages.map(({ type, count }) => (

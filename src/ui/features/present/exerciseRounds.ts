@@ -1,12 +1,12 @@
 /** Steps through a presented exercise: the question, each round in which something happens, the answer. */
 import { getRoundNumber, getStartEvent } from '../../../narration/rounds';
-import { isExercise } from '../../../session/exerciseAnswer';
+import { hasAnswer } from '../../../session/exerciseAnswer';
 import type { RunView, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 
 /** A lesson, a comparison and a counterexample have steps of their own. */
 export function isPlainExercise({ mode, session }: App): boolean {
-  return mode.getState().kind === 'exercise' && isExercise(session.scenario);
+  return ['exercise', 'run'].includes(mode.getState().kind) && hasAnswer(session.scenario);
 }
 
 export function isAtQuestion(run: RunView): boolean {
