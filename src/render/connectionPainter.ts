@@ -27,6 +27,8 @@ function buildWatcherEyePath({ start, bend }: ConnectionLineMark): string {
   const dx = bend.x - start.x;
   const dy = bend.y - start.y;
   const length = Math.hypot(dx, dy) || 1;
+  // On a short line, the eye would cover the arrowhead.
+  if (length < 14) return '';
   const along = Math.min(24, length / 2) / length;
   return buildEyeIconPath(start.x + dx * along, start.y + dy * along);
 }

@@ -114,9 +114,8 @@ export class MessagePainter {
     for (const mark of scene.messages) {
       const cell = isCrowded ? getGridCell(mark) : 0;
       if (mark.form === 'tick') {
-        // Without a line, a heart would not show where it comes from.
-        if (scene.detail === 'words' && !isOnConnectionLine(scene, mark))
-          this.add(this.lines, 'tail--ahead', buildFullTrailPath(mark));
+        if (scene.messages.length <= MAX_MESSAGES_WITH_ROUTE && !isOnConnectionLine(scene, mark))
+          this.add(this.lines, 'tail--ahead', buildPolylinePath([mark.aim, mark]));
         this.paintTick(mark, scene.detail === 'dots', cell);
         continue;
       }

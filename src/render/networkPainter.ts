@@ -28,7 +28,7 @@ function buildSegmentPath(a: Point, b: Point): string {
 /** Draws a cut link as two segments with a gap, each ending in a short crossbar. */
 function buildCutLinkPath(link: NetworkLinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
-  const half = CUT_HALF_GAP / length;
+  const half = Math.min(0.15, CUT_HALF_GAP / length);
   const p = interpolate(link.from, link.to, Math.max(0.03, link.partitionLineAt - half));
   const q = interpolate(link.from, link.to, Math.min(0.97, link.partitionLineEnd + half));
   const nx = (-(link.to.y - link.from.y) / length) * 5;

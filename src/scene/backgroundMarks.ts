@@ -37,7 +37,7 @@ export function buildGroupTints(
   if (!plan.tinted || plan.graph) return [];
   const served = findServiceMajorityGroup(topology, plan);
   // The colored background ends just before the node labels begin.
-  const radius = plan.clearance + TINT_MARGIN_PX;
+  const radius = plan.clearance + (plan.detail === 'dots' ? 0 : TINT_MARGIN_PX);
   return [...positions].flatMap(([id, { x, y }]) => {
     const group = plan.groupOf.get(id);
     if (group === undefined || group === served) return [];

@@ -249,7 +249,7 @@ function isLeaderOrFocused(
   view: StageViewOptions,
 ): boolean {
   return (
-    (node.up && at.face.roles[node.role]?.glyph === 'crown') ||
+    (node.up && ['crown', 'keeps'].includes(at.face.roles[node.role]?.glyph ?? '')) ||
     node.id === view.selected ||
     view.gathered.includes(node.id) ||
     (view.named?.includes(node.id) ?? false)

@@ -93,7 +93,12 @@ function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[
     if (one.dueUs === earliest && earliest < run.playhead.us && hasRounds(run)) continue;
     if (!all && !wasNotableWhenSent(run, one)) continue;
     earliest = Math.min(earliest, one.sentUs);
-    members.push({ ...one, sent, look: getSentMessageAppearance(run, sent) });
+    members.push({
+      ...one,
+      sent,
+      cause: run.trace.messageOf(one.sentBy),
+      look: getSentMessageAppearance(run, sent),
+    });
   }
   return members.reverse();
 }
@@ -121,11 +126,12 @@ class RouteSolver {
 
   /** Routes all messages that one event sent. Returns false if any did not fit. */
   add(members: readonly MessageToLayOut[]): boolean {
-    const flying = this.flyingAt(members[0]?.sentUs ?? 0);
+    const first = members[0] as MessageToLayOut;
+    const flying = this.listFlyingWith(first);
     const open = members.map((member) => this.getRouteChoices(member, flying));
     this.tries = 0;
     const fit = open.every(({ choices }) => choices.length > 0);
-    const found = fit ? this.solve(open, [], this.flyingAt(members[0]?.sentUs ?? 0)) : null;
+    const found = fit ? this.solve(open, [], this.listFlyingWith(first)) : null;
     if (found !== null) {
       for (const routed of found) this.runs.set(routed.member.sent, routed);
       return true;
@@ -136,7 +142,7 @@ class RouteSolver {
   /** Assigns routes to as many of the given messages as fit without overlapping, in order. */
   private addSome(open: readonly UnroutedMessage[]): boolean {
     for (const one of open) {
-      const flying = this.flyingAt(one.member.sentUs);
+      const flying = this.listFlyingWith(one.member);
       this.tries = 0;
       const found = this.solve([one], [], flying)?.[0];
       if (found === undefined) this.unplacedCount++;
@@ -145,8 +151,10 @@ class RouteSolver {
     return open.every(({ member }) => this.runs.has(member.sent));
   }
 
-  private flyingAt(us: Micros): readonly RoutedMessage[] {
-    const flying = [...this.runs.values()].filter((other) => other.member.dueUs >= us);
+  private listFlyingWith({ sentUs, cause }: MessageToLayOut): readonly RoutedMessage[] {
+    const flying = [...this.runs.values()].filter(
+      ({ member }) => member.dueUs >= sentUs && member.sent !== cause,
+    );
     return [...flying, ...this.waiting];
   }
 
@@ -174,7 +182,7 @@ class RouteSolver {
         other.member.to === member.from,
     );
     if (oncoming.length === 0) return { member, choices };
-    for (const other of oncoming) this.moveAside(other, member.sentUs);
+    for (const other of oncoming) this.moveAside(other, member);
     const getRank = (route: MessageRoute): number => 2 * route.h + Number(isOnOwnSide(route));
     return { member, choices: choices.toSorted((a, b) => getRank(b) - getRank(a)) };
   }
@@ -202,10 +210,11 @@ class RouteSolver {
     return behind.filter(({ first, last }) => first < last);
   }
 
-  private moveAside(other: RoutedMessage, sinceUs: Micros): void {
+  private moveAside(other: RoutedMessage, oncoming: MessageToLayOut): void {
+    const sinceUs = oncoming.sentUs;
     if (isOnOwnSide(other.route)) return;
     const overUs = Math.max(1, (other.member.dueUs - other.member.sentUs) * YIELD_FRACTION);
-    const rest = this.flyingAt(sinceUs).filter(({ member }) => member !== other.member);
+    const rest = this.listFlyingWith(oncoming).filter(({ member }) => member !== other.member);
     const isAtStart = other.member.sentUs === sinceUs;
     const moved = this.getRoutes(other.member)
       .filter((route) => route.h === other.route.h && isOnOwnSide(route))

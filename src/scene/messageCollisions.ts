@@ -31,6 +31,8 @@ export interface MessageToLayOut {
   readonly dueUs: Micros;
   /** The event that sent the message. Messages from the same event are laid out together. */
   readonly sentBy: number;
+  /** The message whose delivery caused this one, which is gone by then. */
+  readonly cause?: number;
   readonly look: MessageAppearance;
 }
 

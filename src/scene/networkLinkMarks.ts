@@ -17,6 +17,8 @@ import type { NetworkLinkMark, Point, StageViewOptions } from './types';
 
 /** Maximum number of cut links that are drawn in a cluster of more than 9 nodes. */
 const MAX_CUT_LINKS = 80;
+/** More cut links than this are a tangle, and the colors of the sides show the partition alone. */
+const MAX_CUTS_BETWEEN_SIDES = 8;
 
 /** Inputs other than node positions and cuts that affect how links are drawn. */
 export interface NetworkLinkMarkOptions {
@@ -76,11 +78,15 @@ export function buildNetworkLinkMarks(
         isEdge,
         partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.tear, from, to),
         partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.tear, from, to),
-        crossesPartition: apart && !isEdge && (isRing || plan.tear !== null),
+        crossesPartition: false,
         altered: hasModifiedLinkSettings(networkRules, a, b),
         picked: isPicked,
       });
     }
   }
-  return marks;
+  const across = marks.filter(
+    ({ a, b, isEdge }) => !isEdge && areInDifferentPartitions(plan, a, b),
+  );
+  if (!isRing && plan.tear === null && across.length <= MAX_CUTS_BETWEEN_SIDES) return marks;
+  return marks.map((mark) => ({ ...mark, crossesPartition: across.includes(mark) }));
 }

@@ -32,14 +32,12 @@ export const presentation: PresentationOptions<State, Params> = {
     { name: 'timeoutMs', value: timeoutUs / 1000, durable: false },
   ],
   keyVariables: ['suspected', 'timeoutMs'],
-  decorations: ({ leader, timeoutUs }) => [
+  decorations: ({ timeoutUs }) => [
     // With the unit, the text would not fit beside a node.
     { kind: 'count', word: 'chip.timeout', value: timeoutUs / 1000 },
-    ...(leader === null ? [] : [{ kind: 'tie', to: leader, label: 'legend.trusts' } as const]),
   ],
   texts: {
     'chip.timeout': 'timeout',
-    'legend.trusts': 'line to the trusted node',
     'column.suspected': 'Suspects',
     'column.timeoutMs': 'Timeout',
     'elected.default': 'it knows of no live node with a higher ID',
