@@ -398,7 +398,10 @@ export class EffectExecutor implements KernelHandlerApi {
     const { backgroundTimers, actors } = world.spec;
     if (backgroundTimers?.includes(name) && !actors[actor.index]?.startedTimers?.includes(name))
       return;
-    const first = world.starting && world.spec.initial.timers === 'random';
+    const first =
+      world.starting &&
+      world.spec.initial.timers === 'random' &&
+      !actor.parts[part]?.part.safetyTimers?.includes(name);
     const us = first ? world.init.between(0, duration) : duration;
     const { clock } = actor;
     const localDue = getNodeLocalTime(actor, world.us) + us;

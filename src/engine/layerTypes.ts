@@ -224,6 +224,8 @@ export interface ProtocolLayer<
   readonly suspect: T | '';
   /** True if the `timeout` command must skip a timer that is not set, because the handlers do not expect it. */
   readonly firesOnlySetTimers?: true;
+  /** Timers on whose length safety depends. `initial.timers` never shortens them. */
+  readonly safetyTimers?: readonly T[];
   /** Returns the volatile state and the initial `stable`. Must be pure. */
   readonly init: Method<[env: NodeEnv<P>], S>;
   /** Returns a shallow copy of the state and of its `stable` object. Nested values are shared. */

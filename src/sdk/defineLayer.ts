@@ -29,6 +29,7 @@ type EngineOptions<S, M, Timer extends string, P> = Pick<
   | 'onLeads'
   | 'ordered'
   | 'refuse'
+  | 'safetyTimers'
   | 'ups'
   | 'wallClock'
 >;

@@ -69,5 +69,7 @@ export const layer = defineLayer({
     silence: onRestartWaitExpired,
     hint: onHintExpired,
   },
+  // An acceptor must keep the initial lease for at least as long as its holder does.
+  safetyTimers: ['accepted'],
   actions: { release: (s, _args, ctx) => releaseLease(s, ctx) },
 });

@@ -161,3 +161,13 @@ describe('an acceptor that accepts a ballot without promising it', () => {
     expect(checkProperties(scenario).get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });
+
+it('has one holder when it starts with a leader and timers at random phases', () => {
+  const results = checkProperties({
+    ...createFaultFreeScenario('4'),
+    nodes: 3,
+    network: { delayMs: 312.907 },
+    initial: { timers: 'random', leader: 'n2' },
+  });
+  expect(results.get('PL1')?.verdict).toBe('holds');
+});
