@@ -98,7 +98,12 @@ const ALLOWED_IMPORTS = {
     packages: [],
   },
   scene: {
-    internal: [SHARED_TYPES, SESSION_TYPES, ...modulePaths('narration', 'lib')],
+    internal: [
+      SHARED_TYPES,
+      SESSION_TYPES,
+      '^src/session/logGrid\\.ts$',
+      ...modulePaths('narration', 'lib'),
+    ],
     packages: ['d3'],
   },
   render: { internal: [SHARED_TYPES, ...modulePaths('scene', 'lib')], packages: ['react'] },

@@ -3,6 +3,7 @@
  * share link replays it exactly.
  */
 import type { Page } from 'playwright/test';
+import { ClusterAppearance } from '../support/clusterAppearance';
 import { ClusterView } from '../support/clusterViewPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
 import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
@@ -158,7 +159,7 @@ const INPUT_METHODS: Readonly<Record<string, InputMethod>> = {
       await chooseOption(network.links, 'All links');
     },
     async actOnMessage(conclave, button, index) {
-      const labels = new ClusterView(conclave).heartbeatLabels;
+      const labels = new ClusterAppearance(conclave).messages.locator('visible=true');
       const { x, y } = getCenter(await getBox(labels.nth(index % (await labels.count()))));
       await conclave.page.mouse.click(x, y);
       await new MessageCard(conclave).action(button).click();

@@ -74,10 +74,11 @@ async function checkLesson(conclave: ConclavePage, document: Lesson): Promise<vo
   for (const [index, scene] of document.scenes.entries()) {
     const where = `${document.title}, scene ${index + 1}, ${scene.title}`;
     await lesson.expectScene(scene);
-    // The bug banner takes space from the picture, so scenes with and without it differ.
+    // The bug banner and the log grid take space from the cluster, so scenes with and without them differ.
     const hasBug = typeof scene.scenario !== 'string' && scene.scenario.bug !== undefined;
     const before = await checkPicture(page, where);
-    const getKey = ({ ids }: Picture): string => `${ids} ${hasBug}`;
+    const logColumns = await page.locator('.log-index:visible').count();
+    const getKey = ({ ids }: Picture): string => `${ids} ${hasBug} ${logColumns}`;
     expect
       .soft(before, `${where}: same cluster`)
       .toEqual(picturesByCluster.get(getKey(before)) ?? before);

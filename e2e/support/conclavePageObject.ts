@@ -314,7 +314,7 @@ export class ConclavePage {
 
   /** Returns the node's center in viewport coordinates. */
   async getNodeCenter(id: string): Promise<Point> {
-    return getCenter(await getBox(this.node(id)));
+    return getCenter(await getBox(this.node(id).locator('.node-disc')));
   }
 
   async chooseTheme(theme: 'paper' | 'night'): Promise<void> {

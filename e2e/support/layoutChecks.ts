@@ -382,7 +382,9 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
     faults,
     texts: textBoxes.length,
     names: names.length,
-    pills: pills.length,
+    pills: [...document.querySelectorAll('[data-mark=pill]')].filter(
+      (pill) => pill.getAttribute('display') !== 'none',
+    ).length,
     controls: controls.length,
   };
 }

@@ -43,6 +43,7 @@ export type LeadershipUiClaim =
       readonly word: string;
       readonly ways: readonly string[];
       readonly is: boolean;
+      readonly isReply: boolean;
       /**
        * The number of messages drawn with this label and shape. A granted and a rejected vote have
        * the same label and may be side by side.
@@ -175,7 +176,8 @@ export function checkLeadershipUiClaim(
       );
     case 'refusal': {
       const same = flights.filter(
-        ({ words, refuses }) => words.includes(claim.word) && refuses === claim.is,
+        ({ words, refuses, asks }) =>
+          words.includes(claim.word) && refuses === claim.is && !(claim.isReply && asks),
       );
       const isSo = same.length >= claim.count && same.some(({ way }) => claim.ways.includes(way));
       return actualUnless(isSo, claim.is ? 'none such refuses' : 'it refuses');

@@ -36,8 +36,21 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
       const ways = findLinksNearPoint(pill, nodes);
       const isClear = signed === (shape === 'refusal' || shape === 'grant');
       if (!isClear) return [{ by, on: 'unreadable', text: `${pill.text}: a ${shape}` }];
-      const count = outlines.filter((one) => one.text === pill.text && one.shape === shape).length;
-      return [{ by, on: 'refusal', word: pill.text, ways, is: shape === 'refusal', count }];
+      // A pill without a text can be any message that has a long name and no value.
+      const isAlike = (text: string): boolean =>
+        text === pill.text || (pill.text === '' && /^\D{5}[^(]*$/.test(text));
+      const count = outlines.filter((one) => isAlike(one.text) && one.shape === shape).length;
+      return [
+        {
+          by,
+          on: 'refusal',
+          word: pill.text,
+          ways,
+          is: shape === 'refusal',
+          isReply: signed,
+          count,
+        },
+      ];
     }),
     ...readLinks(snapshot),
     ...readFollowerLines(snapshot),
