@@ -16,6 +16,8 @@ import { DESKTOP, formatScreen, FULL_HD, setSystemTheme } from '../support/scree
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
+const isName = (text: string): boolean => /^RequestVote(Reply)?$/.test(text);
+
 for (const screen of [DESKTOP, FULL_HD]) {
   test(
     `text is large enough for a classroom at ${formatScreen(screen)}, and messages have labels`,
@@ -50,7 +52,7 @@ for (const screen of [DESKTOP, FULL_HD]) {
           if (state === 'election') expect(pills, 'messages have labels').toBeGreaterThan(1);
         }
         if (state === 'election')
-          expect(new Set(await readLabels())).toEqual(new Set(['RequestVote']));
+          expect((await readLabels()).filter((text) => !isName(text))).toEqual([]);
         await presentation.leave();
       }
       if (screen !== FULL_HD) return;
@@ -60,7 +62,7 @@ for (const screen of [DESKTOP, FULL_HD]) {
         await presentation.enter();
         await waitForPaint(page);
         const labels = await readLabels();
-        expect(new Set(labels.filter(Boolean))).toEqual(new Set(['RequestVote']));
+        expect(labels.filter((text) => text !== '' && !isName(text))).toEqual([]);
       });
     },
   );

@@ -139,6 +139,8 @@ function getSidePadding(nodeRadius: number, beside: boolean, label: NodeLabelSiz
 
 /** The circle is stretched no further than this, unless its nodes need the space. */
 const MAX_ASPECT_RATIO = 1.5;
+/** With few nodes, no line passes close to another node even on a flatter ellipse. */
+const MAX_ASPECT_RATIO_FOR_FEW = 1.85;
 const COMFORTABLE_SPACING = 56;
 
 /**
@@ -153,6 +155,7 @@ export function fitNodeCircleInBox(
   label: NodeLabelSize,
   canStretch: boolean,
 ): CircleLayout {
+  const usual = count < MIN_NODES_FOR_COMPACT_LAYOUT ? MAX_ASPECT_RATIO_FOR_FEW : MAX_ASPECT_RATIO;
   const fit = (nodeRadius: number): CircleLayout => {
     const close = count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
     const hasLabelsAbove = !beside || detail !== 'words';
@@ -160,7 +163,7 @@ export function fitNodeCircleInBox(
     const halfWidth = w / 2 - getSidePadding(nodeRadius, beside, label);
     const radius = Math.max(20, Math.min(halfWidth, h / 2 - padY));
     const chord = radius * getUnitChord(count);
-    const wanted = Math.max(MAX_ASPECT_RATIO, (2 * COMFORTABLE_SPACING) / chord - 1);
+    const wanted = Math.max(usual, (2 * COMFORTABLE_SPACING) / chord - 1);
     const wide = canStretch ? Math.max(1, Math.min(wanted, halfWidth / radius)) : 1;
     const spacing = (chord * (1 + wide)) / 2;
     const largest = Math.max(USUAL_NODE_RADIUS, Math.min(MAX_NODE_RADIUS, radius * 0.155));

@@ -16,12 +16,12 @@ const createLegend = (
 const getKeys = (entries: ReturnType<typeof mergeLegendEntries>): readonly string[] =>
   entries.map(({ key }) => key);
 
-const FULL = ['leader', 'request', 'countdown', 'tick'] as const;
+const FULL = ['leader', 'countdown', 'request', 'tick'] as const;
 
 it('shows the four most important entries in a fixed order', () => {
   const before = mergeLegendEntries([], createLegend(FULL), 0);
   const after = mergeLegendEntries(before, createLegend(['split', 'countdown', 'tie']), 100);
-  expect(getKeys(after)).toEqual(['leader', 'split', 'request', 'countdown']);
+  expect(getKeys(after)).toEqual(['leader', 'split', 'countdown', 'request']);
 });
 
 it('keeps an entry whose mark has disappeared while there is room', () => {
