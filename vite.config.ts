@@ -80,14 +80,21 @@ function createFontPreloadPlugin(): Plugin {
   };
 }
 
-/** Without these groups, each set of modules that lazy chunks share would be a request of its own. */
+/**
+ * Without these groups, each set of modules that lazy chunks share would be a request of its own.
+ * A group also takes the dependencies that no earlier group has.
+ */
 const CHUNK_GROUPS = [
   { name: 'first', tags: ['$initial' as const] },
   {
     name: 'kit',
     test: /node_modules[\\/](@?react-(aria|stately)|lucide-react)|ui[\\/]components[\\/]/,
   },
-  { name: 'syllabus', test: /catalog[\\/]syllabus|library[\\/]Thumbnail/ },
+  {
+    name: 'syllabus',
+    test: /catalog[\\/]syllabus|library[\\/]Thumbnail|classifyScenario|algorithmCatalog/,
+  },
+  { name: 'links', test: /runLinkAndFileCodec/ },
 ];
 
 const createSiteConfig = (): ViteUserConfig => ({
