@@ -2,7 +2,7 @@
  * Encodes frames as a GIF. Each frame stores only the pixels that changed, and the rest are
  * transparent.
  */
-import { GIFEncoder, applyPalette, quantize, snapColorsToPalette } from 'gifenc';
+import { GIFEncoder, applyPalette, quantize } from 'gifenc';
 import type { AnimationEncoder } from './exportAnimation';
 
 /** One palette entry is reserved for unchanged pixels. */
@@ -14,15 +14,15 @@ const TRANSPARENT_INDEX = 255;
  * flicker between frames.
  */
 const DOMINANT_COLOR_COUNT = 16;
-/** A palette color within this distance of a dominant color is snapped to it. */
-const SNAP_THRESHOLD = 8;
 
-function findDominantColors(pixels: Uint32Array): readonly (readonly number[])[] {
+function findDominantColors(pixels: Uint32Array): readonly number[] {
   const counts = new Map<number, number>();
   for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
   const mostFrequent = [...counts].sort(([, a], [, b]) => b - a).slice(0, DOMINANT_COLOR_COUNT);
-  return mostFrequent.map(([pixel]) => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255]);
+  return mostFrequent.map(([pixel]) => pixel);
 }
+
+const toRgb = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
 
 export function createGifEncoder(canvas: HTMLCanvasElement): AnimationEncoder {
   const { width, height } = canvas;
@@ -43,12 +43,18 @@ export function createGifEncoder(canvas: HTMLCanvasElement): AnimationEncoder {
       const colors = new Uint8ClampedArray(
         Uint32Array.from(changed, (at) => pixels[at] ?? 0).buffer,
       );
-      const palette =
-        changed.length === 0 ? [] : quantize(colors, MAX_COLORS, { format: 'rgb565' });
-      snapColorsToPalette(palette, dominantColors, SNAP_THRESHOLD);
+      const others =
+        changed.length === 0
+          ? []
+          : quantize(colors, MAX_COLORS - DOMINANT_COLOR_COUNT, { format: 'rgb565' });
+      const palette = [...dominantColors.map(toRgb), ...others];
       const found = changed.length === 0 ? [] : applyPalette(colors, palette, 'rgb565');
       const indices = new Uint8Array(pixels.length).fill(TRANSPARENT_INDEX);
-      changed.forEach((at, index) => (indices[at] = found[index] ?? TRANSPARENT_INDEX));
+      changed.forEach((at, index) => {
+        // `applyPalette` is approximate, which would leave a smudge behind whatever moves.
+        const exact = dominantColors.indexOf(pixels[at] ?? 0);
+        indices[at] = exact < 0 ? (found[index] ?? TRANSPARENT_INDEX) : exact;
+      });
       while (palette.length <= TRANSPARENT_INDEX) palette.push([0, 0, 0]);
       gif.writeFrame(indices, width, height, {
         palette,

@@ -15,13 +15,6 @@ declare module 'gifenc' {
     format?: ColorFormat,
   ): Uint8Array;
 
-  /** Replaces palette colors with `known` colors that are within `threshold`. */
-  export function snapColorsToPalette(
-    palette: Palette,
-    known: readonly (readonly number[])[],
-    threshold?: number,
-  ): void;
-
   interface Frame {
     readonly palette: Palette;
     /** Frame duration in ms. */
