@@ -95,7 +95,7 @@ export class MessagePainter {
         copy: appendSvgChild(make, root, 'path', 'pill-outline pill-copy').show(false),
         outline: appendSvgChild(make, root, 'path', 'pill-outline'),
         sign: appendSvgChild(make, root, 'path', 'pill-sign'),
-        arrow: appendSvgChild(make, root, 'path', 'pill-arrow').set('d', PILL_ARROW_PATH),
+        arrow: appendSvgChild(make, root, 'path', 'pill-arrow'),
         word: appendSvgChild(make, root, 'text', 'pill-word').set('y', 5),
         held: createHeldBadge(make, root),
       };
@@ -174,8 +174,9 @@ export class MessagePainter {
     pill.outline.set('d', outline);
     pill.sign.set('d', buildPillIconPath(mark.shape, mark.w, mark.h));
     pill.arrow
+      .set('d', mark.isHeartbeat ? buildHeartPath({ x: 0, y: 0 }, 12) : PILL_ARROW_PATH)
       .show(mark.text === '' && !hasPillSign(mark.shape))
-      .set('transform', `rotate(${n((mark.angle * 180) / Math.PI)})`);
+      .set('transform', `rotate(${mark.isHeartbeat ? 0 : n((mark.angle * 180) / Math.PI)})`);
     pill.held
       .show(mark.heldBack)
       .set(

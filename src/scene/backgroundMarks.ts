@@ -8,7 +8,7 @@ import type { PaperMark, PartitionTintMark, Point } from './types';
  * During a partition, each side gets a background color. The color extends this far beyond each
  * node.
  */
-const TINT_MARGIN_PX = 3;
+const TINT_MARGIN_PX = 1;
 
 /**
  * Returns the side of a network partition that holds a majority of the coordination service's

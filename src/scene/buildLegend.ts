@@ -59,7 +59,7 @@ function collectMessage(collector: LegendCollector, mark: MessageDrawingData): v
     return collector.add(mark.isHeartbeat ? 'heartbeat' : 'tick', mark.word);
   if (mark.heldBack) collector.add('held');
   if (mark.word === '') return;
-  collector.add(mark.shape, mark.word);
+  collector.add(mark.isHeartbeat ? 'heartbeat' : mark.shape, mark.word);
   collector.initials[mark.shape] ||= mark.text;
 }
 

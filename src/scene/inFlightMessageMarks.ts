@@ -307,7 +307,14 @@ class MessageMarkBuilder {
       form,
       shape: look.face.shape,
       color: look.face.color,
-      isHeartbeat: visible.isHeartbeat,
+      // A leader's heartbeat keeps its heart when it matters enough to be a pill.
+      isHeartbeat:
+        visible.isHeartbeat ||
+        (form === 'pill' &&
+          text === '' &&
+          look.face.shape === 'routine' &&
+          look.face.color === 'lead' &&
+          !this.run.algorithm.workload?.messages.includes(look.type)),
       text,
       x,
       y,

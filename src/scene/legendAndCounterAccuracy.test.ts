@@ -51,8 +51,8 @@ describe.each(['payments', 'register', 'orchestrator'])('with the %s workload', 
     for (let us = 0; us < 2_500_000; us += 11_000) {
       const scene = buildSceneAt(session, us);
       for (const symbol of ['tick', 'heartbeat'] as const) {
-        const marks = scene.messages.filter(
-          (one) => one.form === 'tick' && one.isHeartbeat === (symbol === 'heartbeat'),
+        const marks = scene.messages.filter((one) =>
+          symbol === 'heartbeat' ? one.isHeartbeat : one.form === 'tick' && !one.isHeartbeat,
         );
         const types = new Set(marks.map(({ sent }) => session.message(sent).type));
         if (types.size === 0) continue;

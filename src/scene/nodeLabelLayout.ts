@@ -59,7 +59,7 @@ function listParts(node: NodeDrawingData, label: NodeLabelMark, fontPx: number):
   add('badge', [label.badge]);
   if (plate) add('value', [`${plate.name} ${plate.text}`.trim(), plate.text], plate.spent);
   if (tally) add('tally', [formatVoteTally(tally, false), formatVoteTally(tally, true)]);
-  for (const { text, alarm } of label.chips) add('chip', [text], alarm);
+  for (const { text, short = '', alarm } of label.chips) add('chip', [text, short], alarm);
   if (belief)
     add(
       'belief',

@@ -36,7 +36,9 @@ export function buildNodeLabelChips(
       return [{ what: 'count', text, alarm: !!one.alarm }];
     }
     if (one.kind === 'backs')
-      return [{ what: 'backs', text: `voted for ${one.node}`, alarm: false }];
+      return [
+        { what: 'backs', text: `voted for ${one.node}`, short: `vote: ${one.node}`, alarm: false },
+      ];
     if (one.kind === 'token' && one.swallowed !== undefined)
       return [{ what: 'swallowed', text: `discarded ${one.swallowed}`, alarm: false }];
     if (one.kind === 'door' && one.refused !== undefined)

@@ -218,6 +218,8 @@ export type NodeRingMark =
 export interface LabelChipMark {
   readonly what: 'count' | 'swallowed' | 'refused' | 'backs';
   readonly text: string;
+  /** Replaces a text that does not fit. */
+  readonly short?: string;
   readonly alarm: boolean;
 }
 

@@ -148,7 +148,7 @@ export const batchRunTexts = {
   'complexity.add': 'Add a line',
   'complexity.add.hint': 'Choose an algorithm and case',
   'complexity.add.full': 'At most {{most}} lines',
-  'complexity.option': '{{name}}, {{case}}: {{text}}',
+  'complexity.option': '{{name}}, {{case}}: {{text}} (if {{when}})',
   'complexity.remove': 'Remove {{label}}',
   'complexity.counts': 'Values of n',
   'complexity.logarithmic': 'Logarithmic scale',

@@ -49,7 +49,7 @@ export const legendTexts = {
   'legend.announce': 'announcement',
   'legend.routine': 'periodic message',
   'legend.follows': 'follows this leader',
-  'legend.followsStale': 'follows a doubtful leader (stale, unconfirmed or unreachable)',
+  'legend.followsStale': 'still follows it (although it is down, cut off or not established)',
   'legend.acting': 'takes this step',
   'legend.heartbeat': 'heartbeat',
   'legend.tick': 'background messages',
@@ -69,5 +69,5 @@ export const legendTexts = {
   'legend.wiped': 'disk wiped',
   'legend.diskStuck': 'stalled disk',
   'legend.altered': 'modified link',
-  'legend.cells': 'log entries by term (solid: committed)',
+  'legend.cells': 'log by term, solid if known to be committed',
 } as const;

@@ -52,7 +52,7 @@ const STEPS_TO_C: readonly ScenarioHighlight[] = [
     type: 'AppendEntries',
     node: 'S2',
     afterMs: 40,
-    say: '(a) S1 is the leader of term 2. Its entry at index 2 reaches only S2.',
+    say: '(a) S1 is the leader of term 2. Its entry at index 2 reaches only S2: the other three messages will be lost.',
   },
   {
     when: 'applies',

@@ -63,6 +63,7 @@ export function MessageComplexityDialog(): ReactNode {
             label: t('complexity.option', {
               name: line.name,
               text: line.formula.text,
+              when: line.formula.when,
               case: t(`batch.formulas.${line.formula.case}`).toLowerCase(),
             }),
             isDisabled: isFull || lines.includes(line),

@@ -192,7 +192,9 @@ function IdleStatus(): ReactNode {
   return (
     <p className="present-cue" aria-hidden="true">
       <b dir="auto">{session.scenario.name}</b>
-      {!playing && !isAtRunEnd(session) && <span>{t('present.paused')}</span>}
+      {!playing && !isAtRunEnd(session) && !session.scenario.point?.steps && (
+        <span>{t('present.paused')}</span>
+      )}
     </p>
   );
 }
