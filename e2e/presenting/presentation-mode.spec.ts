@@ -192,14 +192,12 @@ test('an exercise shows its question, a round per press, and then its answer', a
   for (const [at, count] of [3, 8, 9, 15].entries()) {
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText(`Round ${at + 1}:`);
-    await expect(board).toContainText(new RegExp(`^${count} election messages so far`));
+    await expect(board).toContainText(new RegExp(`^${count} messages counted so far`));
     expect(await caption.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(3);
   }
   for (const press of ['the last', 'past the end']) {
     await page.keyboard.press('PageDown');
-    await expect(board, press).toContainText(
-      /^Winner: 615 election messages.*6 ELECTION3 OK6 COORDINATOR$/,
-    );
+    await expect(board, press).toContainText(/^Winner: 615 messages.*6 ELECTION3 OK6 COORDINATOR$/);
   }
   await page.keyboard.press('PageUp');
   await expect(caption).toContainText('Round 4:');

@@ -101,6 +101,9 @@ function usePresentationMode(): void {
     savePresentationOnPageHide(app);
     // The lecturer has usually looked at the answer before.
     if (isPlainExercise(app) && isAnswerReached(app.session)) app.controls.toStart();
+    // Nodes take on a figure's logs and terms only when they start up.
+    if (app.session.scenario.point?.steps && app.session.playhead.event === 0)
+      app.controls.seekUs(0);
     const onExitFullscreen = (): void => pageStore.setState({ present: false });
     const cleanups = [
       scaleTextToScreen(),
