@@ -319,7 +319,7 @@ export function buildStageScene(
   const messageDetail = hasEdges(topology) && plan.detail === 'dots' ? 'compact' : plan.detail;
   const { marks, counts } = buildInFlightMessageMarks(
     run,
-    view,
+    logs ? { ...view, width: logs.left } : view,
     messageDetail,
     paths,
     places,
