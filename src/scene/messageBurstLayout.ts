@@ -4,7 +4,7 @@
  * together, as a "burst". Only what was known at send time is used, so a label can shrink in flight
  * but never grows.
  */
-import type { Micros } from '../engine/protocol';
+import type { Micros, SentMessageRecord } from '../engine/protocol';
 import { wasNotableWhenSent } from '../narration/notableEvents';
 import { hasRounds } from '../narration/rounds';
 import type { InFlightMessage, RunView } from '../session/types';
@@ -80,27 +80,30 @@ function countSendsAtPlayhead(run: RunView): number {
  * Returns the latest series of non-routine messages whose flights overlap in time, in send order.
  */
 function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[] {
-  const members: MessageToLayOut[] = [];
+  const { trace, playhead } = run;
+  const isDrawn = (one: SentMessageRecord): boolean =>
+    one.from !== one.to && (all || wasNotableWhenSent(run, one));
   const end = countSendsAtPlayhead(run);
-  let earliest = run.playhead.us;
+  let [start, earliest] = [end, playhead.us];
   const longest = run.delayUs.max;
   const first = Math.max(0, (Math.floor(end / SEND_BLOCK_SIZE) - 1) * SEND_BLOCK_SIZE);
   for (let sent = end - 1; sent >= first; sent--) {
-    const one = run.trace.sent(sent);
+    const one = trace.sent(sent);
     if (one.sentUs + longest < earliest) break;
-    if (one.dueUs < earliest || one.from === one.to) continue;
     // Each round is laid out on its own, or one crowded round would cost all later ones their names.
-    if (one.dueUs === earliest && earliest < run.playhead.us && hasRounds(run)) continue;
-    if (!all && !wasNotableWhenSent(run, one)) continue;
-    earliest = Math.min(earliest, one.sentUs);
-    members.push({
-      ...one,
-      sent,
-      cause: run.trace.messageOf(one.sentBy),
-      look: getSentMessageAppearance(run, sent),
-    });
+    const isPastRound = one.dueUs === earliest && earliest < playhead.us && hasRounds(run);
+    if (one.dueUs >= earliest && !isPastRound && isDrawn(one))
+      [start, earliest] = [sent, one.sentUs];
   }
-  return members.reverse();
+  // Messages that have arrived in between stay, because they decided the routes of the others.
+  return Array.from({ length: end - start }, (_, at) => trace.sent(start + at))
+    .filter(isDrawn)
+    .map((one) => ({
+      ...one,
+      sent: one.index,
+      cause: trace.messageOf(one.sentBy),
+      look: getSentMessageAppearance(run, one.index),
+    }));
 }
 
 /** A message that has no route yet, with its possible routes, best first. */

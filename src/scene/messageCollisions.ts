@@ -79,12 +79,20 @@ function findOverlapInterval(
 
 /** True if two message labels would overlap on screen at any time while both are in flight. */
 export function doMessagePillsOverlap(a: RoutedMessage, b: RoutedMessage): boolean {
+  if (doRoutesOverlap(a, b, Infinity)) return true;
+  // A message that moves aside is still on its old route for a while.
+  return (
+    b.before !== b.route && doRoutesOverlap(a, { ...b, route: b.before }, b.sinceUs + b.overUs)
+  );
+}
+
+function doRoutesOverlap(a: RoutedMessage, b: RoutedMessage, untilUs: Micros): boolean {
   // A moving message stops behind held messages on its own path, so it cannot collide with them.
   const isEitherHeld =
     a.member.dueUs === HELD_MESSAGE_DUE_US || b.member.dueUs === HELD_MESSAGE_DUE_US;
   if (isEitherHeld && a.member.from === b.member.from && a.member.to === b.member.to) return false;
   const from = Math.max(a.member.sentUs, b.member.sentUs);
-  const to = Math.min(a.member.dueUs, b.member.dueUs);
+  const to = Math.min(a.member.dueUs, b.member.dueUs, untilUs);
   if (from > to) return false;
   const [a0, a1, b0, b1] = [
     getCenterAt(a, from),
