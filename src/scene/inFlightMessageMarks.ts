@@ -19,6 +19,7 @@ import type { MessageAppearance } from './messageAppearance';
 import {
   getMessageTickSize,
   getMessageDotSize,
+  getPillDetailLevel,
   measureMessagePill,
   formatMessagePillText,
 } from './messagePillSizes';
@@ -206,7 +207,7 @@ class MessageMarkBuilder {
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
     if (detail !== 'dots' && planned !== undefined) {
-      const text = formatMessagePillText(look, planned.detail, this.view);
+      const text = formatMessagePillText(look, getPillDetailLevel(planned.route), this.view);
       return { form: 'pill', route: interpolateMessageRoute(planned, this.us), text, along: null };
     }
     const lone =
@@ -265,12 +266,6 @@ class MessageMarkBuilder {
     return this.view.plainLabels === true ? face.word : type;
   }
 
-  private hasFullLabel({ flight: { sent } }: VisibleMessage, form: MessageDisplayForm): boolean {
-    const { queues, burst } = this;
-    const { detail } = queues.places.has(sent) ? queues : (burst.runs.get(sent) ?? burst);
-    return form === 'pill' && detail === 'words';
-  }
-
   buildMark(visible: VisibleMessage): MessageDrawingData {
     const { flight, look } = visible;
     const isBare = !visible.story || this.burst.detail === 'dots';
@@ -298,6 +293,7 @@ class MessageMarkBuilder {
       along === null
         ? getDistanceAlongRoute(route, progress.share, isCut)
         : along + fullRoute.last - planned.route.last;
+    const hasFullLabel = form === 'pill' && getPillDetailLevel(route) === 'words';
     const { x, y } = getMessageCenter(route, offset);
     return {
       name: flight.name,
@@ -328,7 +324,7 @@ class MessageMarkBuilder {
           ? getPointOnPath(path, path.partitionLineAt)
           : path.end,
       copy: flight.name.endsWith('b'),
-      word: this.hasFullLabel(visible, form) || text === look.type ? '' : this.getLegendWord(look),
+      word: hasFullLabel || text === look.type ? '' : this.getLegendWord(look),
       held: progress.held,
       heldBack: flight.held && flight.arrivesUs <= this.us,
       picked: visible.picked,

@@ -8,17 +8,13 @@ import type { Micros, SentMessageRecord } from '../engine/protocol';
 import { wasNotableWhenSent } from '../narration/notableEvents';
 import { hasRounds } from '../narration/rounds';
 import type { InFlightMessage, RunView } from '../session/types';
-import type {
-  RoutedMessage,
-  MessageToLayOut,
-  MessageRouteAssignment,
-  MessagePillDetailLevel,
-} from './messageCollisions';
+import type { RoutedMessage, MessageToLayOut, MessageRouteAssignment } from './messageCollisions';
 import { HELD_MESSAGE_DUE_US, doMessagePillsOverlap } from './messageCollisions';
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions } from './messagePillSizes';
-import { getPillDetailLevel, measureMessagePill, formatMessagePillText } from './messagePillSizes';
+import type { PillDetailLevel } from './messagePillSizes';
+import { measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import { getPillSpacing } from './messageQueueLayout';
 import type { MessageQueueLayout } from './messageQueueLayout';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
@@ -66,7 +62,7 @@ function heldObstacles(
       sentBy: 0,
       look: PLACEHOLDER_APPEARANCE,
     };
-    return [{ member, detail: 'compact', route, before: route, sinceUs: 0, overUs: 1 }];
+    return [{ member, route, before: route, sinceUs: 0, overUs: 1 }];
   });
 }
 
@@ -121,7 +117,7 @@ class RouteSolver {
 
   constructor(
     /** The labels to try for each message, best first. */
-    private readonly details: readonly MessagePillDetailLevel[],
+    private readonly details: readonly PillDetailLevel[],
     private readonly routes: MessageRouteFinder,
     private readonly naming: MessageLabelOptions,
     private readonly waiting: readonly RoutedMessage[],
@@ -246,8 +242,7 @@ class RouteSolver {
     for (const route of next.choices) {
       if (this.tries++ > MAX_ROUTE_ATTEMPTS) return null;
       const { member } = next;
-      const detail = getPillDetailLevel(route);
-      const routed = { member, detail, route, before: route, sinceUs: member.sentUs, overUs: 1 };
+      const routed = { member, route, before: route, sinceUs: member.sentUs, overUs: 1 };
       if (flying.some((other) => doMessagePillsOverlap(routed, other))) continue;
       if (found.some((other) => doMessagePillsOverlap(routed, other))) continue;
       const rest = this.solve(open, [...found, routed], flying);
@@ -286,7 +281,7 @@ class BurstPlanner {
   private isFull = false;
 
   constructor(
-    maxDetail: MessagePillDetailLevel,
+    maxDetail: PillDetailLevel,
     private readonly words: RouteSolver,
     private readonly compact: RouteSolver,
   ) {
@@ -359,7 +354,7 @@ export function layoutInFlightMessages(
   let plan = same ? last?.plan : undefined;
   // The cached layout is reusable only if its messages are a prefix of the messages to lay out now.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
-    const layout = (...details: MessagePillDetailLevel[]): RouteSolver =>
+    const layout = (...details: PillDetailLevel[]): RouteSolver =>
       new RouteSolver(details, routes, view, waiting);
     plan = new BurstPlanner(maxDetail, layout('words', 'compact'), layout('compact'));
     cache.burst = { key, routes, run, plan };

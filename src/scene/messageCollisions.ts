@@ -6,7 +6,7 @@ import type { NodeId, Micros } from '../engine/protocol';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageRoute } from './messageRoutes';
 import { getMessageCenter } from './messageRoutes';
-import type { LabelDetailLevel, Point } from './types';
+import type { Point } from './types';
 
 /**
  * Two message labels may overlap horizontally by this many px, so their outlines can touch but
@@ -19,8 +19,6 @@ const ALLOWED_OVERLAP_Y = 4;
  * it.
  */
 export const HELD_MESSAGE_DUE_US = Number.MAX_SAFE_INTEGER;
-
-export type MessagePillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
 
 /** A message to lay out, described only by what was known when it was sent. */
 export interface MessageToLayOut {
@@ -41,8 +39,6 @@ export interface MessageToLayOut {
  * `route`, starting at `sinceUs` and taking `overUs`.
  */
 export interface MessageRouteAssignment {
-  /** Whether the message shows its full label or only its value. */
-  readonly detail: MessagePillDetailLevel;
   readonly route: MessageRoute;
   readonly before: MessageRoute;
   readonly sinceUs: Micros;

@@ -14,7 +14,7 @@ export const MESSAGE_PILL_FONT_PX = 14;
 /** Text shown in a message's label is truncated to this many characters. IDs are shown in full. */
 const MAX_PAYLOAD_CHARS = 4;
 
-type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
+export type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
 
 const PILL_HEIGHT: { readonly [D in PillDetailLevel]: number } = { words: 26, compact: 22 };
 
