@@ -35,10 +35,10 @@ export function buildNodeLabelChips(
       const text = `${translate(one.word)} ${one.value ?? ''}`.trim();
       return [{ what: 'count', text, alarm: !!one.alarm }];
     }
-    if (one.kind === 'backs')
-      return [
-        { what: 'backs', text: `voted for ${one.node}`, short: `vote: ${one.node}`, alarm: false },
-      ];
+    if (one.kind === 'backs') {
+      const text = `${one.label ? translate(one.label) : 'voted for'} ${one.node}`;
+      return [{ what: 'backs', text, short: `vote: ${one.node}`, alarm: false }];
+    }
     if (one.kind === 'token' && one.swallowed !== undefined)
       return [{ what: 'swallowed', text: `discarded ${one.swallowed}`, alarm: false }];
     if (one.kind === 'door' && one.refused !== undefined)
