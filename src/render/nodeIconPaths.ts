@@ -7,7 +7,7 @@ import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 
-/** Returns the attributes of a node's `rect`. Those that serve others are squares, and the rest circles. */
+/** Returns the attributes of a node's `rect`. Stores, banks and gateways are squares. */
 export function getNodeShape(
   kind: NodeKindGlyph,
   radius: number,
@@ -23,7 +23,7 @@ export function getNodeShape(
   };
 }
 
-/** The corners of a crown, in radii of the node that wears it. */
+/** The corners of a crown, in node radii. */
 const CROWN = [
   [-0.48, -1.02],
   [-0.6, -1.58],

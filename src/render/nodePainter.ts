@@ -12,7 +12,7 @@ import { TimerRingPainter } from './timerRingPainter';
 import { VoteRingPainter } from './voteRingPainter';
 
 const n = roundToTenth;
-/** A stale leader's crown has slipped by this many degrees. */
+/** The rotation of a stale leader's crown, in degrees. */
 const CROWN_TILT = -22;
 
 const BADGE_CORNERS = [

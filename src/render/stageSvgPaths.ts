@@ -77,7 +77,7 @@ export function buildMessageDropPath(kind: MessageDropKind): string {
   return kind === 'blocked' ? 'M0 -9V9M5 -9V9' : 'M-5.5 -5.5L5.5 5.5M5.5 -5.5L-5.5 5.5';
 }
 
-/** Builds the gap that a network partition tears into the disc: its fill and its ragged edges. */
+/** Builds the gap that a network partition opens in the disc: its fill and its ragged edges. */
 export function buildPartitionGapPaths(
   tear: PartitionGapMark,
   disc: ClusterCircleMark,

@@ -35,7 +35,7 @@ it('joins followers to their leader, with a dashed line to a stale one', async (
   expect(legend.filter((key) => !unlabeled.includes(key))).toEqual(['leader', 'claims']);
 });
 
-it('tears the disc under a workload too', async () => {
+it('draws the partition gap under a workload too', async () => {
   const { tear, grounds } = await draw({ ...SPLIT, workload: { kind: 'register' } }, 200);
   expect(tear?.lines).toHaveLength(1);
   expect(new Set(grounds.map(({ group }) => group)).size).toBe(2);

@@ -17,7 +17,7 @@ import type { NetworkLinkMark, Point, StageViewOptions } from './types';
 
 /** Maximum number of cut links that are drawn in a cluster of more than 9 nodes. */
 const MAX_CUT_LINKS = 80;
-/** More cut links than this are a tangle, and the colors of the sides show the partition alone. */
+/** With more cut links than this, only the colors of the sides show the partition. */
 const MAX_CUTS_BETWEEN_SIDES = 8;
 
 /** Inputs other than node positions and cuts that affect how links are drawn. */

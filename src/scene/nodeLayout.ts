@@ -123,7 +123,7 @@ export interface NodeLayout {
   readonly tear: PartitionGapMark | null;
   /**
    * True if background colors show the sides of a network partition, because not all of their nodes
-   * are on a torn disc.
+   * are separated by the gap in the disc.
    */
   readonly tinted: boolean;
   /** Absent in a full mesh. */

@@ -85,7 +85,7 @@ export function buildJaggedLine(
   const points: Point[] = [];
   for (let i = 0; i <= steps; i++) {
     const share = i / steps;
-    // Slow waves with small teeth, as in torn paper.
+    // A slow wave plus a small zigzag.
     const px = share * length;
     const swing =
       depth * (0.5 * Math.sin(px / 23) + 0.3 * Math.sin(px / 9) + 0.2 * Math.sin(i * i));
