@@ -154,3 +154,11 @@ export async function findEquivalentLibraryEntry(
   }
   return null;
 }
+
+export function hasLibraryDescription({ name }: Scenario, algorithm: Algorithm): boolean {
+  return getAlgorithmLibraryEntries(algorithm).some((entry) => {
+    if (entry.title === name) return true;
+    const loaded = entry.load();
+    return name !== undefined && loaded.ok && loaded.value.scenario.name === name;
+  });
+}

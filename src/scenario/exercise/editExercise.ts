@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
-import { getAlgorithmLibraryEntries } from '../scenarioLibrary';
+import { hasLibraryDescription } from '../scenarioLibrary';
 import type { Command, ExerciseDefinition, NetworkConfig, Problem, Scenario } from '../types';
 import { validateScenario } from '../validateScenario';
 import { findExerciseDefinition, getNamedVariant, listStartersByParam } from './definitions';
@@ -107,15 +107,6 @@ function joinParts(
   return { document, commandPaths: commands.map(({ at }) => `commands.${at}`) };
 }
 
-/** A library scenario's title and description would be wrong for the edited exercise. */
-function hasLibraryDescription({ name }: Scenario, algorithm: Algorithm): boolean {
-  return getAlgorithmLibraryEntries(algorithm).some((entry) => {
-    if (entry.title === name) return true;
-    const loaded = entry.load();
-    return name !== undefined && loaded.ok && loaded.value.scenario.name === name;
-  });
-}
-
 /** Returns null if the form cannot show the exercise, for example because of its node IDs. */
 export function openExerciseForEditing(
   scenario: Scenario,
@@ -135,6 +126,7 @@ export function openExerciseForEditing(
     if (shown.has(path)) original.set(path, shown.get(path));
     else original.delete(path);
   }
+  // A library scenario's title and description would be wrong for the edited exercise.
   if (hasLibraryDescription(scenario, algorithm)) original.delete('description');
   const hiddenParts = [...original.keys()].filter(
     (path) => !shown.has(path) && path !== 'seed' && path !== 'view',

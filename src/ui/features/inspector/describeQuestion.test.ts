@@ -4,7 +4,7 @@ import { algorithm } from '../../../algorithms/bully/index';
 import type { Scenario } from '../../../scenario/types';
 import { describeQuestion } from './describeQuestion';
 
-it('states the givens of an exercise that has no description', () => {
+it('states the givens of an exercise that has twists or no description', () => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'bully',
@@ -19,5 +19,7 @@ it('states the givens of an exercise that has no description', () => {
   expect(describeQuestion(scenario, algorithm)).toMatch(
     /node n4, has crashed\. Node n2 notices the crash and starts an election\..*n4 restarts/,
   );
-  expect(describeQuestion({ ...scenario, about: 'Who wins?\nMore' }, algorithm)).toBe('Who wins?');
+  const described = { ...scenario, about: 'Who wins?\nMore' };
+  expect(describeQuestion({ ...described, commands: [] }, algorithm)).toBe('Who wins?');
+  expect(describeQuestion(described, algorithm)).toMatch(/^Who wins\? Nodes .*n4 restarts/);
 });

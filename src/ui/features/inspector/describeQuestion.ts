@@ -1,17 +1,28 @@
 /** The question that the Overview shows before an exercise's answer. */
 import type { Algorithm } from '../../../engine/protocol';
 import { getAlgorithmName } from '../../../scenario/exercise/definitions';
+import { readTwists } from '../../../scenario/exercise/twists';
+import { hasLibraryDescription } from '../../../scenario/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { describeExercise } from '../../../session/describeExercise';
 
 const MAX_EVENTS = 10_000;
 
-/** Returns the first paragraph of the scenario's description, or else the exercise's givens. */
+/**
+ * Returns the first paragraph of the scenario's description, or else the exercise's givens. A user's
+ * description may be older than the twists, so an exercise with twists gets both.
+ */
 export function describeQuestion(scenario: Scenario, algorithm: Algorithm): string {
-  if (scenario.about !== undefined) return scenario.about.split('\n', 1)[0] ?? '';
+  const about = scenario.about?.split('\n', 1)[0];
+  if (
+    about !== undefined &&
+    (readTwists(scenario, algorithm).length === 0 || hasLibraryDescription(scenario, algorithm))
+  )
+    return about;
   // A command is described by its outcome, and the page's run must not be computed ahead.
   const run = createSession(scenario, algorithm, undefined, () => []);
   run.computeTo(Math.max(0, ...run.commands.map(({ us }) => us)), MAX_EVENTS);
-  return describeExercise(run, getAlgorithmName(algorithm), { hasFigure: true }).join(' ');
+  const givens = describeExercise(run, getAlgorithmName(algorithm), { hasFigure: true });
+  return [about, ...givens].filter(Boolean).join(' ');
 }
