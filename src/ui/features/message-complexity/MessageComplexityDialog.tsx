@@ -63,7 +63,12 @@ export function MessageComplexityDialog(): ReactNode {
             label: t('complexity.option', {
               name: line.name,
               text: line.formula.text,
-              when: line.formula.when,
+              when: [
+                line.formula.when,
+                line.formula.types && t('complexity.types', { types: line.formula.types }),
+              ]
+                .filter(Boolean)
+                .join('; '),
               case: t(`batch.formulas.${line.formula.case}`).toLowerCase(),
             }),
             isDisabled: isFull || lines.includes(line),
