@@ -50,7 +50,7 @@ export class LogGridPainter {
 
   private paintGrid({ logs, nodes }: StageScene): void {
     if (logs === null) return;
-    const { left, x, cellWidth: w, cellHeight: h, indexes } = logs;
+    const { left, x, cellWidth: w, cellHeight: h, indexes, votesAt } = logs;
     let { y } = logs;
     this.addText('index', left, y - 6);
     indexes.forEach((index, at) =>
@@ -73,10 +73,15 @@ export class LogGridPainter {
         if (cell.kind === 'snapshot')
           this.cells.add(box, box.w > 70 ? 'snapshot' : 'S', null, true);
       }
-      y += h + 4;
+      y += logs.rowHeight;
     }
     logs.votes.forEach((line, at) =>
-      this.addText(line, left, y + (at + 1) * LABEL_LINE_HEIGHT, VOTE_LINE_CLASSES[at]),
+      this.addText(
+        line,
+        votesAt.x,
+        votesAt.y + (at + 1) * LABEL_LINE_HEIGHT,
+        VOTE_LINE_CLASSES[at],
+      ),
     );
   }
 }

@@ -10,8 +10,7 @@ import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/getOwnProperty';
 import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
 import { buildGroupTints, buildPaperMark } from './backgroundMarks';
-import type { LogGridSize } from './logGridMarks';
-import { buildLogGridMark, measureLogGrid } from './logGridMarks';
+import { buildLogGridMark, layOutLogGrid } from './logGridMarks';
 import { getNodeIdFontPx } from './nodeSizes';
 import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './inFlightMessageMarks';
@@ -37,6 +36,7 @@ import { hasEdges, interpolateNodePositions } from './nodeLayout';
 import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
 import { previewPartitionStroke } from './partitionToolGeometry';
 import type {
+  LogGridLayout,
   NetworkLinkMark,
   NodeDrawingData,
   Point,
@@ -58,7 +58,7 @@ interface CachedLayout {
   readonly key: string;
   readonly cast: NodeLayoutTopology;
   readonly plan: NodeLayout;
-  readonly logs: LogGridSize | null;
+  readonly logs: LogGridLayout | null;
   readonly labels: Map<string, ReadonlyMap<NodeId, NodeLabelPlacement>>;
 }
 
@@ -110,14 +110,13 @@ function getCachedLayout(
   cache: StageSceneCache,
 ): CachedLayout {
   const topology = getClusterTopology(run);
-  const logs = measureLogGrid(run, view);
-  const reserved = logs?.width ?? 0;
-  const key = `${getLayoutKey(topology, view)};${reserved} ${logs?.columns}`;
+  const logs = layOutLogGrid(run, view);
+  const key = `${getLayoutKey(topology, view)};${logs?.cellWidth} ${logs?.columns}`;
   if (cache.layout?.key === key && cache.layout.cast.graph === topology.graph) return cache.layout;
   const plan = (view.chooseLayout ?? chooseNodeLayout)(topology, {
     ...view,
-    width: view.width - reserved,
-    reserved,
+    ...logs?.cluster,
+    fullSize: view,
   });
   cache.layout = { key, cast: topology, plan, logs, labels: new Map() };
   return cache.layout;
@@ -162,7 +161,8 @@ function getLabelPlacements(
     if (layout.labels.size > 64) layout.labels.clear();
     const { w, h } = getLabelAreaForZoomStep(view, step ?? 0);
     const plan = step === null ? layout.plan : getLabelLayoutForZoomStep(layout.plan, view, step);
-    places = placeNodeLabels(plan, named, w - (layout.logs?.width ?? 0), h, small);
+    const { width, height } = layout.logs?.cluster ?? view;
+    places = placeNodeLabels(plan, named, w + width - view.width, h + height - view.height, small);
     layout.labels.set(key, places);
   }
   return places;
@@ -306,7 +306,7 @@ export function buildStageScene(
   const nodes = run.world.ids.map((id) => run.world.node(id));
   // Elsewhere, such lines would look like edges or connections, or would pass through other nodes.
   const hasFollowerLines = !hasEdges(topology) && plan.table.radius > 0;
-  const logs = layout.logs && !view.zoom ? buildLogGridMark(run, layout.logs, view) : null;
+  const logs = layout.logs && !view.zoom ? buildLogGridMark(run, layout.logs) : null;
   const at = createNodeDrawingContext(run, nodes, { hasFollowerLines, hasLogGrid: logs !== null });
   const decorationsByNode = nodes.map((node) => getNodeDecorations(at, node));
   const hasValues = decorationsByNode.some((all) =>
@@ -319,7 +319,7 @@ export function buildStageScene(
   const messageDetail = hasEdges(topology) && plan.detail === 'dots' ? 'compact' : plan.detail;
   const { marks, counts } = buildInFlightMessageMarks(
     run,
-    logs ? { ...view, width: logs.left } : view,
+    logs ? { ...view, ...logs.cluster } : view,
     messageDetail,
     paths,
     places,

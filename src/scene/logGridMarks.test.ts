@@ -33,11 +33,20 @@ it('shows every log, also of a crashed server, and the votes once they are cast'
   }
 });
 
-it('is left out without entries, and gives way to the labels on a phone', async () => {
+it('lies below the cluster on a phone', async () => {
+  const run = await createTestSession(SCENARIO);
+  run.seekUs(2500);
+  const { logs, nodes } = buildStageScene(run, createTestViewOptions({ width: 390, height: 430 }));
+  expect(logs!.rows).toHaveLength(5);
+  expect(logs!.y + 5 * logs!.rowHeight).toBeLessThanOrEqual(430);
+  for (const { label } of nodes) expect(label!.box.y + label!.box.h).toBeLessThan(logs!.y - 14);
+});
+
+it('is left out without entries, and gives way to the labels in a small view', async () => {
   expect(buildStageScene(await createTestSession(), createTestViewOptions()).logs).toBeNull();
   const run = await createTestSession(SCENARIO);
   run.seekUs(500);
-  const { logs, nodes } = buildStageScene(run, createTestViewOptions({ width: 390, height: 390 }));
+  const { logs, nodes } = buildStageScene(run, createTestViewOptions({ width: 390, height: 300 }));
   expect(logs).toBeNull();
   expect(nodes[2]?.label?.cells?.terms).toEqual([1, 2, 2]);
 });

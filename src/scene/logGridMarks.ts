@@ -1,40 +1,99 @@
-/** Builds the grid of the servers' logs, which is drawn beside the cluster in a run about logs. */
+/** Builds the grid of the servers' logs, which a run about logs has beside or below the cluster. */
 import type { NodeId } from '../engine/protocol';
 import { listLogCells, readLogGrid } from '../session/logGrid';
 import type { RunView } from '../session/types';
 import { estimateTextWidth } from './fontMetrics';
 import { LABEL_LINE_HEIGHT, MAX_NODES_FOR_FULL_LABELS } from './labelSizes';
 import { getSentMessageAppearance } from './messageAppearance';
-import type { LogGridMark, StageViewOptions } from './types';
+import type { LogGridLayout, LogGridMark, StageViewOptions } from './types';
 
 /** Figure 7 of the Raft paper has 12 columns. A longer log shows its last entries. */
 const MAX_COLUMNS = 12;
 const MIN_COLUMNS = 4;
 const [MIN_CELL_SIZE, MAX_CELL_SIZE] = [19, 32];
 /** Space for the lines about the votes. */
-const MIN_WIDTH = 190;
-const MIN_CLUSTER_WIDTH = 330;
+const [VOTES_WIDTH, VOTES_HEIGHT] = [190, 3 * LABEL_LINE_HEIGHT];
+const [MIN_CLUSTER_WIDTH, MIN_CLUSTER_HEIGHT] = [330, 200];
+const ROW_GAP = 4;
 const MARGIN = 12;
 /** Replies to a candidate are looked for among this many messages after its requests. */
 const MAX_SENDS_SEARCHED = 200;
 
-export interface LogGridSize {
-  /** The width that the cluster gives up. */
-  readonly width: number;
-  readonly nameWidth: number;
+type ViewSize = Pick<StageViewOptions, 'width' | 'height'>;
+
+interface GridShape {
+  readonly rows: number;
   readonly columns: number;
-  readonly cellWidth: number;
-  readonly cellHeight: number;
+  readonly nameWidth: number;
+  /** A cell's width divided by its height. */
+  readonly ratio: number;
+}
+
+function placeBeside(shape: GridShape, { width, height }: ViewSize): LogGridLayout | null {
+  const { rows, columns, nameWidth, ratio } = shape;
+  const free = Math.min(width * 0.46, width - MIN_CLUSTER_WIDTH) - MARGIN;
+  const cellHeight = Math.min(
+    MAX_CELL_SIZE,
+    (free - nameWidth) / columns / ratio,
+    (height - 2 * LABEL_LINE_HEIGHT - VOTES_HEIGHT) / rows - ROW_GAP,
+  );
+  if (cellHeight < MIN_CELL_SIZE || free < VOTES_WIDTH) return null;
+  const [cellWidth, rowHeight] = [cellHeight * ratio, cellHeight + ROW_GAP];
+  const left = width - Math.max(VOTES_WIDTH, nameWidth + columns * cellWidth) - MARGIN;
+  const y = (height - rows * rowHeight + LABEL_LINE_HEIGHT - VOTES_HEIGHT) / 2;
+  return {
+    left,
+    x: left + nameWidth,
+    y,
+    columns,
+    cellWidth,
+    cellHeight,
+    rowHeight,
+    votesAt: { x: left, y: y + rows * rowHeight },
+    cluster: { width: left, height },
+  };
+}
+
+/** The votes go to the right of a short log. */
+function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayout | null {
+  const { rows, columns, nameWidth, ratio } = shape;
+  const [cellHeight, rowHeight] = [MIN_CELL_SIZE, MIN_CELL_SIZE + 1];
+  const cellWidth = (MIN_CELL_SIZE + 2) * ratio;
+  const gridWidth = nameWidth + columns * cellWidth;
+  const totalWidth = gridWidth + MARGIN + VOTES_WIDTH;
+  const areVotesBeside = totalWidth <= width;
+  const left = (width - (areVotesBeside ? totalWidth : Math.max(gridWidth, VOTES_WIDTH))) / 2;
+  const gridHeight = rows * rowHeight;
+  const y =
+    height -
+    ROW_GAP -
+    (areVotesBeside ? Math.max(gridHeight, VOTES_HEIGHT) : gridHeight + VOTES_HEIGHT);
+  const cluster = { width, height: y - LABEL_LINE_HEIGHT };
+  if (left < 0 || cluster.height < MIN_CLUSTER_HEIGHT) return null;
+  const votesAt = areVotesBeside
+    ? { x: left + gridWidth + MARGIN, y }
+    : { x: left, y: y + gridHeight };
+  return {
+    left,
+    x: left + nameWidth,
+    y,
+    columns,
+    cellWidth,
+    cellHeight,
+    rowHeight,
+    votesAt,
+    cluster,
+  };
 }
 
 /**
  * Returns null unless the run starts with logs or has client requests, and the grid fits. The result
  * does not depend on the playhead, so the cluster stays in place.
  */
-export function measureLogGrid(
+export function layOutLogGrid(
   { algorithm, scenario, commands, world }: RunView,
-  { width, height }: Pick<StageViewOptions, 'width' | 'height'>,
-): LogGridSize | null {
+  view: ViewSize,
+): LogGridLayout | null {
   const { logs, layout } = algorithm.presentation;
   const { ids } = world;
   if (!logs || layout !== 'circle' || algorithm.workload || ids.length > MAX_NODES_FOR_FULL_LABELS)
@@ -47,21 +106,8 @@ export function measureLogGrid(
   const nameWidth = Math.max(...ids.map((id) => estimateTextWidth(id, 14, true))) + 28;
   // A zxid is wider than a term.
   const ratio = logs.unit === 'epoch' ? 1.5 : 1;
-  const free = Math.min(width * 0.46, width - MIN_CLUSTER_WIDTH) - MARGIN;
-  const cellHeight = Math.min(
-    MAX_CELL_SIZE,
-    (free - nameWidth) / columns / ratio,
-    (height - 5 * LABEL_LINE_HEIGHT) / ids.length - 4,
-  );
-  if (cellHeight < MIN_CELL_SIZE || free < MIN_WIDTH) return null;
-  const cellWidth = cellHeight * ratio;
-  return {
-    width: Math.max(MIN_WIDTH, nameWidth + columns * cellWidth) + MARGIN,
-    nameWidth,
-    columns,
-    cellWidth,
-    cellHeight,
-  };
+  const shape = { rows: ids.length, columns, nameWidth, ratio };
+  return placeBeside(shape, view) ?? placeBelow(shape, view);
 }
 
 /** Says who has granted and who has refused a vote in the latest election. */
@@ -89,22 +135,13 @@ function describeVotes(run: RunView): readonly string[] {
   ];
 }
 
-export function buildLogGridMark(
-  run: RunView,
-  size: LogGridSize,
-  view: StageViewOptions,
-): LogGridMark | null {
+export function buildLogGridMark(run: RunView, layout: LogGridLayout): LogGridMark | null {
   const grid = readLogGrid(run);
   if (grid === null) return null;
-  const { columns, cellWidth, cellHeight } = size;
+  const { columns } = layout;
   const first = Math.max(1, grid.lastIndex - columns + 1);
-  const left = view.width - size.width;
   return {
-    left,
-    x: left + size.nameWidth,
-    y: (view.height - grid.rows.length * (cellHeight + 4) - 2 * LABEL_LINE_HEIGHT) / 2,
-    cellWidth,
-    cellHeight,
+    ...layout,
     indexes: Array.from({ length: columns }, (_, at) => first + at),
     rows: grid.rows.map((row) => ({
       node: row.node,

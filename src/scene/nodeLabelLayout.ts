@@ -13,7 +13,7 @@ const PART_GAP = 8;
 const STAGE_MARGIN = 1;
 
 /** The parts of a label, most important first. A warning comes directly after the name. */
-const PRIORITIES = ['name', 'value', 'tally', 'badge', 'chip', 'cells', 'title', 'belief'] as const;
+const PRIORITIES = ['name', 'value', 'tally', 'badge', 'cells', 'chip', 'title', 'belief'] as const;
 /** Two leaders are told apart by their terms and titles. */
 const LEADER_PRIORITIES = ['name', 'value', 'badge', 'chip', 'cells', 'title', 'tally'];
 

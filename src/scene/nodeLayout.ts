@@ -139,8 +139,8 @@ export type StageLayoutOptions = Pick<
   StageViewOptions,
   'width' | 'height' | 'positions' | 'present'
 > & {
-  /** The width to the right of `width`, which only nodes that are placed manually can use. */
-  readonly reserved?: number;
+  /** The size including the log grid. Manual positions are fractions of it. */
+  readonly fullSize?: Pick<StageViewOptions, 'width' | 'height'>;
 };
 
 interface Regions {
@@ -357,8 +357,8 @@ export function computeNodeLayout(
     const given = getOwnProperty(stage.positions, id);
     if (given !== undefined) {
       positions.set(id, {
-        x: given[0] * (width + (stage.reserved ?? 0)),
-        y: given[1] * stage.height,
+        x: given[0] * (stage.fullSize?.width ?? width),
+        y: given[1] * (stage.fullSize ?? stage).height,
       });
     }
   }

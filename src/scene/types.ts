@@ -453,13 +453,21 @@ export interface PartitionStrokePreview {
 }
 
 /** The servers' logs. The point is the top-left corner of the first cell, and the names start at `left`. */
-export interface LogGridMark extends Point {
+export interface LogGridLayout extends Point {
   readonly left: number;
+  readonly columns: number;
   readonly cellWidth: number;
   readonly cellHeight: number;
+  readonly rowHeight: number;
+  readonly votesAt: Point;
+  /** The space that remains for the cluster, at the top left of the view. */
+  readonly cluster: Pick<StageViewOptions, 'width' | 'height'>;
+}
+
+export interface LogGridMark extends LogGridLayout {
   readonly indexes: readonly number[];
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCell[] }[];
-  /** The lines below the grid: the latest election, who voted yes, and who voted no. */
+  /** Three lines: the latest election, who voted yes, and who voted no. */
   readonly votes: readonly string[];
 }
 
