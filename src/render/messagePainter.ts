@@ -4,7 +4,7 @@
  */
 import { PILL_SIGN_WIDTH, hasPillSign } from '../scene/messagePillSizes';
 import { getMessageAnchor } from '../scene/messageRoutes';
-import type { MessageDropMark, MessageDrawingData, StageScene } from '../scene/types';
+import type { MessageDropMark, MessageDrawingData, Point, StageScene } from '../scene/types';
 import { buildMessageDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
@@ -122,6 +122,7 @@ export class MessagePainter {
       if (mark.heldBack) this.add(this.lines, 'tail--ahead', buildFullTrailPath(mark));
       else this.paintLine(mark, shown);
       if (mark.form === 'pill') this.paintPill(mark);
+      else if (mark.isHeartbeat) this.paintTick(mark, scene.detail === 'dots', cell);
       else
         this.add(this.small, `dot dot--${mark.shape} tone-${mark.color}`, buildDotPath(mark), cell);
     }
@@ -220,13 +221,20 @@ function buildFullTrailPath(mark: MessageDrawingData): string {
   return buildMessageTrailPath(mark, Infinity);
 }
 
+/** A reply is round at every size, and the circle tells a rejection from the cross of a loss. */
+function buildDotShape({ shape, angle }: MessageDrawingData, at: Point, size: number): string {
+  if (shape === 'answer') return buildCirclePath(at, size * 0.4);
+  if (shape !== 'refusal') return buildMessageDotPath(shape, at.x, at.y, angle, size);
+  return buildCirclePath(at, size * 0.55) + buildMessageDotPath(shape, at.x, at.y, 0, size * 0.55);
+}
+
 /** Builds a message dot. A duplicated message gets a second, smaller dot behind it. */
-function buildDotPath({ shape, x, y, angle, w, copy }: MessageDrawingData): string {
-  const one = buildMessageDotPath(shape, x, y, angle, w);
-  if (!copy) return one;
+function buildDotPath(mark: MessageDrawingData): string {
+  const { x, y, angle, w } = mark;
+  const one = buildDotShape(mark, mark, w);
+  if (!mark.copy) return one;
   return (
-    one +
-    buildMessageDotPath(shape, x - Math.cos(angle) * w, y - Math.sin(angle) * w, angle, w * 0.6)
+    one + buildDotShape(mark, { x: x - Math.cos(angle) * w, y: y - Math.sin(angle) * w }, w * 0.6)
   );
 }
 

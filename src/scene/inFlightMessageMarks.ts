@@ -131,7 +131,11 @@ function selectVisibleMessages(
     else quiet++;
     const isRoutineReply = !isSignificant && isReply(run, flight, look);
     if (isRoutineReply && !showsRoutineReplies) continue;
-    const isHeartbeat = !isSignificant && !isRoutineReply && !workloadMessages.includes(look.type);
+    // A leader's heartbeat keeps its heart when it matters, such as the first after an election.
+    const isPeriodic = isSignificant
+      ? look.face.shape === 'routine' && look.face.color === 'lead'
+      : !isRoutineReply;
+    const isHeartbeat = isPeriodic && !workloadMessages.includes(look.type);
     chosen.push({ flight, look, story: isSignificant, isHeartbeat, picked, bare: null });
   }
   const counts = { shown, quiet, ticks: chosen.length - shown };
@@ -303,14 +307,7 @@ class MessageMarkBuilder {
       form,
       shape: look.face.shape,
       color: look.face.color,
-      // A leader's heartbeat keeps its heart when it matters enough to be a pill.
-      isHeartbeat:
-        visible.isHeartbeat ||
-        (form === 'pill' &&
-          text === '' &&
-          look.face.shape === 'routine' &&
-          look.face.color === 'lead' &&
-          !this.run.algorithm.workload?.messages.includes(look.type)),
+      isHeartbeat: visible.isHeartbeat && text === '',
       text,
       x,
       y,

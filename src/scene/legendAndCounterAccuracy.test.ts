@@ -57,7 +57,9 @@ describe.each(['payments', 'register', 'orchestrator'])('with the %s workload', 
         const types = new Set(marks.map(({ sent }) => session.message(sent).type));
         if (types.size === 0) continue;
         ticks++;
-        const expected = types.size > 3 ? `legend.${symbol}` : [...types].join(' or ');
+        const names = [...types].join(' or ');
+        const suffix = symbol === 'tick' || /heartbeat/i.test(names) ? '' : ' legend.asHeartbeat';
+        const expected = types.size > 3 ? `legend.${symbol}` : names + suffix;
         expect(formatTickEntry(session, scene, symbol)).toBe(expected);
         if (symbol === 'heartbeat')
           expect(expected).not.toMatch(/reply|pong|_ack|order|copy|check/i);

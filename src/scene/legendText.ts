@@ -44,8 +44,12 @@ export function formatLegendEntry(
   const textKeys = legendWords[key] ?? (hasOverride ? `mark.${key}` : '');
   // One symbol can have several meanings, which are stored as space-separated translation keys.
   const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label).map(shorten))];
-  if (meanings.length > 0 && meanings.length <= MAX_MEANINGS)
-    return meanings.join(translateUi('legend.or'));
+  if (meanings.length > 0 && meanings.length <= MAX_MEANINGS) {
+    const names = meanings.join(translateUi('legend.or'));
+    return key === 'heartbeat' && !/heartbeat/i.test(names)
+      ? `${names} ${translateUi('legend.asHeartbeat', { context: leadershipRule })}`
+      : names;
+  }
   if (key === 'claims' && areClaimsStale === true) return shorten(translateUi('legend.stale'));
   return shorten(translateUi(`legend.${key}`, { context: leadershipRule }));
 }

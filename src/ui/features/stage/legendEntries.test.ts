@@ -33,15 +33,15 @@ it('keeps an entry whose mark has disappeared while there is room', () => {
 it('gives the place of a long-gone mark to a less important one', () => {
   const before = mergeLegendEntries([], createLegend(FULL), 0);
   const now = createLegend(['leader', 'countdown', 'tick', 'tie']);
-  expect(getKeys(mergeLegendEntries(before, now, 9999))).toEqual(FULL);
-  expect(getKeys(mergeLegendEntries(before, now, 10_000))).toEqual(now.legend);
+  expect(getKeys(mergeLegendEntries(before, now, 2999))).toEqual(FULL);
+  expect(getKeys(mergeLegendEntries(before, now, 3000))).toEqual(now.legend);
 });
 
 it('does not alternate between the texts of a mark with several meanings', () => {
   const before = mergeLegendEntries([], createLegend(['tick'], { tick: 'Ping' }), 0);
   const touch = createLegend(['tick'], { tick: 'Touch' });
   expect(mergeLegendEntries(before, touch, 500)[0]?.of.legendWords.tick).toBe('Ping');
-  expect(mergeLegendEntries(before, touch, 10_000)[0]?.of.legendWords.tick).toBe('Touch');
+  expect(mergeLegendEntries(before, touch, 3000)[0]?.of.legendWords.tick).toBe('Touch');
 });
 
 it('keeps the label of a lingering entry', () => {

@@ -16,7 +16,7 @@ import { useApp } from '../../state/context/appContext';
  * A legend entry can be replaced by any new entry once its symbol has not been drawn for this much
  * wall-clock time.
  */
-const STALE_MS = 10_000;
+const STALE_MS = 3000;
 
 interface TrackedLegendEntry extends LegendEntry {
   /** The wall-clock time at which this legend entry's symbol was last drawn. */
