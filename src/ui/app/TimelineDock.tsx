@@ -8,6 +8,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
+import { Button } from '../components/Button';
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { LazyBoundary } from '../components/LazyBoundary';
 import { LazyTimeline } from './lazyComponents';
@@ -27,18 +28,21 @@ export function TimelineTab(): ReactNode {
   }, [open]);
   if (open) return null;
   return (
-    <button
+    <Button
       ref={tab}
-      type="button"
-      className="button edge-tab edge-tab--timeline"
-      aria-expanded={false}
-      onClick={({ detail }) =>
-        stores.view.setState({ timeline: true, timelineByKey: detail === 0 })
+      label={t('timeline.tab')}
+      className="edge-tab edge-tab--timeline"
+      icon={ChartGantt}
+      expanded={false}
+      onPress={() =>
+        stores.view.setState({
+          timeline: true,
+          timelineByKey: tab.current?.matches(':focus-visible') === true,
+        })
       }
     >
-      <ChartGantt size={18} aria-hidden />
       <span>{t('timeline.tab')}</span>
-    </button>
+    </Button>
   );
 }
 

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { createElement } from 'react';
 import { MenuItem as AriaMenuItem, MenuSection as AriaMenuSection } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../components/Button';
 import { MenuItem } from '../../components/Menu';
 import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import type { AvailableAction } from '../../state/actions/clusterActions';
@@ -24,14 +25,7 @@ export function ActionMenuTitle({ text, onBack }: TitleProps): ReactNode {
   return (
     <p className="act-menu__title">
       {onBack !== null && (
-        <button
-          type="button"
-          className="button button--icon"
-          aria-label={t('menu.back')}
-          onClick={onBack}
-        >
-          <ChevronLeft size={18} aria-hidden />
-        </button>
+        <Button label={t('menu.back')} icon={ChevronLeft} iconSize={18} onPress={onBack} />
       )}
       <span>{text}</span>
     </p>

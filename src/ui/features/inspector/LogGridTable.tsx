@@ -7,6 +7,7 @@ import type { LogCell, LogGrid, LogRow } from '../../../session/logGrid';
 import { listLogCells } from '../../../session/logGrid';
 import type { RunView } from '../../../session/types';
 import { Button } from '../../components/Button';
+import { Slider } from '../../components/Slider';
 import { getLeaderStatus } from './leaderStatus';
 import { getTermTintStyle } from '../../lib/termTint';
 import '../../components/table.css';
@@ -99,21 +100,20 @@ export function LogGridTable({
         </tbody>
       </table>
       {maxFirst > 1 && (
-        <div className="row row--nowrap row--tight muted logs__scroll">
+        <div className="row row--nowrap row--tight muted">
           <Button
             label={t('logs.earlier')}
             icon={ChevronLeft}
             disabledReason={first === 1 ? t('logs.atStart') : null}
             onPress={() => scrollTo(first - columns)}
           />
-          <input
-            type="range"
-            aria-label={t('logs.scroll')}
-            aria-valuetext={range}
+          <Slider
+            label={t('logs.scroll')}
+            valueText={range}
             min={1}
             max={maxFirst}
             value={first}
-            onChange={(event) => scrollTo(event.target.valueAsNumber)}
+            onChange={scrollTo}
           />
           <Button
             label={t('logs.later')}

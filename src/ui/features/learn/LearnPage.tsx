@@ -3,6 +3,7 @@ import { ArrowLeft, ArrowRight, BookA, ChevronRight, Dices, PencilLine } from 'l
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { Button } from '../../components/Button';
 import { CrownIcon } from '../../components/CrownIcon';
 import { PageLink } from '../../components/PageLink';
 import { listStepStates, StepProgress } from '../../components/StepProgress';
@@ -103,20 +104,15 @@ function Tools(): ReactNode {
       <PageLink fragment="#practice" className="button" onFollow={modes.followLink}>
         {renderRow(Dices, t('button.practice'), t('learn.topics', { count }))}
       </PageLink>
-      <button
-        type="button"
-        className="button"
-        onClick={() => pageStore.setState({ dialog: 'exercise' })}
-      >
+      <Button label={t('learn.solve')} onPress={() => pageStore.setState({ dialog: 'exercise' })}>
         {renderRow(PencilLine, t('learn.solve'), t('learn.solveHint'))}
-      </button>
-      <button
-        type="button"
-        className="button"
-        onClick={() => pageStore.setState({ dialog: 'glossary' })}
+      </Button>
+      <Button
+        label={t('button.glossary')}
+        onPress={() => pageStore.setState({ dialog: 'glossary' })}
       >
         {renderRow(BookA, t('button.glossary'))}
-      </button>
+      </Button>
     </div>
   );
 }

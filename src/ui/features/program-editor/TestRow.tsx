@@ -83,15 +83,10 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
   const Icon = ICONS[status];
   return (
     <li className={isChosen ? 'card' : undefined} data-status={status}>
-      <button
-        type="button"
-        className="button tests__name"
-        aria-expanded={isChosen}
-        onClick={toggle}
-      >
+      <Button label={test.name} className="tests__name" expanded={isChosen} onPress={toggle}>
         <Icon size={16} aria-hidden />
         <span className="visually-hidden">{t(`assignment.status.${status}`)}</span> {test.name}
-      </button>
+      </Button>
       {status === 'running' && 'search' in test && (
         <ProgressBar label={test.name} value={run?.progress[index] ?? 0} />
       )}
