@@ -89,7 +89,7 @@ describe('the default election selection', () => {
 
   it('counts the same commands as faults as the UI does', () => {
     const marked = Object.entries(KEY_EVENT_KINDS)
-      .filter(([, { symbol }]) => ['crash', 'tear', 'fault'].includes(symbol))
+      .filter(([, { symbol }]) => ['crash', 'partition', 'fault'].includes(symbol))
       .map(([kind]) => kind);
     expect([...FAULT_COMMANDS].sort()).toEqual(marked.sort());
   });

@@ -4,11 +4,11 @@ import type { EventSymbol } from './keyEvent';
 export const EVENT_SYMBOL_LEGEND: Readonly<Record<EventSymbol, string>> = {
   violation: 'two leaders or a property violation',
   crash: 'a node crashed',
-  tear: 'network links were cut',
+  partition: 'network links were cut',
   fault: 'another fault (pause, blocked messages, disk wipe)',
   election: 'an election or a new round started',
   leader: 'a leader was established',
   lost: 'a leader lost leadership',
-  mend: 'a fault was repaired',
+  repair: 'a fault was repaired',
   other: 'another action or event',
 };

@@ -40,7 +40,7 @@ const SYMBOL_DEFINITIONS = {
     name: 'crash',
     isCritical: true,
   },
-  tear: {
+  partition: {
     path: 'M2 -6 L-2 -2 L2 2 L-2 6',
     paint: { stroke: 'alarm', width: 2.6 },
     name: 'network partition',
@@ -70,7 +70,7 @@ const SYMBOL_DEFINITIONS = {
     paint: { fill: 'ground', stroke: 'ink' },
     name: 'leadership lost',
   },
-  mend: {
+  repair: {
     path: 'M0 -5 L0 5 M-5 0 L5 0',
     paint: { stroke: 'green', width: 2.6 },
     name: 'repair',
@@ -108,15 +108,15 @@ interface KeyEventKindInfo {
 const KIND_DEFINITIONS = {
   // Key event kinds that commands cause: faults and their repairs.
   crash: { priority: 70, symbol: 'crash', isClusterChange: true },
-  restart: { priority: 60, symbol: 'mend', isClusterChange: true },
+  restart: { priority: 60, symbol: 'repair', isClusterChange: true },
   pause: { priority: 60, symbol: 'fault', isClusterChange: true },
-  resume: { priority: 60, symbol: 'mend', isClusterChange: true },
-  partition: { priority: 70, symbol: 'tear', isClusterChange: true },
-  heal: { priority: 60, symbol: 'mend', isClusterChange: true },
-  cut: { priority: 70, symbol: 'tear', isClusterChange: true },
-  join: { priority: 60, symbol: 'mend', isClusterChange: true },
+  resume: { priority: 60, symbol: 'repair', isClusterChange: true },
+  partition: { priority: 70, symbol: 'partition', isClusterChange: true },
+  heal: { priority: 60, symbol: 'repair', isClusterChange: true },
+  cut: { priority: 70, symbol: 'partition', isClusterChange: true },
+  join: { priority: 60, symbol: 'repair', isClusterChange: true },
   block: { priority: 65, symbol: 'fault', isClusterChange: true },
-  unblock: { priority: 55, symbol: 'mend', isClusterChange: true },
+  unblock: { priority: 55, symbol: 'repair', isClusterChange: true },
   /** The disk of a crashed node was wiped. Wiping a live node counts as a crash instead. */
   wipe: { priority: 65, symbol: 'fault', isClusterChange: true },
   clock: { priority: 65, symbol: 'fault', isClusterChange: true },

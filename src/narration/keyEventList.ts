@@ -130,7 +130,7 @@ export class KeyEventList {
       // whose cause may be gone.
       if (
         KEY_EVENT_KINDS[keyEvent.kind].isClusterChange &&
-        KEY_EVENT_KINDS[keyEvent.kind].symbol === 'mend'
+        KEY_EVENT_KINDS[keyEvent.kind].symbol === 'repair'
       )
         break;
       if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange)

@@ -84,9 +84,9 @@ function buildCutDirectionPath(link: NetworkLinkMark): string {
 export class NetworkPainter {
   private readonly paper: CachedSvgElement;
   private readonly tints: SvgElementPool<TintElement>;
-  private readonly tearFibers: CachedSvgElement;
-  private readonly tearArea: CachedSvgElement;
-  private readonly tearEdges: CachedSvgElement;
+  private readonly gapFibers: CachedSvgElement;
+  private readonly gapArea: CachedSvgElement;
+  private readonly gapEdges: CachedSvgElement;
   private readonly idle: CachedSvgElement;
   private readonly altered: CachedSvgElement;
   private readonly picked: CachedSvgElement;
@@ -95,13 +95,13 @@ export class NetworkPainter {
   private readonly crossed: CachedSvgElement;
   private readonly stroke: CachedSvgElement;
   private links: readonly NetworkLinkMark[] | null = null;
-  private tearKey = '';
+  private gapKey = '';
 
   constructor(make: SvgElementFactory, under: CachedSvgElement, over: CachedSvgElement) {
     this.paper = appendSvgChild(make, under, 'rect', 'stage-paper');
-    this.tearFibers = appendSvgChild(make, under, 'path', 'stage-tear-fibers');
-    this.tearEdges = appendSvgChild(make, under, 'path', 'stage-tear-edge');
-    this.tearArea = appendSvgChild(make, under, 'path', 'stage-tear');
+    this.gapFibers = appendSvgChild(make, under, 'path', 'stage-gap-fibers');
+    this.gapEdges = appendSvgChild(make, under, 'path', 'stage-gap-edge');
+    this.gapArea = appendSvgChild(make, under, 'path', 'stage-gap');
     const tints = appendSvgChild(make, under, 'g');
     this.tints = new SvgElementPool(() => ({ root: appendSvgChild(make, tints, 'circle') }));
     this.idle = appendSvgChild(make, under, 'path', 'stage-link stage-link--edge');
@@ -153,15 +153,17 @@ export class NetworkPainter {
   }
 
   private paintPartitionLine(scene: StageScene): void {
-    const { tear } = scene;
-    const key = JSON.stringify(tear);
-    if (key === this.tearKey) return;
-    this.tearKey = key;
+    const { partitionGap } = scene;
+    const key = JSON.stringify(partitionGap);
+    if (key === this.gapKey) return;
+    this.gapKey = key;
     const outline =
-      tear === null ? { area: '', edges: '' } : buildPartitionGapPaths(tear, scene.table);
-    this.tearArea.set('d', outline.area);
-    this.tearFibers.set('d', outline.edges);
-    this.tearEdges.set('d', outline.edges);
+      partitionGap === null
+        ? { area: '', edges: '' }
+        : buildPartitionGapPaths(partitionGap, scene.table);
+    this.gapArea.set('d', outline.area);
+    this.gapFibers.set('d', outline.edges);
+    this.gapEdges.set('d', outline.edges);
   }
 
   private paintLinks(scene: StageScene): void {

@@ -79,26 +79,26 @@ export function buildMessageDropPath(kind: MessageDropKind): string {
 
 /** Builds the gap that a network partition opens in the disc: its fill and its ragged edges. */
 export function buildPartitionGapPaths(
-  tear: PartitionGapMark,
+  partitionGap: PartitionGapMark,
   disc: ClusterCircleMark,
 ): { readonly area: string; readonly edges: string } {
   const isOnDisc = ({ x, y }: Point): boolean =>
     Math.hypot((x - disc.x) / disc.wide, y - disc.y) <= disc.radius + 2;
   let area = '';
   let edges = '';
-  for (const [a, b] of tear.lines) {
+  for (const [a, b] of partitionGap.lines) {
     const middle = buildJaggedLine(a, b, 7, 5);
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-    const nx = (-(b.y - a.y) / length) * (tear.width / 2);
-    const ny = ((b.x - a.x) / length) * (tear.width / 2);
+    const nx = (-(b.y - a.y) / length) * (partitionGap.width / 2);
+    const ny = ((b.x - a.x) / length) * (partitionGap.width / 2);
     const one = middle.map((p) => ({ x: p.x + nx, y: p.y + ny }));
     const two = middle.map((p) => ({ x: p.x - nx, y: p.y - ny }));
     area += `${buildPolylinePath([...one, ...two.toReversed()])}Z`;
     edges += buildPolylinePath(one.filter(isOnDisc)) + buildPolylinePath(two.filter(isOnDisc));
   }
-  if (tear.center === null) return { area, edges };
+  if (partitionGap.center === null) return { area, edges };
   // Rounds the corner where the lines meet.
-  const corner = buildCirclePath(tear.center, tear.width / 2);
+  const corner = buildCirclePath(partitionGap.center, partitionGap.width / 2);
   return { area: area + corner, edges: edges + corner };
 }
 

@@ -135,7 +135,7 @@ function collectLabelPart(
 export function buildStageLegend(scene: StageScene): StageLegendContent {
   const collector = new LegendCollector();
   if (scene.logs !== null) collector.add('cells');
-  if (scene.tear !== null) collector.add('tear');
+  if (scene.partitionGap !== null) collector.add('partition');
   for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
   for (const link of scene.links) {
     if (link.state === 'oneWay') collector.add('oneWay');
@@ -203,7 +203,7 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'agreed',
   'votes',
   'notch',
-  'tear',
+  'partition',
   'oneWay',
   'cut',
   'ground',

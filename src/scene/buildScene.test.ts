@@ -104,7 +104,7 @@ describe('buildScene', () => {
       session.seekUs(sent.endedUs);
       const after = buildStageScene(session, createTestViewOptions(), cache);
       const dropped = after.breaks.find((one) => one.sent === sent.index);
-      expect(dropped?.kind).toBe('tear');
+      expect(dropped?.kind).toBe('partition');
       expect(Math.hypot(dropped!.x - mark!.x, dropped!.y - mark!.y)).toBeLessThan(90);
     }
   });

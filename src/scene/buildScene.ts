@@ -346,7 +346,10 @@ export function buildStageScene(
     detail: plan.detail,
     paper: buildPaperMark(topology, plan),
     table: plan.table,
-    tear: plan.tear && { ...plan.tear, width: plan.tear.width * (view.glide?.progress ?? 1) },
+    partitionGap: plan.partitionGap && {
+      ...plan.partitionGap,
+      width: plan.partitionGap.width * (view.glide?.progress ?? 1),
+    },
     grounds: buildGroupTints(topology, plan, positions),
     links: getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
     ring:

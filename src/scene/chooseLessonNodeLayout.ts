@@ -33,14 +33,22 @@ export function chooseLessonNodeLayout(
   const usual = chooseNodeLayout(connected, stage);
   const plan =
     usual.nodeRadius >= MIN_NODE_RADIUS ? usual : (enlargeNodes(connected, stage) ?? usual);
-  const { groupOf, groups, tear, tinted } = computeNodeLayout(
+  const { groupOf, groups, partitionGap, tinted } = computeNodeLayout(
     topology,
     stage,
     plan.label,
     !plan.narrow,
   );
-  const gap = tear && buildGapBetweenNeighbors(topology.main, { ...plan, groupOf }, tear.width);
-  return { ...plan, groupOf, groups, tear: gap, tinted: tinted || (groups > 1 && gap === null) };
+  const gap =
+    partitionGap &&
+    buildGapBetweenNeighbors(topology.main, { ...plan, groupOf }, partitionGap.width);
+  return {
+    ...plan,
+    groupOf,
+    groups,
+    partitionGap: gap,
+    tinted: tinted || (groups > 1 && gap === null),
+  };
 }
 
 /**

@@ -44,7 +44,7 @@ describe.each(STAGES)('$name stage', ({ name: _name, ...stage }) => {
     });
     session.seekUs(900_000);
     const scene = buildStageScene(session, createTestViewOptions(stage));
-    expect(scene.tear).not.toBeNull();
+    expect(scene.partitionGap).not.toBeNull();
     expect(findLayoutProblems(scene, stage.width)).toEqual([]);
   });
 });
@@ -92,7 +92,7 @@ describe('partitioned network', () => {
     for (const a of scene.nodes) {
       for (const b of scene.nodes) {
         if (a.id >= b.id) continue;
-        const crosses = scene.tear!.lines.some(
+        const crosses = scene.partitionGap!.lines.some(
           ([p, q]) => findSegmentIntersection(a, b, p, q) !== null,
         );
         expect(crosses).toBe(groupOf.get(a.id) !== groupOf.get(b.id));
@@ -109,7 +109,7 @@ describe('partitioned network', () => {
       session,
       createTestViewOptions({ positions: { n3: [0.3, 0.6] } }),
     );
-    expect(scene.tear).toBeNull();
+    expect(scene.partitionGap).toBeNull();
     expect(scene.grounds).toHaveLength(5);
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
     const n3 = scene.nodes.find((node) => node.id === 'n3')!;

@@ -36,8 +36,8 @@ it('joins followers to their leader, with a dashed line to a stale one', async (
 });
 
 it('draws the partition gap under a workload too', async () => {
-  const { tear, grounds } = await draw({ ...SPLIT, workload: { kind: 'register' } }, 200);
-  expect(tear?.lines).toHaveLength(1);
+  const { partitionGap, grounds } = await draw({ ...SPLIT, workload: { kind: 'register' } }, 200);
+  expect(partitionGap?.lines).toHaveLength(1);
   expect(new Set(grounds.map(({ group }) => group)).size).toBe(2);
 });
 

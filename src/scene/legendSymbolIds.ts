@@ -45,7 +45,7 @@ export type LegendKey =
   | 'waiting'
   | 'broken'
   | 'lost'
-  | 'tear'
+  | 'partition'
   | 'oneWay'
   | 'cut'
   | 'ground'

@@ -83,7 +83,7 @@ describe('message on a cut link', () => {
       expect(findMessageMark(after, sent)).toBeUndefined();
       expect(drop.age).toBe(0);
       const receiver = getNode(after, sent.to);
-      if (drop.kind === 'tear') {
+      if (drop.kind === 'partition') {
         atPartition++;
         expect(mark.held).toBe(true);
         expect(distanceBetween(drop, mark)).toBeLessThan(70);
@@ -104,7 +104,7 @@ describe('message on a cut link', () => {
       for (let us = sent.sentUs; us < sent.endedUs; us += 9000) {
         const scene = buildSceneAt(session, us);
         const mark = findMessageMark(scene, sent)!;
-        for (const [a, b] of scene.tear!.lines) {
+        for (const [a, b] of scene.partitionGap!.lines) {
           const side = (p: Point): number => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
           expect(Math.sign(side(getMessageAnchor(mark)))).toBe(
             Math.sign(side(getNode(scene, sent.from))),
@@ -220,12 +220,12 @@ describe('partition gap', () => {
     const session = await runUntil({ nodes, commands: [{ ...CUT, atMs: 300 }] }, 400_000);
     for (const size of [{}, { width: 390, height: 390 }]) {
       const scene = buildStageScene(session, createTestViewOptions(size), cache);
-      const tear = scene.tear!;
-      expect(tear.width).toBeGreaterThanOrEqual(16);
+      const partitionGap = scene.partitionGap!;
+      expect(partitionGap.width).toBeGreaterThanOrEqual(16);
       for (const node of scene.nodes) {
         const box = node.label?.box;
         if (box === undefined) continue;
-        const hit = tear.lines.some(([a, b]) => doesSegmentIntersectBox(a, b, box));
+        const hit = partitionGap.lines.some(([a, b]) => doesSegmentIntersectBox(a, b, box));
         expect(hit, `${nodes} nodes: the label of ${node.id}`).toBe(false);
       }
     }

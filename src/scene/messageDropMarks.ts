@@ -26,7 +26,7 @@ function getDropKind(fate: MessageDeliveryStatus, isAtPartition: boolean): Messa
     case 'byHand':
       return 'loss';
     case 'cut':
-      return isAtPartition ? 'tear' : 'rim';
+      return isAtPartition ? 'partition' : 'rim';
     case 'crashed':
       return 'rim';
     case 'blocked':

@@ -76,8 +76,8 @@ export function buildNetworkLinkMarks(
         to,
         state,
         isEdge,
-        partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.tear, from, to),
-        partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.tear, from, to),
+        partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.partitionGap, from, to),
+        partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.partitionGap, from, to),
         crossesPartition: false,
         altered: hasModifiedLinkSettings(networkRules, a, b),
         picked: isPicked,
@@ -87,6 +87,7 @@ export function buildNetworkLinkMarks(
   const across = marks.filter(
     ({ a, b, isEdge }) => !isEdge && areInDifferentPartitions(plan, a, b),
   );
-  if (!isRing && plan.tear === null && across.length <= MAX_CUTS_BETWEEN_SIDES) return marks;
+  if (!isRing && plan.partitionGap === null && across.length <= MAX_CUTS_BETWEEN_SIDES)
+    return marks;
   return marks.map((mark) => ({ ...mark, crossesPartition: across.includes(mark) }));
 }

@@ -178,7 +178,7 @@ function computePlacementCost(
     w: box.w + 2 * PARTITION_MARGIN,
     h: box.h + 2 * PARTITION_MARGIN,
   };
-  for (const [a, b] of context.plan.tear?.lines ?? [])
+  for (const [a, b] of context.plan.partitionGap?.lines ?? [])
     if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
   for (const point of context.rim) if (containsPoint(box, point)) sum += RIM_COST;
   if (context.plan.detail === 'dots' && isInMessageArea(context.plan, box)) sum += 400;

@@ -120,7 +120,7 @@ export interface NodeLayout {
    */
   readonly groupOf: ReadonlyMap<NodeId, number>;
   readonly groups: number;
-  readonly tear: PartitionGapMark | null;
+  readonly partitionGap: PartitionGapMark | null;
   /**
    * True if background colors show the sides of a network partition, because not all of their nodes
    * are separated by the gap in the disc.
@@ -379,7 +379,7 @@ export function computeNodeLayout(
     outward,
     groupOf,
     groups: sides.length,
-    tear:
+    partitionGap:
       partitioned === null
         ? null
         : buildPartitionGapMark(center, radius, partitioned.gaps, nodeRadius, wide),

@@ -137,7 +137,7 @@ describe('grid layout', () => {
     });
     session.seekUs(20_000);
     const scene = buildStageScene(session, createTestViewOptions({ width: 390, height: 390 }));
-    expect(scene.tear).toBeNull();
+    expect(scene.partitionGap).toBeNull();
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
   });
 });

@@ -90,10 +90,12 @@ function scaleLayout(
     label: hasSpaceForLabels ? NODE_LABEL_SIZE_BY_DETAIL_LEVEL[detail] : plan.label,
     table: { ...plan.table, ...scalePoint(plan.table, scale), radius: plan.table.radius * scale },
     positions: new Map([...plan.positions].map(([id, at]) => [id, scalePoint(at, scale)])),
-    tear: plan.tear && {
-      lines: plan.tear.lines.map(([a, b]) => [scalePoint(a, scale), scalePoint(b, scale)] as const),
-      center: plan.tear.center && scalePoint(plan.tear.center, scale),
-      width: plan.tear.width * Math.sqrt(scale),
+    partitionGap: plan.partitionGap && {
+      lines: plan.partitionGap.lines.map(
+        ([a, b]) => [scalePoint(a, scale), scalePoint(b, scale)] as const,
+      ),
+      center: plan.partitionGap.center && scalePoint(plan.partitionGap.center, scale),
+      width: plan.partitionGap.width * Math.sqrt(scale),
     },
   };
 }
@@ -128,10 +130,10 @@ export function applyZoomToLayout(plan: NodeLayout, stage: StageSize, zoom: Stag
     center: translate(near.center),
     table: { ...near.table, ...translate(near.table) },
     positions: new Map([...near.positions].map(([id, at]) => [id, translate(at)])),
-    tear: near.tear && {
-      ...near.tear,
-      lines: near.tear.lines.map(([a, b]) => [translate(a), translate(b)] as const),
-      center: near.tear.center && translate(near.tear.center),
+    partitionGap: near.partitionGap && {
+      ...near.partitionGap,
+      lines: near.partitionGap.lines.map(([a, b]) => [translate(a), translate(b)] as const),
+      center: near.partitionGap.center && translate(near.partitionGap.center),
     },
   };
 }

@@ -412,9 +412,9 @@ export interface MessageDrawingData {
 }
 
 /**
- * How a message was dropped. `tear` means at a network partition, and `rim` means at the receiver.
+ * How a message was dropped. `partition` means at a network partition, and `rim` means at the receiver.
  */
-export type MessageDropKind = 'tear' | 'rim' | 'loss' | 'blocked';
+export type MessageDropKind = 'partition' | 'rim' | 'loss' | 'blocked';
 
 export interface MessageDropMark {
   readonly sent: number;
@@ -479,7 +479,7 @@ export interface StageScene {
   readonly table: ClusterCircleMark;
   /** Null for rings and graphs, which draw their edges instead. */
   readonly paper: PaperMark | null;
-  readonly tear: PartitionGapMark | null;
+  readonly partitionGap: PartitionGapMark | null;
   readonly grounds: readonly PartitionTintMark[];
   readonly links: readonly NetworkLinkMark[];
   readonly ring: readonly RingSuccessorArrow[];

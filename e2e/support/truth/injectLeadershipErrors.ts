@@ -78,7 +78,9 @@ export function createSnapshotsWithWrongLeaders(
     }),
     inject('stage', 'a line to another leader', { links: { ...links, followsStale: lineToOld } }),
     inject('stage', 'a cut link painted as whole', { links: { ...links, whole: lineToOld } }),
-    inject('stage', 'no sign of a cut', { links: { ...links, cut: '', tear: '', ground: '' } }),
+    inject('stage', 'no sign of a cut', {
+      links: { ...links, cut: '', partitionGap: '', ground: '' },
+    }),
     { by: 'stage', lie: 'the leader called stale', painted: withTitles('Stale leader') },
     { by: 'legend', lie: 'only one kind of crown explained', painted: withTitles('') },
     inject('text twin', 'all links whole', { linksInWords: ['All links are up.'] }),

@@ -170,7 +170,7 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
     {
       by,
       on: 'partitioned',
-      is: `${cut}${open}${marks.links['tear']}${marks.links['ground']}` !== '',
+      is: `${cut}${open}${marks.links['partitionGap']}${marks.links['ground']}` !== '',
     },
   ];
 }

@@ -57,7 +57,7 @@ export const legendTexts = {
   'legend.tick': 'background messages',
   'legend.broken': 'not delivered',
   'legend.lost': 'lost message',
-  'legend.tear': 'network partition',
+  'legend.partition': 'network partition',
   'legend.oneWay': 'one-way link',
   'legend.cut': 'link down',
   'legend.ground': 'side of the partition (one shade per side)',

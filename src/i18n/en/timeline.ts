@@ -62,7 +62,7 @@ export const timelineTexts = {
   'timeline.mark.delivered': 'delivered',
   'timeline.mark.flying': 'in flight',
   'timeline.mark.lost': 'lost',
-  'timeline.mark.tear': 'link down',
+  'timeline.mark.partition': 'link down',
   'timeline.mark.down': 'receiver down',
   'timeline.mark.blocked': 'message type blocked',
   'timeline.mark.byHand': 'dropped manually',

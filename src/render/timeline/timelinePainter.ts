@@ -140,14 +140,14 @@ export class TimelinePainter {
     const { context } = this;
     context.lineWidth = 1;
     for (const { x, sign, ys, light } of marks) {
-      const isSevere = sign === 'violation' || sign === 'crash' || sign === 'tear';
+      const isSevere = sign === 'violation' || sign === 'crash' || sign === 'partition';
       if (sign === 'other' || (ys.length === 0 && !isSevere)) continue;
       context.globalAlpha = light === 0 ? DIMMED_ALPHA : 0.8;
       context.strokeStyle = isSevere || sign === 'fault' ? colors.alarm : colors.edge;
       context.setLineDash(isSevere ? [] : [2, 4]);
       context.beginPath();
       context.moveTo(x, plot.top - 6);
-      context.lineTo(x, ys.length === 0 || sign === 'tear' ? plot.bottom : Math.max(...ys));
+      context.lineTo(x, ys.length === 0 || sign === 'partition' ? plot.bottom : Math.max(...ys));
       context.stroke();
     }
     context.setLineDash([]);
@@ -357,7 +357,7 @@ export class TimelinePainter {
       this.context.globalAlpha = light === 0 ? 0.3 : 1;
       const paint = getKeyEventIconColors(look, colors);
       this.drawIcon(look.path, signX, y, 0, paint);
-      const isOnNode = sign === 'crash' || sign === 'mend' || sign === 'fault';
+      const isOnNode = sign === 'crash' || sign === 'repair' || sign === 'fault';
       if (!isOnNode || plot.rowPx < 12) continue;
       for (const at of ys) {
         this.drawIcon(look.path, x, at, 0, { stroke: colors.ground, width: 5 });

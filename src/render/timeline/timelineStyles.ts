@@ -46,7 +46,7 @@ export const MESSAGE_END_ICON_PATHS: { readonly [E in MessageLineEnd]: string } 
   flying: 'M-3 -3 L3 0 L-3 3',
   delivered: 'M-8 -3.5 L0 0 L-8 3.5 Z',
   lost: 'M-6 0 L6 0 M-3 -5 L3 5 M3 -5 L-3 5',
-  tear: 'M-1 -6 L-3 -2 L0 2 L-2 6 M3 -6 L1 -2 L4 2 L2 6',
+  partition: 'M-1 -6 L-3 -2 L0 2 L-2 6 M3 -6 L1 -2 L4 2 L2 6',
   down: 'M-5 -5 L5 5 M5 -5 L-5 5',
   blocked: 'M0 -7 L0 7 M5 -7 L5 7',
   byHand: 'M-5 0 A5 5 0 1 0 5 0 A5 5 0 1 0 -5 0 M-3.5 3.5 L3.5 -3.5',

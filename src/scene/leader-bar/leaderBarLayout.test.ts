@@ -265,7 +265,7 @@ describe('key event markers', () => {
   });
 
   it('leaves out what the bar itself shows, and measures the space for labels', () => {
-    const moments = (['crash', 'lost', 'leader', 'mend'] as const).map((kind, at) =>
+    const moments = (['crash', 'lost', 'leader', 'repair'] as const).map((kind, at) =>
       createMarker(kind, (1 + at / 2) * SECOND_US),
     );
     expect(
@@ -275,7 +275,7 @@ describe('key event markers', () => {
       ]),
     ).toEqual([
       ['crash', 127],
-      ['mend', 139],
+      ['repair', 139],
     ]);
   });
 
@@ -305,9 +305,9 @@ describe('key event markers', () => {
       return getIconCounts(mark) ?? [];
     };
     expect(at('leader', 'leader')).toEqual([['leader', 2]]);
-    expect(at('lost', 'mend', 'mend')).toEqual([['other', 3]]);
+    expect(at('lost', 'repair', 'repair')).toEqual([['other', 3]]);
     // A crash grouped with two other events must not be shown as three crashes.
-    expect(at('lost', 'crash', 'mend')).toEqual([
+    expect(at('lost', 'crash', 'repair')).toEqual([
       ['other', 2],
       ['crash', 1],
     ]);
@@ -333,7 +333,7 @@ describe('key event markers', () => {
   });
 
   it('do not overlap, including their icons and counts', () => {
-    const kinds = ['crash', 'election', 'leader', 'tear', 'mend', 'violation'] as const;
+    const kinds = ['crash', 'election', 'leader', 'partition', 'repair', 'violation'] as const;
     for (let step = 1; step < 40; step++) {
       const crowd = kinds.flatMap((kind, k) => [
         createMarker(kind, 20 + k * step),
@@ -347,7 +347,7 @@ describe('key event markers', () => {
         const last = mark.signs.at(-1);
         const room = MARKER_ICON_WIDTH_PX + (last?.dx ?? 0) + (last?.counted === true ? 16 : 0);
         if (next !== undefined) expect(next.x - mark.x).toBeGreaterThanOrEqual(room);
-        for (const severeKind of ['crash', 'tear', 'election', 'violation'] as const) {
+        for (const severeKind of ['crash', 'partition', 'election', 'violation'] as const) {
           const holds = mark.moments.some(({ kind }) => kind === severeKind);
           const isSeen = mark.signs.some(({ kind }) => kind === severeKind);
           expect(isSeen, `${severeKind} at ${step}`).toBe(holds);

@@ -37,9 +37,9 @@ const INITIAL_ROUNDS = 10;
 export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [
   'violation',
   'crash',
-  'tear',
+  'partition',
   'fault',
-  'mend',
+  'repair',
 ];
 
 const MINUTE_US = 60_000_000;

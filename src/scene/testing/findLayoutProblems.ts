@@ -24,9 +24,9 @@ export function findLayoutProblems(scene: StageScene, width: number): readonly s
         problems.push(`${box.what} of ${box.of} on ${other.what} of ${other.of}`);
       }
     }
-    for (const [a, b] of scene.tear?.lines ?? []) {
+    for (const [a, b] of scene.partitionGap?.lines ?? []) {
       const through = buildJaggedLine(a, b, 6, 22).some((point) => distanceToBox(point, box) < 4);
-      if (through) problems.push(`the tear runs through ${box.what} of ${box.of}`);
+      if (through) problems.push(`the partition gap runs through ${box.what} of ${box.of}`);
     }
   }
   for (const box of boxes) {

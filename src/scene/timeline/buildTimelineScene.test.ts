@@ -64,7 +64,7 @@ function createView(
 const LINE_ENDS_BY_FATE: { readonly [fate: string]: readonly MessageLineEnd[] } = {
   delivered: ['delivered'],
   lost: ['lost'],
-  cut: ['tear', 'down'],
+  cut: ['partition', 'down'],
   crashed: ['down'],
   blocked: ['blocked'],
   byHand: ['byHand'],

@@ -130,7 +130,7 @@ function getCutEnding(
   const started = index.sentUs[sent] as number;
   const kneeUs = isPast ? endUs : started + (endUs - started) * DEFAULT_LINK_CUT_FRACTION;
   return {
-    end: isPast ? 'down' : 'tear',
+    end: isPast ? 'down' : 'partition',
     share: isPast ? UNDELIVERED_FRACTION : DEFAULT_LINK_CUT_FRACTION,
     kneeUs,
     endUs,

@@ -79,7 +79,7 @@ function getFlightWindow(run: RunView): TimeWindow {
   return createWindow(run.playhead.us - PLAYHEAD_POSITION_IN_WINDOW * spanUs, spanUs);
 }
 
-const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'tear', 'fault'];
+const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'partition', 'fault'];
 const ELECTION_ACTION_KINDS: readonly KeyEventKind[] = [
   'electionOpened',
   'attempt',

@@ -62,7 +62,7 @@ function getDrawnMarks(scene: StageScene): Set<string> {
   }
   for (const { kind } of scene.breaks) marks.add(kind === 'loss' ? 'lost' : 'broken');
   for (const { kind } of scene.ties) marks.add(kind);
-  if (scene.tear) marks.add('tear');
+  if (scene.partitionGap) marks.add('partition');
   for (const { state, crossesPartition } of scene.links) {
     if (state === 'oneWay') marks.add('oneWay');
     if (state === 'cut' && !crossesPartition) marks.add('cut');
