@@ -31,7 +31,7 @@ test('every switch is found quickly on the page', async ({ page }) => {
       const question = await conclave.dialog.locator('li h3').nth(index).innerText();
       const startMs = performance.now();
       await buttons.nth(index).click();
-      await page.getByText('With the bug:').first().waitFor({ timeout: 30_000 });
+      await conclave.button('With the bug').waitFor({ timeout: 30_000 });
       const seconds = (performance.now() - startMs) / 1000;
       times.push(seconds);
       const isMet = seconds <= MAX_SECONDS;
