@@ -175,7 +175,7 @@ const ALLOWED_IMPORTS = {
       ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation'),
       '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
     ],
-    packages: ['commander', 'uqr'],
+    packages: ['commander', 'uqr', 'fflate'],
   },
 };
 

@@ -13,6 +13,7 @@ import { pathToFileURL } from 'node:url';
 const { LOOPBACK, ROOT, findFreePort, runNode, runCommand, resolveTool } =
   await import('./lib/project.mjs');
 const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/findBrowser.mjs');
+const { checkAutograder } = await import('./lib/checkAutograder.mjs');
 const { chromium } = await import('playwright');
 
 const TEXT_FONT = '@fontsource-variable/atkinson-hyperlegible-next';
@@ -76,6 +77,7 @@ async function checkLibraryAndCli(folder) {
   );
   assert.equal(labReport.perRun.length, 60);
   await checkPrograms(command, folder);
+  checkAutograder(command, join(folder, 'autograder'));
 }
 
 /**

@@ -100,6 +100,7 @@ const settings = object({
 const testFields = {
   name: singleLineTextSchema(),
   about: optionalKey(sentence),
+  points: optionalKey(numberSchema({ min: 0, max: 1000 })),
   scenario: optionalKey(settings),
 };
 const scriptedTest = object({

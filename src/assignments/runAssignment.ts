@@ -178,5 +178,5 @@ export async function runAssignment(
     results.push(result);
     onResult?.(result);
   }
-  return buildReport(assignment, results);
+  return buildReport(assignment, results, program);
 }

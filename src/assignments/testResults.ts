@@ -2,6 +2,7 @@
 import { formatProgramError } from '../lib/programError';
 import type { ProgramErrorDetails } from '../lib/programError';
 import { mergeWarnings } from '../lib/programWarnings';
+import { awardPoints } from './awardPoints';
 import type { Assignment, AssignmentReport, TestFailure, TestResult } from './types';
 
 type FailedTest = Extract<TestResult, { passed: false }>;
@@ -43,12 +44,18 @@ export const leaveUngraded = (name: string, why: string): FailedTest => ({
 
 export const isUngraded = (test: TestResult): boolean => !test.passed && test.graded === false;
 
-export function buildReport({ title }: Assignment, tests: readonly TestResult[]): AssignmentReport {
+export function buildReport(
+  assignment: Assignment,
+  tests: readonly TestResult[],
+  program: string,
+): AssignmentReport {
+  const graded = !tests.some(isUngraded);
   const warnings = mergeWarnings(tests.flatMap((test) => test.warnings ?? []));
   return {
-    assignment: title,
+    assignment: assignment.title,
     passed: tests.every(({ passed }) => passed),
-    graded: !tests.some(isUngraded),
+    graded,
+    ...(graded && { points: awardPoints(assignment, tests, program) }),
     ...(warnings.length > 0 && { warnings }),
     tests,
   };

@@ -73,6 +73,8 @@ export type ClusterSettings = Partial<
 interface TestBase {
   readonly name: string;
   readonly about?: string;
+  /** The test's weight. Defaults to 1. */
+  readonly points?: number;
   /** Each key replaces the same key of the assignment's `scenario`. */
   readonly scenario?: ClusterSettings;
 }
@@ -158,6 +160,14 @@ export type TestResult =
     })
   | (TestResultBase & { readonly passed: false } & TestFailure);
 
+export interface AssignmentPoints {
+  readonly total: number;
+  readonly max: number;
+  readonly byTest: readonly number[];
+  /** Why the passed tests earned nothing. */
+  readonly note?: string;
+}
+
 export interface AssignmentReport {
   /** The assignment's title. */
   readonly assignment: string;
@@ -165,6 +175,8 @@ export interface AssignmentReport {
   readonly passed: boolean;
   /** False if a test has no verdict. `passed` is then false too, but must not become a grade. */
   readonly graded: boolean;
+  /** Absent unless `graded`. */
+  readonly points?: AssignmentPoints;
   readonly tests: readonly TestResult[];
   /** The warnings of all tests. They do not affect the result. */
   readonly warnings?: readonly ProgramWarning[];

@@ -1,10 +1,11 @@
-/** The `assignment` subcommand: prints an assignment's file, description or starter. */
+/** The `assignment` subcommand: prints an assignment's file, description or starter, or writes its autograder. */
 import {
   ASSIGNMENT_IDS,
   findAssignment,
   findAssignmentDocument,
 } from '../assignments/assignmentCatalog';
 import { chooseLanguage, findStarter } from '../assignments/assignmentLanguages';
+import { getMaxTotal } from '../assignments/awardPoints';
 import { readAssignmentText } from '../assignments/readAssignment';
 import type { Assignment } from '../assignments/types';
 import { translateApiNames } from '../lib/programApiNames';
@@ -18,10 +19,13 @@ import {
   formatValidationProblem,
 } from './exitCodesAndErrors';
 import type { ExitCode } from './exitCodesAndErrors';
+import { buildAutograder } from './gradescope/buildAutograder';
 import { readFileIfExists } from './loadInput';
 import { formatDidYouMean } from './optionParsing';
 import type { CliArgs } from './optionParsing';
+import { openOutputFile } from './outputFiles';
 import { printSubcommandOutput } from './printOutput';
+import { parseBaseUrl } from './shareLinkSubcommands';
 import type { CliIo } from './stdioAndFileAccess';
 import { formatTable, formatTableSection, wrapText } from './terminalFormatting';
 
@@ -83,8 +87,33 @@ function summarize(
   ];
 }
 
-/** `assignment [ID|FILE] [--starter] [--language NAME] [--stub]` */
+async function writeAutograder(
+  { given: [source], options, flags }: CliArgs,
+  io: CliIo,
+): Promise<ExitCode> {
+  const { out, base } = options;
+  if (source === undefined || !out?.toLowerCase().endsWith('.zip'))
+    throw createUsageError(
+      '--gradescope requires an assignment and a ZIP file to write, as in: assignment bully --gradescope --out autograder.zip',
+    );
+  const unused = ['starter', 'stub', 'language', 'format'].find(
+    (name) => flags.has(name) || options[name] !== undefined,
+  );
+  if (unused !== undefined) throw createUsageError(`--${unused} cannot be used with --gradescope.`);
+  const assignment = await loadAssignmentInput(source, io);
+  const zip = await buildAutograder(assignment, base === undefined ? '' : parseBaseUrl(base));
+  const sink = await openOutputFile(out, io);
+  await sink.write(zip);
+  await sink.close();
+  io.log(`Wrote ${out}. In Gradescope, set the autograder's points to ${getMaxTotal(assignment)}.`);
+  return EXIT_CODES.fine;
+}
+
+/** `assignment [ID|FILE] [--starter] [--language NAME] [--stub] [--gradescope --out FILE]` */
 export async function runAssignmentCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  if (args.flags.has('gradescope')) return writeAutograder(args, io);
+  if ((args.options['out'] ?? args.options['base']) !== undefined)
+    throw createUsageError('--out and --base require --gradescope.');
   const [source] = args.given;
   if (args.flags.has('stub')) {
     io.out(PYTHON_STUB.text);

@@ -105,7 +105,7 @@ async function readStudentFolder(
   const problem =
     files.length === 0
       ? 'The folder contains no .js, .mjs, .ts or .py file.'
-      : `The folder contains several programs: ${files.slice(0, 5).join(', ')}. Choose one with --file.`;
+      : `The folder contains several programs: ${files.slice(0, 5).join(', ')}. Submit only one, or choose one with --file.`;
   return { file: '', problem };
 }
 

@@ -1,6 +1,6 @@
 /** Formats the results of an assignment's tests, as text for one program and as CSV for many. */
 import { isUngraded } from '../assignments/testResults';
-import type { Assignment, AssignmentReport, TestFailure } from '../assignments/types';
+import type { Assignment, AssignmentReport, TestFailure, TestResult } from '../assignments/types';
 import { formatCsvRow } from '../lib/csvWriter';
 import { formatExplanation } from './formatExplanation';
 import { formatMs, formatTable, wrapText } from './terminalFormatting';
@@ -9,6 +9,8 @@ export interface GradedSubmission extends AssignmentReport {
   /** The name of the file or subfolder. */
   readonly submission: string;
   readonly file: string;
+  /** Says which other program this one equals. */
+  readonly flag?: string | undefined;
 }
 
 const countPassed = ({ tests }: AssignmentReport): number =>
@@ -25,51 +27,64 @@ const INDENT = ' '.repeat(6);
 const summarizeFailure = ({ actual, cause }: TestFailure): string =>
   [actual, cause?.conclusions[0]?.text ?? []].flat().join(' ');
 
-const listNotes = ({ tests }: AssignmentReport): string[] =>
-  tests.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`));
+const listNotes = ({ tests, points }: AssignmentReport): string[] =>
+  tests
+    .flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`))
+    .concat(points?.note ?? []);
+
+/** Returns the indented lines below a test's name. `quoted` collects the lines of code that were already shown. */
+export function formatTestDetails(
+  test: TestResult,
+  width: number,
+  quoted = new Set<number>(),
+): string[] {
+  const notes = (test.notes ?? []).flatMap((note) => wrapText(note, width, '      Note:     '));
+  if (test.passed) {
+    const explored = test.explored === undefined ? [] : wrapText(test.explored, width, INDENT);
+    return [...explored, ...notes];
+  }
+  const { expected, actual, event, atMs, link, scenario, shrinking, cause } = test;
+  if (isUngraded(test)) return [...wrapText(actual, width, INDENT)];
+  const replay = link ?? 'The program is too long for a link. Use `scenario` from the JSON report.';
+  return [
+    ...wrapText(expected, width, '      Expected: '),
+    ...wrapText(actual, width, '      Actual:   '),
+    ...(cause === undefined
+      ? []
+      : formatExplanation(cause, width - INDENT.length, quoted).map((line) => INDENT + line)),
+    ...notes,
+    ...(shrinking === undefined ? [] : wrapText(shrinking, width, '      Note:     ')),
+    ...(scenario === null
+      ? []
+      : [`      Where:    event ${event}, at ${formatMs(atMs ?? 0)}`, `      Replay:   ${replay}`]),
+  ];
+}
+
+export function formatTotals(report: AssignmentReport): string[] {
+  const { points, tests } = report;
+  if (points === undefined) return ['Not graded, because a test could not be finished.'];
+  return [
+    `Points: ${points.total} of ${points.max}. ${points.note ?? ''}`.trim(),
+    `${countPassed(report)} of ${tests.length} tests passed.`,
+  ];
+}
 
 export function formatTestReport(report: AssignmentReport, width: number): string[] {
   const explained = new Map<string, string>();
   const quoted = new Set<number>();
   const lines = report.tests.flatMap((test) => {
-    const notes = (test.notes ?? []).flatMap((note) => wrapText(note, width, '      Note:     '));
-    if (test.passed) {
-      const explored = test.explored === undefined ? [] : wrapText(test.explored, width, INDENT);
-      return [`PASS  ${test.name}`, ...explored, ...notes];
-    }
-    const { name, expected, actual, event, atMs, link, scenario, shrinking, cause } = test;
-    if (isUngraded(test)) return [`STOP  ${name}`, ...wrapText(actual, width, '      ')];
-    const same = explained.get(summarizeFailure(test));
-    if (same !== undefined) return [`FAIL  ${name} (same failure as "${same}")`];
-    explained.set(summarizeFailure(test), name);
-    const replay =
-      link ?? 'The program is too long for a link. Use `scenario` from the JSON report.';
-    return [
-      `FAIL  ${name}`,
-      ...wrapText(expected, width, '      Expected: '),
-      ...wrapText(actual, width, '      Actual:   '),
-      ...(cause === undefined
-        ? []
-        : formatExplanation(cause, width - INDENT.length, quoted).map((line) => INDENT + line)),
-      ...notes,
-      ...(shrinking === undefined ? [] : wrapText(shrinking, width, '      Note:     ')),
-      ...(scenario === null
-        ? []
-        : [
-            `      Where:    event ${event}, at ${formatMs(atMs ?? 0)}`,
-            `      Replay:   ${replay}`,
-          ]),
+    const format = (status: string): string[] => [
+      `${status}  ${test.name}`,
+      ...formatTestDetails(test, width, quoted),
     ];
+    if (test.passed) return format('PASS');
+    if (isUngraded(test)) return format('STOP');
+    const same = explained.get(summarizeFailure(test));
+    if (same !== undefined) return [`FAIL  ${test.name} (same failure as "${same}")`];
+    explained.set(summarizeFailure(test), test.name);
+    return format('FAIL');
   });
-  return [
-    report.assignment,
-    '',
-    ...lines,
-    '',
-    report.graded === false
-      ? 'Not graded, because a test could not be finished.'
-      : `${countPassed(report)} of ${report.tests.length} tests passed.`,
-  ];
+  return [report.assignment, '', ...lines, '', ...formatTotals(report)];
 }
 
 export function formatGradesTable(graded: readonly GradedSubmission[], width: number): string[] {
@@ -77,12 +92,13 @@ export function formatGradesTable(graded: readonly GradedSubmission[], width: nu
     const failure = findFirstFailure(one);
     const why = failure === undefined ? '' : `${failure.name}: ${summarizeFailure(failure)}`;
     const score = one.graded === false ? 'not graded' : `${countPassed(one)}/${one.tests.length}`;
-    return [one.submission, score, [why, ...listNotes(one)].join(' ').trim()];
+    const points = one.points ? `${one.points.total}/${one.points.max}` : '';
+    return [one.submission, score, points, [why, ...listNotes(one)].join(' ').trim()];
   });
-  return formatTable([['Submission', 'Passed', 'First failure'], ...rows], width);
+  return formatTable([['Submission', 'Passed', 'Points', 'First failure'], ...rows], width);
 }
 
-/** Each test has a column with 1 or 0, so that a spreadsheet can weight the tests. Without a verdict, all grade cells are empty. */
+/** Each test has a column with 1 or 0. Without a verdict, all grade cells are empty. */
 export function formatGradesCsv(
   { tests }: Assignment,
   graded: readonly GradedSubmission[],
@@ -106,8 +122,11 @@ export function formatGradesCsv(
       link,
       cause?.conclusions.map(({ text }) => text).join(' '),
       listNotes(one).join(' '),
+      one.points?.total,
+      one.points?.max,
+      one.flag,
     ];
   });
   const details = ['firstFailure', 'expected', 'actual', 'link', 'cause', 'notes'];
-  return [[...header, ...details], ...rows].map(formatCsvRow);
+  return [[...header, ...details, 'points', 'maxPoints', 'flag'], ...rows].map(formatCsvRow);
 }

@@ -452,6 +452,9 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--starter', 'print only the starter file'],
       ['--language <name>', 'javascript or python, for the starter file and the description'],
       ['--stub', 'print only conclave.pyi, which gives an editor completion for Python programs'],
+      ['--gradescope', 'build an autograder to upload to Gradescope'],
+      ['--out <file>', 'with --gradescope: the ZIP file to write'],
+      ['--base <url>', 'with --gradescope: the URL where Conclave is hosted, for the replay links'],
       REPORT_FORMAT_OPTION,
     ],
     examples: [
@@ -475,7 +478,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--file <name>', 'for a folder: the file to test if a subfolder has several programs'],
       ['--shard <i/n>', 'for a folder: split the submissions into n ranges and grade only range i'],
       JOBS,
-      REPORT_FORMAT_OPTION,
+      ['--format <format>', "json, text, or gradescope for one student's results.json"],
     ],
     examples: ['test ring.js --assignment ring --format text'],
     perform: runTestCommand,

@@ -1,5 +1,7 @@
 /** The `test` subcommand: tests one program against an assignment, or grades a folder of submissions. */
+import { basename, dirname, resolve } from 'node:path';
 import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
+import { flagEqualPrograms } from '../assignments/flagEqualPrograms';
 import { buildReport, failWithoutRun } from '../assignments/testResults';
 import type { Assignment, AssignmentReport } from '../assignments/types';
 import { BYTE_ORDER_MARK } from '../lib/csvWriter';
@@ -13,6 +15,8 @@ import { isFolder, listSubmissions, readProgramFile, readSubmission } from './fi
 import type { Submission } from './findSubmissions';
 import { formatGradesCsv, formatGradesTable, formatTestReport } from './formatTestReports';
 import type { GradedSubmission } from './formatTestReports';
+import { printGradescopeResults } from './gradescope/printResults';
+import { parseChoiceOption } from './optionParsing';
 import type { CliArgs } from './optionParsing';
 import { openOutputFile } from './outputFiles';
 import { printSubcommandOutput } from './printOutput';
@@ -22,6 +26,7 @@ import type { CliIo } from './stdioAndFileAccess';
 import { formatCountWithNoun } from './terminalFormatting';
 import { testUnderWatchdog } from './testUnderWatchdog';
 
+const FORMATS = ['json', 'text', 'gradescope'] as const;
 const FOLDER_OPTIONS = ['out', 'shard', 'file'];
 
 interface Grader {
@@ -39,6 +44,7 @@ async function testSubmission(
     return buildReport(
       assignment,
       assignment.tests.map(({ name }) => failWithoutRun(name, submission.problem)),
+      '',
     );
   const { program, file } = submission;
   const job = { assignment, program, language: findLanguage(program, file) };
@@ -62,7 +68,6 @@ async function gradeFolder(
   });
   if (all.length === 0) throw createUsageError(`${folder} contains no submissions.`);
   const { from, to } = parseShardOption(options['shard'] ?? '1/1', all.length);
-  const names = all.slice(from, to);
   const { out, format } = options;
   // Open the file first, so that a write error is reported before any time is spent on grading.
   const sink =
@@ -70,15 +75,24 @@ async function gradeFolder(
       ? null
       : await openOutputFile(out, io, { replacesStdout: format === undefined });
 
-  const advance = startProgressBar(io, names.length, 'submissions');
+  // A shard reads the whole class, because its programs may equal those of another shard.
+  const submissions: (Submission & { readonly name: string })[] = [];
+  for (const name of all)
+    submissions.push({ name, ...(await readSubmission(folder, name, io, options['file'])) });
+  const flags = flagEqualPrograms(
+    grader.assignment,
+    submissions.filter((one) => 'program' in one),
+  );
+
+  const advance = startProgressBar(io, to - from, 'submissions');
   const graded: GradedSubmission[] = [];
-  const queue = names.entries();
+  const queue = submissions.slice(from, to).entries();
   const work = async (): Promise<void> => {
-    for (const [index, name] of queue) {
-      const submission = await readSubmission(folder, name, io, options['file']);
+    for (const [index, submission] of queue) {
       graded[index] = {
-        submission: name,
+        submission: submission.name,
         file: submission.file,
+        flag: flags.get(submission.name),
         ...(await testSubmission(grader, submission)),
       };
       advance(1);
@@ -100,6 +114,7 @@ async function gradeFolder(
     summarize: (width) => formatGradesTable(graded, width),
     findings: [
       ...skipped.map((name) => `Skipped (not a submission): ${name}`),
+      ...graded.flatMap(({ submission, flag }) => (flag ? `Flag: ${submission}: ${flag}` : [])),
       `${passed} of ${formatCountWithNoun(graded.length, 'submission')} passed all tests.`,
       ...ungraded.map(
         ({ submission }) => `Not graded, because a test could not be finished: ${submission}`,
@@ -113,6 +128,8 @@ async function gradeFolder(
 export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [path = ''] = given;
+  const isGradescope =
+    parseChoiceOption('format', options['format'] ?? 'json', FORMATS) === 'gradescope';
   const source = options['assignment'];
   if (source === undefined)
     throw createUsageError(
@@ -123,13 +140,20 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   const workers = parseJobsOption(options);
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
   const grader = { assignment: await loadAssignmentInput(source, io), base };
-  if (await isFolder(path)) return gradeFolder(path, grader, workers, args, io);
-  const submission = await readProgramFile(path, io);
-  const misplaced = FOLDER_OPTIONS.find((name) => options[name] !== undefined);
+  const hasFolder = await isFolder(path);
+  if (hasFolder && !isGradescope) return gradeFolder(path, grader, workers, args, io);
+  // Gradescope puts one student's files in a folder.
+  const submission = hasFolder
+    ? await readSubmission(dirname(resolve(path)), basename(resolve(path)), io, options['file'])
+    : await readProgramFile(path, io);
+  const misplaced = FOLDER_OPTIONS.find(
+    (name) => options[name] !== undefined && !(hasFolder && name === 'file'),
+  );
   if (misplaced !== undefined)
     throw createUsageError(`--${misplaced} applies only to a folder of submissions.`);
   const advance = startProgressBar(io, grader.assignment.tests.length, 'tests');
   const report = await testSubmission(grader, submission, () => advance(1));
+  if (isGradescope) return printGradescopeResults(grader.assignment, report, io);
   printSubcommandOutput(args, io, {
     json: report,
     summarize: (width) => formatTestReport(report, width),

@@ -80,5 +80,5 @@ export async function testUnderWatchdog(
         `Not run, because ${MAX_STOPPED_TESTS} earlier tests had to be stopped.`,
       ),
     );
-  return buildReport(assignment, results);
+  return buildReport(assignment, results, code.program);
 }

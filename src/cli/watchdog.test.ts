@@ -100,11 +100,13 @@ it('exits with 15 if the thread of a test fails, also for a folder', async () =>
   const file = join(folder, 'ada.js');
   writeFileSync(file, '');
   // Outside the bundle, the CLI cannot start a thread.
-  const test = (path: string) => runCli(['test', path, '--assignment', 'ring'], { [file]: 1 });
+  const test = (...args: string[]) =>
+    runCli(['test', ...args, '--assignment', 'ring'], { [file]: 1 });
   expect(await test(file)).toMatchObject({
     code: 15,
     stdout: expect.stringContaining('"graded": false') as unknown,
   });
+  expect(await test(folder, '--format=gradescope')).toMatchObject({ code: 15, stdout: '' });
   expect(await test(folder)).toMatchObject({
     code: 15,
     stderr: expect.stringMatching(/Not graded.*ada.js/) as unknown,

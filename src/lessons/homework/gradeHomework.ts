@@ -4,6 +4,7 @@ import type { Result } from '../../scenario/types';
 import { failWithProblem } from '../../scenario/validationProblems';
 import { MAX_GRADED_ANSWERS } from '../limits';
 import type { LoadedLesson } from '../readLesson';
+import { sumPoints } from '../sumPoints';
 import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { AssignedItem } from './assignToStudents';
 import { assignToStudents } from './assignToStudents';
@@ -27,10 +28,6 @@ export interface GradingProgress {
 
 /** Yields after each short slice of work. */
 type Work<T> = AsyncGenerator<GradingProgress, T>;
-
-/** Sums points without the rounding errors of values such as 0.1. */
-const sum = (values: readonly number[]): number =>
-  Math.round(values.reduce((total, value) => total + value, 0) * 1e6) / 1e6;
 
 /** Runs `work`, and yields `progress` whenever it pauses. */
 function* withProgress<T>(
@@ -183,7 +180,7 @@ export async function* gradeHomework(
       name: person.name || (own?.name ?? ''),
       email: person.email,
       status: counted !== null ? 'graded' : notes.length > 0 ? 'unreadable' : 'missing',
-      total: counted && sum(scores.map(({ points }) => points)),
+      total: counted && sumPoints(scores.map(({ points }) => points)),
       scores,
       flags: listFlags(work),
       notes,
@@ -195,7 +192,7 @@ export async function* gradeHomework(
   const value: HomeworkGrades = {
     lesson: title,
     columns,
-    maxTotal: sum(columns.map(({ maxPoints }) => maxPoints)),
+    maxTotal: sumPoints(columns.map(({ maxPoints }) => maxPoints)),
     hasRoster: roster !== null,
     students,
     unassigned: (itemsByPerson.get(null) ?? []).map(describeUnassigned),

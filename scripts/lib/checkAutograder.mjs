@@ -1,0 +1,42 @@
+/** Runs the Gradescope package in an empty folder that is laid out as Gradescope's specification says. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { unzipSync } from 'fflate';
+import { ROOT } from './project.mjs';
+
+/**
+ * @param {string} command the installed CLI
+ * @param {string} root stands for /autograder
+ */
+export function checkAutograder(command, root) {
+  /** @type {(program: string, ...args: string[]) => Buffer} */
+  const run = (program, ...args) =>
+    execFileSync(program, args, { cwd: root, env: { ...process.env, AUTOGRADER_DIR: root } });
+  /** @param {Buffer} program */
+  const grade = (program) => {
+    writeFileSync(join(root, 'submission/my ring.py'), program);
+    run('./run_autograder');
+    return JSON.parse(readFileSync(join(root, 'results/results.json'), 'utf8'));
+  };
+  for (const name of ['source', 'submission']) mkdirSync(join(root, name), { recursive: true });
+  run(command, 'assignment', 'ring', '--gradescope', '--out=a.zip', '--base=https://example.org/');
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(join(root, 'a.zip')))))
+    writeFileSync(join(root, 'source', name), bytes, { mode: 0o755 });
+  cpSync(join(root, 'source/run_autograder'), join(root, 'run_autograder'));
+  run('bash', 'source/setup.sh');
+
+  const solved = grade(readFileSync(join(ROOT, 'examples/programs/chang_roberts.py')));
+  assert.equal(solved.score, 7);
+  assert.deepEqual(solved.tests[0], {
+    name: 'Three nodes',
+    status: 'passed',
+    score: 1,
+    max_score: 1,
+    output: '',
+  });
+  const untouched = grade(run(command, 'assignment', 'ring', '--starter', '--language=python'));
+  assert.equal(untouched.score, 0);
+  assert.match(untouched.tests[0].output, /Replay: +https:\/\/example\.org\/#s=/);
+}
