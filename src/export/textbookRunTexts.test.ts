@@ -172,6 +172,13 @@ describe('round summaries of the Textbook collection', () => {
     expect(summarizeRound(run, round, say).summary).toBe(summary);
   });
 
+  it('leave out reasons before they leave out a refusal', async () => {
+    const { run, say } = await simulateEntry('raft/figure-7-a');
+    expect(summarizeRound(run, 2, say, { maxLength: 110 }).summary).toBe(
+      'Nodes b, e and f vote for node a; nodes c and d refuse to vote for node a.',
+    );
+  });
+
   it('end with the result, without the last acknowledgments', async () => {
     const { run, say } = await simulateEntry('raft/figure-8-d');
     expect(getRoundCaption(run, say, false, 176)).toBe(

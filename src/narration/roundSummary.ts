@@ -225,6 +225,8 @@ function describeOmitted(
   return own !== undefined && own.text.length <= text.length ? own.text : text;
 }
 
+const FINAL_REASON = /, (?:because|whose) [^,]*$/;
+
 /** Joins what the nodes do into one sentence. Nodes that do not fit are only counted. */
 function formatNodeActions(
   run: RunView,
@@ -243,12 +245,26 @@ function formatNodeActions(
   );
   const brief = join(listSummaryParts(run, decisive, say).map(({ text }) => text));
   if (brief.length <= maxLength) return brief;
-  for (let shown = Math.max(1, parts.length - 1); ; shown--) {
-    const texts = parts.slice(0, shown).map(({ text }) => text);
-    const rest = describeOmitted(parts.slice(shown), actions, say);
-    const sentence = join(rest === null ? texts : [...texts, rest]);
-    if (sentence.length <= maxLength || shown <= 1) return sentence;
-  }
+  const shorten = (all: readonly SummaryPart[]): { sentence: string; omitsSender: boolean } => {
+    for (let shown = all.length; ; shown--) {
+      const texts = all.slice(0, shown).map(({ text }) => text);
+      const rest = describeOmitted(all.slice(shown), actions, say);
+      const sentence = join(rest === null ? texts : [...texts, rest]);
+      if (sentence.length > maxLength && shown > 1) continue;
+      const omitted = all.slice(shown).flatMap(({ nodes }) => nodes);
+      return {
+        sentence,
+        omitsSender: actions.some(({ node, sent }) => sent > 0 && omitted.includes(node)),
+      };
+    }
+  };
+  const withReasons = shorten(parts);
+  if (!withReasons.omitsSender) return withReasons.sentence;
+  // Who refuses a vote matters more than why the others grant one.
+  const bare = shorten(
+    parts.map(({ nodes, text }) => ({ nodes, text: text.replace(FINAL_REASON, '') })),
+  );
+  return (bare.omitsSender ? withReasons : bare).sentence;
 }
 
 /** Groups the nodes that do the same. Those that only receive come last. */
