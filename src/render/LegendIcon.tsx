@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendSymbolIds';
 import { TALLY_EXAMPLE } from '../scene/formatNodeLabelTexts';
-import { buildHeartPath, buildMessageDotPath } from './messageDotPaths';
+import { buildHeartPath, buildClusterDotPath } from './messageDotPaths';
 import { buildCrownPath, buildQuorumNotchPath, getNodeShape } from './nodeIconPaths';
 import { STATUS_ICON_PATHS, buildArcPath, buildMessageDropPath } from './stageSvgPaths';
 import { PILL_ARROW_PATH, buildMessagePillPath, buildPillIconPath } from './messagePillPaths';
@@ -223,7 +223,10 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
 
 function renderDot(shape: MessageShape, tone: string): ReactNode {
   return (
-    <path className={`dot dot--${shape} tone-${tone}`} d={buildMessageDotPath(shape, 0, 0, 0)} />
+    <path
+      className={`dot dot--${shape} tone-${tone}`}
+      d={buildClusterDotPath(shape, 0, { x: 0, y: 0 }, 12)}
+    />
   );
 }
 

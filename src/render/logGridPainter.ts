@@ -1,4 +1,5 @@
 /** Paints the log grid as in the figures of the Raft paper: a row per server and a column per index. */
+import { estimateTextWidth } from '../scene/fontMetrics';
 import { LABEL_LINE_HEIGHT } from '../scene/labelSizes';
 import type { StageScene } from '../scene/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
@@ -75,13 +76,11 @@ export class LogGridPainter {
       }
       y += logs.rowHeight;
     }
-    logs.votes.forEach((line, at) =>
-      this.addText(
-        line,
-        votesAt.x,
-        votesAt.y + (at + 1) * LABEL_LINE_HEIGHT,
-        VOTE_LINE_CLASSES[at],
-      ),
-    );
+    const next = { x: votesAt.x, y: votesAt.y + LABEL_LINE_HEIGHT };
+    for (const [at, line] of logs.votes.entries()) {
+      this.addText(line, next.x, next.y, VOTE_LINE_CLASSES[at]);
+      if (logs.areVotesInRow) next.x += estimateTextWidth(line, 14, true) + 10;
+      else next.y += LABEL_LINE_HEIGHT;
+    }
   }
 }

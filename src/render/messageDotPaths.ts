@@ -6,6 +6,7 @@ import type { MessageShape } from '../engine/protocol';
 import { getMessageAnchor } from '../scene/messageRoutes';
 import type { MessageDrawingData, Point } from '../scene/types';
 import { roundToTenth } from './cachedSvgElements';
+import { buildCirclePath } from './stageSvgPaths';
 
 const n = roundToTenth;
 
@@ -111,6 +112,18 @@ export function buildMessageDotPath(
   size = LEGEND_DOT_SIZE,
 ): string {
   return `M${n(x)} ${n(y)}${getCachedPath(shape, size, angle, buildRelativeDotPath)}`;
+}
+
+/** In the cluster view a reply is round, like its pill. The circle tells a rejection from the cross of a loss. */
+export function buildClusterDotPath(
+  shape: MessageShape,
+  angle: number,
+  at: Point,
+  size: number,
+): string {
+  if (shape === 'answer') return buildCirclePath(at, size * 0.4);
+  if (shape !== 'refusal') return buildMessageDotPath(shape, at.x, at.y, angle, size);
+  return buildCirclePath(at, size * 0.55) + buildMessageDotPath(shape, at.x, at.y, 0, size * 0.55);
 }
 
 /** Builds a heart that is `size` px wide. */

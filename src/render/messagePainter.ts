@@ -4,8 +4,8 @@
  */
 import { PILL_SIGN_WIDTH, hasPillSign } from '../scene/messagePillSizes';
 import { getMessageAnchor } from '../scene/messageRoutes';
-import type { MessageDropMark, MessageDrawingData, Point, StageScene } from '../scene/types';
-import { buildMessageDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
+import type { MessageDropMark, MessageDrawingData, StageScene } from '../scene/types';
+import { buildClusterDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
 import {
@@ -221,20 +221,19 @@ function buildFullTrailPath(mark: MessageDrawingData): string {
   return buildMessageTrailPath(mark, Infinity);
 }
 
-/** A reply is round at every size, and the circle tells a rejection from the cross of a loss. */
-function buildDotShape({ shape, angle }: MessageDrawingData, at: Point, size: number): string {
-  if (shape === 'answer') return buildCirclePath(at, size * 0.4);
-  if (shape !== 'refusal') return buildMessageDotPath(shape, at.x, at.y, angle, size);
-  return buildCirclePath(at, size * 0.55) + buildMessageDotPath(shape, at.x, at.y, 0, size * 0.55);
-}
-
 /** Builds a message dot. A duplicated message gets a second, smaller dot behind it. */
 function buildDotPath(mark: MessageDrawingData): string {
-  const { x, y, angle, w } = mark;
-  const one = buildDotShape(mark, mark, w);
+  const { shape, x, y, angle, w } = mark;
+  const one = buildClusterDotPath(shape, angle, mark, w);
   if (!mark.copy) return one;
   return (
-    one + buildDotShape(mark, { x: x - Math.cos(angle) * w, y: y - Math.sin(angle) * w }, w * 0.6)
+    one +
+    buildClusterDotPath(
+      shape,
+      angle,
+      { x: x - Math.cos(angle) * w, y: y - Math.sin(angle) * w },
+      w * 0.6,
+    )
   );
 }
 

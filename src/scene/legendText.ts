@@ -46,6 +46,9 @@ export function formatLegendEntry(
   const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label).map(shorten))];
   if (meanings.length > 0 && meanings.length <= MAX_MEANINGS) {
     const names = meanings.join(translateUi('legend.or'));
+    // One type of reply can carry either answer.
+    if ((key === 'grant' || key === 'refusal') && /Reply$/.test(names))
+      return `${names} (${translateUi(`legend.${key}`)})`;
     return key === 'heartbeat' && !/heartbeat/i.test(names)
       ? `${names} ${translateUi('legend.asHeartbeat', { context: leadershipRule })}`
       : names;

@@ -25,6 +25,8 @@ interface GridShape {
   readonly rows: number;
   readonly columns: number;
   readonly nameWidth: number;
+  /** The width of the lines about the votes, if they share one row. */
+  readonly votesRowWidth: number;
   /** A cell's width divided by its height. */
   readonly ratio: number;
 }
@@ -50,6 +52,7 @@ function placeBeside(shape: GridShape, { width, height }: ViewSize): LogGridLayo
     cellHeight,
     rowHeight,
     votesAt: { x: left, y: y + rows * rowHeight },
+    areVotesInRow: false,
     cluster: { width: left, height },
   };
 }
@@ -62,12 +65,16 @@ function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayou
   const gridWidth = nameWidth + columns * cellWidth;
   const totalWidth = gridWidth + MARGIN + VOTES_WIDTH;
   const areVotesBeside = totalWidth <= width;
-  const left = (width - (areVotesBeside ? totalWidth : Math.max(gridWidth, VOTES_WIDTH))) / 2;
+  const areVotesInRow = !areVotesBeside && shape.votesRowWidth <= width;
+  const [votesWidth, votesHeight] = areVotesInRow
+    ? [shape.votesRowWidth, LABEL_LINE_HEIGHT]
+    : [VOTES_WIDTH, VOTES_HEIGHT];
+  const left = (width - (areVotesBeside ? totalWidth : Math.max(gridWidth, votesWidth))) / 2;
   const gridHeight = rows * rowHeight;
   const y =
     height -
     ROW_GAP -
-    (areVotesBeside ? Math.max(gridHeight, VOTES_HEIGHT) : gridHeight + VOTES_HEIGHT);
+    (areVotesBeside ? Math.max(gridHeight, VOTES_HEIGHT) : gridHeight + votesHeight);
   const cluster = { width, height: y - LABEL_LINE_HEIGHT };
   if (left < 0 || cluster.height < MIN_CLUSTER_HEIGHT) return null;
   const votesAt = areVotesBeside
@@ -82,6 +89,7 @@ function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayou
     cellHeight,
     rowHeight,
     votesAt,
+    areVotesInRow,
     cluster,
   };
 }
@@ -106,7 +114,9 @@ export function layOutLogGrid(
   const nameWidth = Math.max(...ids.map((id) => estimateTextWidth(id, 14, true))) + 28;
   // A zxid is wider than a term.
   const ratio = logs.unit === 'epoch' ? 1.5 : 1;
-  const shape = { rows: ids.length, columns, nameWidth, ratio };
+  const votesRowWidth =
+    nameWidth + estimateTextWidth(`Votes for in term 10 Yes: No: ${ids.join(', ')}`, 14, true);
+  const shape = { rows: ids.length, columns, nameWidth, votesRowWidth, ratio };
   return placeBeside(shape, view) ?? placeBelow(shape, view);
 }
 

@@ -460,6 +460,7 @@ export interface LogGridLayout extends Point {
   readonly cellHeight: number;
   readonly rowHeight: number;
   readonly votesAt: Point;
+  readonly areVotesInRow: boolean;
   /** The space that remains for the cluster, at the top left of the view. */
   readonly cluster: Pick<StageViewOptions, 'width' | 'height'>;
 }

@@ -49,7 +49,8 @@ export const legendTexts = {
   'legend.announce': 'announcement',
   'legend.routine': 'periodic message',
   'legend.follows': 'follows this leader',
-  'legend.followsStale': 'follows a node that cannot lead it (down, cut off or not established)',
+  'legend.followsStale':
+    'believes that node leads (although it is down, cut off or not established)',
   'legend.acting': 'takes this step',
   'legend.heartbeat': 'heartbeat',
   'legend.asHeartbeat': '(heartbeat)',
