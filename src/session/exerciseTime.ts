@@ -47,3 +47,9 @@ export function hasExplicitTiming(scenario: Scenario): boolean {
     ),
   );
 }
+
+/** The question of an exercise that has none of its own. */
+export function formatDefaultQuestion(scenario: Scenario): string {
+  const unit = getTimeUnit(scenario);
+  return `Which node wins, if any? How many messages and ${unit === 'ms' ? 'milliseconds' : unit} does the election take?`;
+}

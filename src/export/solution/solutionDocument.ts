@@ -16,6 +16,7 @@ import {
   formatInstant,
   getTimeUnit,
   hasLinkDelays,
+  formatDefaultQuestion,
 } from '../../session/exerciseTime';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
@@ -326,9 +327,7 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   const task = add(addSection(article, 'Question'), 'div', { class: 'solution__question' });
   const words = add(task, 'div');
   for (const text of asked?.givens ?? [question.join(' ')]) add(words, 'p', {}, text);
-  const unit = getTimeUnit(solution.scenario);
-  const general = `Which node wins, if any? How many messages and ${unit === 'ms' ? 'milliseconds' : unit} does the election take?`;
-  add(words, 'p', {}, asked?.text ?? general);
+  add(words, 'p', {}, asked?.text ?? formatDefaultQuestion(solution.scenario));
   addDrawing(task, solution.questionFigure);
   if (asked) addAskedAnswer(article, asked);
   addSteps(article, asked ? 'The run, round by round' : 'Solution', solution);

@@ -17,7 +17,7 @@ it('states the givens of an exercise that has twists or no description', () => {
     ],
   };
   expect(describeQuestion(scenario, algorithm)).toMatch(
-    /node n4, has crashed\. Node n2 notices the crash and starts an election\..*n4 restarts/,
+    /node n4, has crashed\. Node n2 notices the crash and starts an election\..*n4 restarts.*Which node wins/,
   );
   const described = { ...scenario, about: 'Who wins?\nMore' };
   expect(describeQuestion({ ...described, commands: [] }, algorithm)).toBe('Who wins?');

@@ -6,6 +6,7 @@ import { hasLibraryDescription } from '../../../scenario/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { describeExercise } from '../../../session/describeExercise';
+import { formatDefaultQuestion } from '../../../session/exerciseTime';
 
 const MAX_EVENTS = 10_000;
 
@@ -24,5 +25,5 @@ export function describeQuestion(scenario: Scenario, algorithm: Algorithm): stri
   const run = createSession(scenario, algorithm, undefined, () => []);
   run.computeTo(Math.max(0, ...run.commands.map(({ us }) => us)), MAX_EVENTS);
   const givens = describeExercise(run, getAlgorithmName(algorithm), { hasFigure: true });
-  return [about, ...givens].filter(Boolean).join(' ');
+  return (about ? [about, ...givens] : [...givens, formatDefaultQuestion(scenario)]).join(' ');
 }

@@ -63,12 +63,10 @@ export function MessageComplexityDialog(): ReactNode {
             label: t('complexity.option', {
               name: line.name,
               text: line.formula.text,
-              when: [
-                line.formula.when,
-                line.formula.types && t('complexity.types', { types: line.formula.types }),
-              ]
-                .filter(Boolean)
-                .join('; '),
+              when: line.formula.when,
+              counted: t(line.formula.types ? 'complexity.types' : 'complexity.allTypes', {
+                types: line.formula.types,
+              }),
               case: t(`batch.formulas.${line.formula.case}`).toLowerCase(),
             }),
             isDisabled: isFull || lines.includes(line),

@@ -99,7 +99,7 @@ function stepThroughRun({ session, controls }: App, by: 1 | -1): void {
   controls.seekEvent(
     by > 0
       ? (stops.find((stop) => stop > event) ?? event)
-      : (stops.findLast((stop) => stop < event) ?? 0),
+      : (stops.findLast((stop) => stop < event) ?? session.trace.countAt(0)),
   );
 }
 
