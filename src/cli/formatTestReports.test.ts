@@ -42,6 +42,8 @@ it('prints the cause, the steps and the notes of a failure, and quotes its code 
   expect(text.match(/ 24 \| +ELECTION\(/g)).toHaveLength(1);
   expect(text).toContain('Note:     Unusual.');
   const [header, row] = formatGradesCsv(assignment, [{ ...report, submission: 'a', file: 'a.js' }]);
-  expect(header).toMatch(/,firstFailure,expected,actual,link,cause,notes,points,maxPoints,flag$/);
-  expect(row).toMatch(/but sent no answer\.",Small: Unusual\. Numbered: Unusual\.,0,2,$/);
+  expect(header).toMatch(
+    /,firstFailure,expected,actual,link,cause,notes,points,maxPoints,flag,studentId,name,email,status$/,
+  );
+  expect(row).toMatch(/but sent no answer\.",Small: Unusual\. Numbered: Unusual\.,0,2,,,,,$/);
 });

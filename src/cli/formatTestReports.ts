@@ -1,6 +1,7 @@
 /** Formats the results of an assignment's tests, as text for one program and as CSV for many. */
 import { isUngraded } from '../assignments/testResults';
 import type { Assignment, AssignmentReport, TestFailure, TestResult } from '../assignments/types';
+import type { StudentGrade } from '../lessons/homework/gradeTypes';
 import { formatCsvRow } from '../lib/csvWriter';
 import { formatExplanation } from './formatExplanation';
 import { formatMs, formatTable, wrapText } from './terminalFormatting';
@@ -9,6 +10,8 @@ export interface GradedSubmission extends AssignmentReport {
   /** The name of the file or subfolder. */
   readonly submission: string;
   readonly file: string;
+  readonly student?: Pick<StudentGrade, 'id' | 'name' | 'email'>;
+  readonly status?: StudentGrade['status'];
   /** Says which other program this one equals. */
   readonly flag?: string | undefined;
 }
@@ -125,8 +128,13 @@ export function formatGradesCsv(
       one.points?.total,
       one.points?.max,
       one.flag,
+      one.student?.id,
+      one.student?.name,
+      one.student?.email,
+      one.status,
     ];
   });
   const details = ['firstFailure', 'expected', 'actual', 'link', 'cause', 'notes'];
-  return [[...header, ...details, 'points', 'maxPoints', 'flag'], ...rows].map(formatCsvRow);
+  const grade = ['points', 'maxPoints', 'flag', 'studentId', 'name', 'email', 'status'];
+  return [[...header, ...details, ...grade], ...rows].map(formatCsvRow);
 }

@@ -1,26 +1,25 @@
 /** The `grade` subcommand for a homework lesson: points for each student, flags and gradebook files. */
 import { gradeHomework } from '../lessons/homework/gradeHomework';
 import type { HomeworkGrades, StudentGrade } from '../lessons/homework/gradeTypes';
-import {
-  GRADEBOOKS,
-  formatGradesCsv,
-  formatGradesCsvFile,
-  listGradebookStudents,
-  listReasons,
-} from '../lessons/homework/gradesCsv';
+import type { Gradebook } from '../lessons/homework/gradesCsv';
+import { formatGradesCsv, formatGradesCsvFile, listReasons } from '../lessons/homework/gradesCsv';
 import type { LoadedLesson } from '../lessons/readLesson';
 import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { ExitCode } from './exitCodesAndErrors';
-import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
+import { EXIT_CODES, createInvalidInputError } from './exitCodesAndErrors';
+import {
+  listGradebookFindings,
+  parseGradebookOption,
+  requireUsableGradebook,
+} from './gradebookOption';
 import { loadRoster } from './loadRoster';
 import type { CliArgs } from './optionParsing';
-import { parseChoiceOption } from './optionParsing';
 import { writeLinesToFile } from './outputFiles';
 import { printSubcommandOutput } from './printOutput';
 import { startProgressBar } from './progressBar';
 import { readSubmissionInputs } from './readSubmissionInputs';
 import type { CliIo } from './stdioAndFileAccess';
-import { formatCountWithNoun, formatTable } from './terminalFormatting';
+import { formatTable } from './terminalFormatting';
 
 export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook'];
 
@@ -37,13 +36,12 @@ function summarize(grades: HomeworkGrades, width: number): string[] {
   return formatTable([['Student', 'Points', 'Total', 'Reasons'], ...rows], width);
 }
 
-function listFindings(grades: HomeworkGrades, isGradebook: boolean): string[] {
+function listFindings(grades: HomeworkGrades, gradebook?: Gradebook): string[] {
   const { students, unassigned, warnings } = grades;
   const listWith = (status: StudentGrade['status']): StudentGrade[] =>
     students.filter((student) => student.status === status);
   const missing = listWith('missing');
   const flagged = students.filter(({ flags }) => flags.length > 0);
-  const leftOut = isGradebook ? students.length - listGradebookStudents(grades).length : 0;
   return [
     ...flagged.flatMap((one) =>
       one.flags.map(({ message }) => `Flag: ${getLabel(one)}: ${message}`),
@@ -52,11 +50,7 @@ function listFindings(grades: HomeworkGrades, isGradebook: boolean): string[] {
     ...unassigned.map((problem) => `Skipped: ${problem}`),
     ...(missing.length > 0 ? [`Missing: ${missing.map(getLabel).join('; ')}`] : []),
     ...warnings.map((warning) => `Warning: ${warning}`),
-    ...(leftOut > 0
-      ? [
-          `The gradebook file omits ${formatCountWithNoun(leftOut, 'student')} who ${leftOut === 1 ? 'has' : 'have'} no grade or no match in the roster.`,
-        ]
-      : []),
+    ...listGradebookFindings(grades, gradebook),
     `Graded: ${listWith('graded').length}, flagged: ${flagged.length}, unreadable: ${listWith('unreadable').length}, missing: ${missing.length}.`,
   ];
 }
@@ -71,12 +65,7 @@ export async function runGradeHomeworkCommand(
   const { given, options, flags } = args;
   const [lessonSource = '', ...sources] = given;
   const { out } = options;
-  const gradebook =
-    options['gradebook'] === undefined
-      ? undefined
-      : parseChoiceOption('gradebook', options['gradebook'], GRADEBOOKS);
-  if (gradebook !== undefined && out === undefined && options['format'] !== undefined)
-    throw createUsageError('--gradebook and --format can be used together only with --out.');
+  const gradebook = parseGradebookOption(options);
   const roster = await loadRoster(options, io);
   const ownFiles = [lessonSource, options['roster'] ?? ''];
   const grading = gradeHomework(lesson, await readSubmissionInputs(sources, ownFiles, io), roster);
@@ -99,6 +88,7 @@ export async function runGradeHomeworkCommand(
     const hint = reason ?? 'Students get a file or a link with "#h=" at the end of the homework.';
     throw createInvalidInputError('The input', [{ path: '', problem, hint }], 'graded');
   }
+  requireUsableGradebook(grades, gradebook);
 
   if (out !== undefined) {
     const lines = formatGradesCsvFile(grades, gradebook, base).split('\n').slice(0, -1);
@@ -112,7 +102,7 @@ export async function runGradeHomeworkCommand(
   printSubcommandOutput(args, io, {
     json: isCsv ? printCsv : { ...grades, students },
     summarize: (width) => summarize(grades, width),
-    findings: listFindings(grades, gradebook !== undefined),
+    findings: listFindings(grades, gradebook),
   });
   return EXIT_CODES.fine;
 }

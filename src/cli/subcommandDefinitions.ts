@@ -53,6 +53,10 @@ const LESSON: CliParameterSpec = [
   'a lesson file, a library ID, a share link in quotes, or - for stdin',
 ];
 
+const ID_COLUMN: CliParameterSpec = [
+  '--id-column <name>',
+  "the header or number of the roster's ID column (default: detected)",
+];
 export const REPORT_FORMAT_OPTION: CliParameterSpec = [
   '--format <format>',
   'json, or text for a readable summary (default: json)',
@@ -392,8 +396,8 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--out <file>', 'write the grades to this CSV file'],
       ['--base <url>', 'the URL where Conclave is hosted, which makes the answer links clickable'],
       ['--roster <file>', 'for a homework: the students, as a CSV export or a list of IDs'],
-      ['--id-column <name>', "the header or number of the roster's ID column (default: detected)"],
-      ['--gradebook <lms>', 'for a homework: write the CSV for moodle or canvas'],
+      ID_COLUMN,
+      ['--gradebook <lms>', 'for a homework: write the CSV for moodle-worksheet, moodle or canvas'],
       REPORT_FORMAT_OPTION,
     ],
     examples: [
@@ -412,7 +416,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     options: [
       ['--count <n>', `the number of sheets, from 1 to ${MAX_WORKSHEETS}`],
       ['--roster <file>', "instead of --count: a CSV file or a list with the students' IDs"],
-      ['--id-column <name>', "the header or number of the roster's ID column (default: detected)"],
+      ID_COLUMN,
       ['--only <part>', 'sheets or key (default: both)'],
       ['--double-sided', 'give every sheet an even number of pages'],
       OUT,
@@ -469,12 +473,15 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     group: TEACHING,
     summary: 'test a program against an assignment, or grade a folder of them',
     description:
-      "Run an assignment's tests on a program, and exit with 0 only if all pass. Given a folder with one file or subfolder per student, print one CSV row for each.",
-    arguments: [['<program>', 'a program, a folder of submissions, or - for stdin']],
+      "Run an assignment's tests on a program, and exit with 0 only if all pass. Given a folder or ZIP file with one file or subfolder per student, print one CSV row for each.",
+    arguments: [['<program>', 'a program, a folder or ZIP file of submissions, or - for stdin']],
     options: [
       ['--assignment <id>', `${ASSIGNMENT_IDS.join(', ')}, or an assignment file (required)`],
       ['--base <url>', 'the URL where Conclave is hosted, which makes the links clickable'],
       ['--out <file>', 'for a folder: write the grades to this CSV file'],
+      ['--roster <file>', 'for a folder: the students, as a CSV export or a list of IDs'],
+      ID_COLUMN,
+      ['--gradebook <lms>', 'for a folder: write the CSV for moodle-worksheet, moodle or canvas'],
       ['--file <name>', 'for a folder: the file to test if a subfolder has several programs'],
       ['--shard <i/n>', 'for a folder: split the submissions into n ranges and grade only range i'],
       JOBS,

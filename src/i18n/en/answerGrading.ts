@@ -81,6 +81,9 @@ export const answerGradingTexts = {
   'answers.download.details': 'Detailed CSV',
   'answers.download.moodle': 'CSV for Moodle',
   'answers.download.canvas': 'CSV for Canvas',
+  'answers.download.moodle-worksheet': 'Moodle grading worksheet',
+  'answers.worksheet_one': 'The worksheet has {{count}} grade, with a maximum of {{max}}.',
+  'answers.worksheet_other': 'The worksheet has {{count}} grades, with a maximum of {{max}}.',
   'answers.leftOut_one':
     'The LMS files omit {{count}} student with no grade or no match in the roster.',
   'answers.leftOut_other':

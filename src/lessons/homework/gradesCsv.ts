@@ -1,11 +1,12 @@
-/** Writes homework grades as CSV: in detail, or for the gradebook import of Moodle or Canvas. */
+/** Writes grades as CSV: in detail, or for the gradebook import of Moodle or Canvas. */
 import type { CsvValue } from '../../lib/csvWriter';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
 import type { HomeworkGrades, StudentGrade } from './gradeTypes';
+import { listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
 import type { IdentifierKind } from './rosterColumns';
 import { getIdentifierKind, isEmailAddress } from './rosterColumns';
 
-export const GRADEBOOKS = ['moodle', 'canvas'] as const;
+export const GRADEBOOKS = ['moodle', 'canvas', 'moodle-worksheet'] as const;
 export type Gradebook = (typeof GRADEBOOKS)[number];
 
 type Rows = readonly (readonly CsvValue[])[];
@@ -20,10 +21,16 @@ export const listReasons = ({ columns }: HomeworkGrades, { scores }: StudentGrad
  * Returns the students in a gradebook file. Moodle aborts the import at an unknown student, and both
  * systems erase an existing grade if its cell is empty, so those rows are left out.
  */
-export const listGradebookStudents = ({ students, hasRoster }: HomeworkGrades): StudentGrade[] =>
-  students.filter(
-    ({ id, status, roster }) => status === 'graded' && (hasRoster ? roster !== null : id !== ''),
+export function listGradebookStudents(
+  grades: HomeworkGrades,
+  gradebook?: Gradebook,
+): StudentGrade[] {
+  if (gradebook === 'moodle-worksheet') return listWorksheetStudents(grades);
+  return grades.students.filter(
+    ({ id, status, roster }) =>
+      status === 'graded' && (grades.hasRoster ? roster !== null : id !== ''),
   );
+}
 
 function findRosterCell({ roster }: StudentGrade, kind: IdentifierKind): string | undefined {
   return Object.entries(roster ?? {}).find(([header]) => getIdentifierKind(header) === kind)?.[1];
@@ -108,11 +115,18 @@ function listCanvasRows(grades: HomeworkGrades): Rows {
   ];
 }
 
-const formatRows = (rows: Rows): string => rows.map((row) => `${formatCsvRow(row)}\r\n`).join('');
+const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\r\n`).join('');
+const formatRows = (rows: Rows): string => joinLines(rows.map(formatCsvRow));
 
 /** `base` is the app's URL, which makes the links in the detailed table clickable. */
 export function formatGradesCsv(grades: HomeworkGrades, gradebook?: Gradebook, base = ''): string {
   if (gradebook === undefined) return formatRows(listDetailedRows(grades, base));
+  if (gradebook === 'moodle-worksheet')
+    return joinLines(
+      listWorksheetLines(grades, (one) =>
+        [`Points: ${one.total} of ${grades.maxTotal}.`, ...listReasons(grades, one)].join(' '),
+      ),
+    );
   return formatRows(gradebook === 'moodle' ? listMoodleRows(grades) : listCanvasRows(grades));
 }
 

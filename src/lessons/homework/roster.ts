@@ -19,6 +19,7 @@ import {
 } from './rosterColumns';
 import { describeIdSource, noteRowNumbers, noteRows, noteUnreadIds } from './rosterNotes';
 import { parseColumnNumber, parseRosterTable } from './rosterTable';
+import { isWorksheetHeader } from './worksheetColumns';
 
 export interface RosterStudent {
   /** The student's ID as written in the roster. Never empty. */
@@ -131,6 +132,7 @@ function chooseIdColumn(table: RosterTable, wanted?: string): Result<number> {
     2 * rows.filter(({ cells }) => cells[x]).length >= rows.length;
   const x = findIdentifierColumns(header).find(isFilled);
   if (x !== undefined) return { ok: true, value: x };
+  if (isWorksheetHeader(header)) return { ok: true, value: 0 };
   const names = findNameColumns(header);
   const others = [...header.keys()].filter((at) => !names.includes(at) && isFilled(at));
   if (others.length === 0 && names.length > 0) return { ok: true, value: -1 };

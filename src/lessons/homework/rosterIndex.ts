@@ -4,6 +4,7 @@ import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { RosterStudent } from './roster';
 import type { Sender } from './senders';
 import { areNamesCompatible, getNameKey } from './senders';
+import { findParticipantNumber } from './worksheetColumns';
 
 /** Maps each key to its student. A key that several students share identifies nobody. */
 function indexBy(
@@ -37,7 +38,7 @@ export function createRosterIndex(students: readonly RosterStudent[]): RosterInd
   const byName = indexBy(students, ({ name }) => [getNameKey(name)]);
   const byLmsId = indexBy(students, ({ columns }) => [
     'Section' in columns ? `ID ${columns['ID']}` : '',
-    `Identifier ${columns['Identifier']?.replace(/\D/g, '')}`,
+    `Identifier ${findParticipantNumber(columns)}`,
   ]);
   const findById = (id: string): RosterStudent | undefined =>
     byId(normalizeStudentId(id)) ?? byOtherId(normalizeStudentId(id));

@@ -8,6 +8,7 @@ import { readHeaderlessRoster } from './headerlessRoster';
 import type { RosterRow, RosterTable } from './rosterCells';
 import { looksLikeUsername, stackBlocks } from './rosterCells';
 import { findIdentifierColumns, findNameColumns, isEmailAddress } from './rosterColumns';
+import { isWorksheetHeader } from './worksheetColumns';
 
 /** Title rows may precede the header. */
 const MAX_HEADER_ROW = 12;
@@ -107,7 +108,7 @@ export function parseRosterTable(input: string, idColumn?: string): RosterTable 
   for (const rows of tables) {
     for (const [y, row] of rows.slice(0, MAX_HEADER_ROW).entries()) {
       const isNamed = row.cells.some((cell) => cell.toLowerCase() === label);
-      const score = countKnownHeaders(row) + (isNamed ? 2 : 0);
+      const score = countKnownHeaders(row) + (isNamed || isWorksheetHeader(row.cells) ? 2 : 0);
       if (score <= best.score || (score < 2 && isStudentRow(row, rows.slice(0, y)))) continue;
       best = { score, rows, y };
     }

@@ -5,7 +5,7 @@ import { MAX_ANSWERS_FILE_BYTES, MAX_HOMEWORK_INPUT_BYTES } from '../limits';
 import { decodeAnswersFile } from '../submissions/decodeAnswersFile';
 import { isSystemFile } from './systemFiles';
 
-/** `path` is the file's name, after its folders if a folder was given. It uses `/` on every system. */
+/** `path` is the file's name, after its folders if a folder was given. It uses `/` on every system, and ends with it for an empty folder. */
 export interface InputFile {
   readonly path: string;
   readonly content: Uint8Array | string;
@@ -15,6 +15,11 @@ export type InputText = { readonly path: string } & (
   | { readonly text: string }
   | { readonly problem: string }
 );
+
+export type UnpackedFile = InputFile | { readonly path: string; readonly problem: string };
+
+/** A file whose content is not needed is listed as empty, so that attachments do not count toward the limits. */
+export type ContentFilter = (path: string) => boolean;
 
 /** A student may zip their file before the LMS zips it again. */
 const MAX_ZIP_DEPTH = 2;
@@ -40,9 +45,11 @@ const sortByPath = (files: readonly InputFile[]): InputFile[] =>
 function* readZip(
   path: string,
   bytes: Uint8Array,
+  needsContent: ContentFilter,
   budget: { bytes: number },
   depth: number,
-): Generator<InputText> {
+): Generator<UnpackedFile> {
+  const unread: string[] = [];
   const oversized: string[] = [];
   let entries: { readonly [name: string]: Uint8Array };
   try {
@@ -50,6 +57,10 @@ function* readZip(
     entries = unzipSync(bytes, {
       filter: ({ name, size, originalSize }) => {
         if (name.endsWith('/') || isSystemFile(name)) return false;
+        if (!needsContent(name)) {
+          unread.push(name);
+          return false;
+        }
         const needed = Math.max(size, originalSize);
         const fits = needed <= Math.min(MAX_ANSWERS_FILE_BYTES, budget.bytes);
         if (fits) budget.bytes -= needed;
@@ -64,25 +75,39 @@ function* readZip(
   const toPath = (name: string): string => `${path}/${repairEntryName(name)}`;
   for (const name of oversized) yield { path: toPath(name), problem: TOO_LARGE };
   const files = Object.entries(entries).map(([name, content]) => ({ path: toPath(name), content }));
-  yield* readInputFiles(files, budget, depth + 1);
+  for (const name of unread) files.push({ path: toPath(name), content: new Uint8Array() });
+  if (files.length + oversized.length === 0) yield { path, problem: 'The ZIP archive is empty.' };
+  yield* unpackFiles(files, needsContent, budget, depth + 1);
 }
 
-export function* readInputFiles(
+/** Replaces each ZIP archive by its files, whose paths start with the archive's. */
+export function* unpackFiles(
   files: readonly InputFile[],
+  needsContent: ContentFilter = () => true,
   budget = { bytes: MAX_HOMEWORK_INPUT_BYTES },
   depth = 0,
-): Generator<InputText> {
+): Generator<UnpackedFile> {
   // macOS decomposes accents in file names.
   const named = files.map((file) => ({ ...file, path: file.path.normalize('NFC') }));
   for (const { path, content } of sortByPath(named)) {
     if (isSystemFile(path)) continue;
-    if (typeof content === 'string') yield { path, text: content };
+    if (typeof content === 'string') yield { path, content };
     else if (content.length > MAX_HOMEWORK_INPUT_BYTES) yield { path, problem: TOO_LARGE };
     else if (isZip(content) && depth < MAX_ZIP_DEPTH && !OFFICE_FILE.test(path))
-      yield* readZip(path, content, budget, depth);
+      yield* readZip(path, content, needsContent, budget, depth);
     else if (content.length > MAX_ANSWERS_FILE_BYTES) yield { path, problem: TOO_LARGE };
+    else yield { path, content };
+  }
+}
+
+export function* readInputFiles(files: readonly InputFile[]): Generator<InputText> {
+  for (const file of unpackFiles(files)) {
+    const { path } = file;
+    if (path.endsWith('/')) continue;
+    if ('problem' in file) yield file;
+    else if (typeof file.content === 'string') yield { path, text: file.content };
     else {
-      const text = decodeAnswersFile(content);
+      const text = decodeAnswersFile(file.content);
       yield text.ok ? { path, text: text.value } : { path, problem: NOT_TEXT };
     }
   }

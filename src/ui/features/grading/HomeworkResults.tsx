@@ -12,6 +12,12 @@ import {
   formatGradesCsvFile,
   listGradebookStudents,
 } from '../../../lessons/homework/gradesCsv';
+import {
+  findExportedColumns,
+  findWorksheetProblem,
+  listWorksheetStudents,
+} from '../../../lessons/homework/moodleWorksheet';
+import { ENGLISH_WORKSHEET } from '../../../lessons/homework/worksheetColumns';
 import { Checkbox } from '../../components/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
 import { getUrlWithFragment } from '../../lib/pageUrl';
@@ -77,7 +83,16 @@ export function HomeworkResults({ grades }: { readonly grades: HomeworkGrades })
   const { students, warnings, unassigned } = grades;
   const submitted = students.filter(({ status }) => status !== 'missing');
   const missing = students.filter(({ status }) => status === 'missing');
+  const worksheetProblem = findWorksheetProblem(grades);
+  const gradebooks = GRADEBOOKS.filter((one) => one !== 'moodle-worksheet' || !worksheetProblem);
   const leftOut = students.length - listGradebookStudents(grades).length;
+  const worksheetNote =
+    worksheetProblem === null
+      ? t('answers.worksheet', {
+          count: listWorksheetStudents(grades).length,
+          max: (findExportedColumns(grades) ?? ENGLISH_WORKSHEET).maxGrade,
+        })
+      : findExportedColumns(grades) && worksheetProblem;
   return (
     <>
       {warnings.map((warning) => (
@@ -89,9 +104,10 @@ export function HomeworkResults({ grades }: { readonly grades: HomeworkGrades })
       {students.some(({ status }) => status === 'graded') && (
         <div className="row">
           <DownloadButton grades={grades} />
-          {GRADEBOOKS.map((gradebook) => (
+          {gradebooks.map((gradebook) => (
             <DownloadButton key={gradebook} grades={grades} gradebook={gradebook} />
           ))}
+          {worksheetNote && <p className="note answers__more">{worksheetNote}</p>}
           {leftOut > 0 && (
             <p className="note answers__more">{t('answers.leftOut', { count: leftOut })}</p>
           )}

@@ -1,11 +1,11 @@
 /** Finds programs that equal a built-in example or each other. A flag is a reason to look, and changes no mark. */
-import { groupBy } from '../lib/groupBy';
-import { PROGRAM_LANGUAGES, findLanguage } from '../lib/programLanguage';
-import { EXAMPLES_BY_LANGUAGE } from '../programs/examples';
-import { getProgramStructure } from '../programs/programStructure';
-import { MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
-import { findStarter } from './assignmentLanguages';
-import type { Assignment } from './types';
+import { groupBy } from '../../lib/groupBy';
+import { PROGRAM_LANGUAGES, findLanguage } from '../../lib/programLanguage';
+import { EXAMPLES_BY_LANGUAGE } from '../../programs/examples';
+import { getProgramStructure } from '../../programs/programStructure';
+import { MAX_PROGRAM_CODE_POINTS } from '../../scenario/limits';
+import { findStarter } from '../assignmentLanguages';
+import type { Assignment } from '../types';
 
 export interface NamedProgram {
   readonly name: string;

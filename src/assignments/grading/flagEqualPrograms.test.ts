@@ -1,7 +1,7 @@
 /** Tests which programs count as equal. */
 import { expect, it } from 'vitest';
-import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../programs/examples';
-import { findAssignment } from './assignmentCatalog';
+import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../../programs/examples';
+import { findAssignment } from '../assignmentCatalog';
 import { flagEqualPrograms } from './flagEqualPrograms';
 
 const bully = findAssignment('bully')!;

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { collectPrograms } from '../assignments/grading/collectPrograms';
 import { readInputFiles } from '../lessons/homework/submissionFiles';
-import { listSubmissions, readSubmission } from './findSubmissions';
 import { readSubmissionInputs } from './readSubmissionInputs';
 import { createProcessIo } from './stdioAndFileAccess';
 
@@ -15,13 +15,16 @@ for (const path of [...OWN, '.DS_Store', '._bob', '.git/config']) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
   writeFileSync(join(folder, path), 'function onMessage() {}');
 }
+mkdirSync(join(folder, 'empty'));
 symlinkSync('ring.js', join(folder, 'cy/copy.js'));
 
 it('finds programs whose names start with a dot, but not the files of tools', async () => {
-  const { names } = await listSubmissions(folder);
-  const read = names.map((name) => readSubmission(folder, name, createProcessIo(folder)));
-  const files = (await Promise.all(read)).map(({ file }) => file);
-  expect(files).toEqual(['.ada.js', 'bob/.ring.js', 'cy/ring.js']);
+  const input = await readSubmissionInputs([folder], [], {
+    ...createProcessIo(folder),
+    log: () => undefined,
+  });
+  const files = collectPrograms(input, null).programs.map(({ file }) => file);
+  expect(files).toEqual(['.ada.js', 'bob/.ring.js', 'cy/ring.js', '']);
 });
 
 it('reads such files as homework too, and names a symbolic link that it skips', async () => {

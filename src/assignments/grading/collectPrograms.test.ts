@@ -1,0 +1,148 @@
+/** Tests the way from a class's files to one row per student, and to Moodle's worksheet. */
+import { strToU8, zipSync } from 'fflate';
+import { expect, it } from 'vitest';
+import { formatGradesCsv } from '../../lessons/homework/gradesCsv';
+import { findWorksheetProblem } from '../../lessons/homework/moodleWorksheet';
+import { readRoster } from '../../lessons/homework/roster';
+import { findAssignment } from '../assignmentCatalog';
+import { buildReport, failWithoutRun } from '../testResults';
+import { collectPrograms } from './collectPrograms';
+import { toClassGrades } from './toClassGrades';
+
+type Files = Record<string, string | Uint8Array>;
+
+const zip = (files: Files) =>
+  zipSync(
+    Object.fromEntries(
+      Object.entries(files).map(([name, one]) => [
+        name,
+        typeof one === 'string' ? strToU8(one) : one,
+      ]),
+    ),
+  );
+
+function collect(files: Files, rosterText?: string) {
+  const roster = rosterText === undefined ? null : readRoster(rosterText);
+  if (roster?.ok === false) throw new Error(JSON.stringify(roster.problems));
+  return collectPrograms([{ path: 'class.zip', content: zip(files) }], roster?.value ?? null)
+    .programs;
+}
+
+const list = (files: Files, roster?: string) =>
+  collect(files, roster).map(
+    (one) =>
+      `${one.student.id || one.student.name || one.name}: ${'program' in one ? one.program : '-'}`,
+  );
+
+/** A program with a 1 fails the first test. */
+function grade(files: Files, roster?: string) {
+  const ring = findAssignment('ring')!;
+  const tested = collect(files, roster).map((one) => ({
+    ...one,
+    report: buildReport(
+      ring,
+      ring.tests.map(({ name }, at) =>
+        at === 0 && 'program' in one && one.program.includes('1')
+          ? failWithoutRun(name, 'Sent <b>.')
+          : { name, passed: true, runs: 1 },
+      ),
+      'own',
+    ),
+  }));
+  return toClassGrades(ring, tested, roster !== undefined);
+}
+
+const MOODLE = {
+  'Li Wei_11_assignsubmission_file/solution.zip': zip({
+    'src/ring.py': '@on_message 1',
+    'src/util.py': '',
+  }),
+  'Li Wei_11_assignsubmission_onlinetext/onlinetext.html': 'Sorry',
+  'Li Wei_12_assignsubmission_file_report.pdf': '%PDF',
+  'Li Wei_12_assignsubmission_file_ring (1).txt': 'onMessage 2',
+  'Mo Ray_13_assignsubmission_file_notes.md': 'Ideas',
+};
+
+const toWorksheet = (header: string, prefix: string, max: string, first = 11) =>
+  [
+    header,
+    ...['Li Wei', 'Li Wei', 'Mo Ray', 'No Show'].map(
+      (name, at) =>
+        `${prefix}${first + at},${name},s${at}@example.org,-,,${max},Yes,-,${at === 1 ? '1 May 2026' : '-'},`,
+    ),
+  ].join('\n');
+const ENGLISH =
+  'Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments';
+
+it('gives each Moodle account one row, and tells namesakes apart with the worksheet', () => {
+  const rows = ['Li Wei: @on_message 1', 'Li Wei: onMessage 2'];
+  expect(list(MOODLE)).toEqual([...rows, 'Mo Ray: -']);
+  expect(list(MOODLE, 'ID number,Name\ns1,Li Wei\ns2,Li Wei\ns3,Mo Ray\ns4,No Show')).toEqual([
+    ...rows,
+    's3: -',
+    's4: -',
+  ]);
+  expect(list(MOODLE, 'ID number,Name\ns1,Li Wei\ns3,Mo Ray')).toEqual([...rows, 's3: -', 's1: -']);
+  expect(list(MOODLE, toWorksheet(ENGLISH, 'Participant ', '10'))).toEqual([
+    's0@example.org: @on_message 1',
+    's1@example.org: onMessage 2',
+    's2@example.org: -',
+    's3@example.org: -',
+  ]);
+});
+
+it('groups the files of Canvas, but not names that only resemble them', () => {
+  expect(
+    list({ 'raymo_LATE_41_98_ring-1.js': 'A', 'raymo_41_99_a.pdf': '', 'weili_42_97_a.cjs': 'B' }),
+  ).toEqual(['raymo: A', 'weili: B']);
+  expect(list({ 'lab_2_4711_a.js': 'A', 'lab_2_4712_a.js': 'B' })).toHaveLength(2);
+});
+
+it('reads a zipped folder of plain names', () => {
+  const files = {
+    'lab/ada.js': 'A',
+    'lab/ada.pdf': '',
+    'lab/b.ray/x.js': 'B',
+    'lab/cy.md': '',
+    'lab/grades.csv': '',
+  };
+  expect(list(files)).toEqual(['ada.js: A', 'b.ray: B']);
+  expect(list(files, 'Username\ncy\nb.ray\nada')).toEqual(['ada: A', 'b.ray: B', 'cy: -']);
+});
+
+it('writes a worksheet from the ZIP file alone', () => {
+  expect(formatGradesCsv(grade(MOODLE), 'moodle-worksheet').split('\r\n')).toEqual([
+    'Identifier,Grade,Last modified (grade),Feedback comments',
+    'Participant 11,85.71,-,"Points: 6 of 7. “Three nodes”: Sent &lt;b>."',
+    'Participant 12,100,-,Points: 7 of 7.',
+    '',
+  ]);
+});
+
+it.each([
+  [ENGLISH, 'Participant ', '14.00'],
+  [
+    'ID,Vollständiger Name,E-Mail-Adresse,Status,Bewertung,Bestwertung,Bewertung kann geändert werden,Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung),Feedback als Kommentar',
+    'Teilnehmer/in',
+    '"14,00"',
+  ],
+  [
+    'Tunniste,Koko nimi,Sähköposti,Tila,Arvosana,Enintään,Muutettavissa,Muokattu (palautus),Muokattu (arvosana),Palaute',
+    'Osallistuja ',
+    '14',
+  ],
+])('fills in the exported worksheet %#', (header, prefix, max) => {
+  const lines = formatGradesCsv(
+    grade(MOODLE, toWorksheet(header, prefix, max)),
+    'moodle-worksheet',
+  ).split('\r\n');
+  expect(lines[0]).toBe([0, 4, 8, 9].map((at) => header.split(',')[at]).join());
+  expect(lines[1]).toContain(`${prefix}11,12,-,`);
+  expect(lines.slice(2)).toEqual([`${prefix}12,14,1 May 2026,Points: 7 of 7.`, '']);
+  expect(findWorksheetProblem(grade(MOODLE, toWorksheet(header, prefix, 'fail pass')))).toContain(
+    'no maximum grade',
+  );
+  expect(findWorksheetProblem(grade(MOODLE, toWorksheet(header, prefix, max, 21)))).toContain(
+    'same assignment',
+  );
+});

@@ -1,0 +1,120 @@
+/** Finds one program for each student, with the rosters and the LMS file names that homework uses. */
+import type { Roster, RosterStudent } from '../../lessons/homework/roster';
+import { createRosterIndex } from '../../lessons/homework/rosterIndex';
+import { getNameKey } from '../../lessons/homework/senders';
+import type { InputFile } from '../../lessons/homework/submissionFiles';
+import { groupBy } from '../../lib/groupBy';
+import type { ChosenProgram } from './chooseProgram';
+import { chooseProgram } from './chooseProgram';
+import type { SubmittedEntry } from './splitIntoEntries';
+import { splitIntoEntries } from './splitIntoEntries';
+
+export type StudentProgram = ChosenProgram & {
+  /** The name of the student's file or subfolder. Empty if the student sent nothing. */
+  readonly name: string;
+  readonly student: Pick<RosterStudent, 'id' | 'name' | 'email'>;
+  readonly onRoster: RosterStudent | null;
+};
+
+export interface CollectedPrograms {
+  /** In the order of their names, and then the roster's missing students. */
+  readonly programs: readonly StudentProgram[];
+  readonly skipped: readonly string[];
+}
+
+const getAccountKey = ({ sender }: SubmittedEntry): string | undefined =>
+  sender.lmsId && `${sender.name}/${sender.lmsId.value}`;
+
+/** A name that several accounts share identifies nobody, although their numbers still may. */
+function matchRoster(
+  entries: readonly SubmittedEntry[],
+  students: readonly RosterStudent[],
+): Map<SubmittedEntry, RosterStudent | undefined> {
+  const index = createRosterIndex(students);
+  const accountsByName = groupBy(entries.filter(getAccountKey), ({ sender }) =>
+    getNameKey(sender.name),
+  );
+  return new Map(
+    entries.map((entry) => {
+      const { sender } = entry;
+      const hasNamesake =
+        new Set(accountsByName.get(getNameKey(sender.name))?.map(getAccountKey)).size > 1;
+      const byFileName = sender.kind === 'label' ? index.findById(sender.name) : undefined;
+      return [
+        entry,
+        byFileName ?? index.findSender(hasNamesake ? { ...sender, name: '' } : sender),
+      ];
+    }),
+  );
+}
+
+/** Namesakes who all sent something are not missing, even if the roster cannot tell them apart. */
+function listMissing(
+  students: readonly RosterStudent[],
+  programs: readonly StudentProgram[],
+): StudentProgram[] {
+  const matched = new Set(programs.map(({ onRoster }) => onRoster));
+  const others = students.filter((one) => !matched.has(one));
+  const expected = groupBy(others, ({ name }) => getNameKey(name));
+  const received = groupBy(
+    programs.filter(({ onRoster, student }) => onRoster === null && student.name !== ''),
+    ({ student }) => getNameKey(student.name),
+  );
+  return others
+    .filter(
+      ({ name }) =>
+        received.get(getNameKey(name))?.length !== expected.get(getNameKey(name))?.length,
+    )
+    .map((one) => ({
+      name: '',
+      file: '',
+      problem: 'No submission was found.',
+      student: one,
+      onRoster: one,
+    }));
+}
+
+/** The paths of `files` start with the name of the folder or ZIP file. `wanted` is the file name to prefer. */
+export function collectPrograms(
+  files: readonly InputFile[],
+  roster: Roster | null,
+  wanted?: string,
+): CollectedPrograms {
+  const students = roster?.students ?? [];
+  const all = splitIntoEntries(files);
+  const matches = matchRoster(all, students);
+  const skipped = all.filter((entry) => entry.mayBeCourseFile && !matches.get(entry));
+  const entries = all.filter((entry) => !skipped.includes(entry));
+  const withProgram = entries.filter((entry) => 'program' in chooseProgram(entry.files, wanted));
+  // `ada.pdf` belongs to `ada.js`, but `ada.py` may be another student's.
+  const findMainEntry = (entry: SubmittedEntry): SubmittedEntry =>
+    withProgram.includes(entry)
+      ? entry
+      : (withProgram.find(({ sender }) => !sender.lmsId && sender.name === entry.sender.name) ??
+        entry);
+  const groups = groupBy(
+    entries,
+    (entry) => matches.get(entry) ?? getAccountKey(entry) ?? findMainEntry(entry),
+  );
+  const programs = [...groups.values()].flatMap((group): StudentProgram[] => {
+    const chosen = chooseProgram(
+      group.flatMap((entry) => entry.files),
+      wanted,
+    );
+    const main =
+      group.find((entry) => entry.files.some(({ path }) => path === chosen.file)) ?? group[0];
+    if (main === undefined) return [];
+    const { name, sender } = main;
+    const onRoster = matches.get(main) ?? null;
+    const student = {
+      id: onRoster?.id ?? '',
+      name: onRoster?.name || (sender.lmsId ? sender.name : ''),
+      email: onRoster?.email ?? '',
+    };
+    return [{ ...chosen, name, student, onRoster }];
+  });
+  return {
+    programs: [...programs, ...listMissing(students, programs)],
+    skipped: skipped.map(({ name }) => name),
+  };
+}

@@ -1,0 +1,68 @@
+/** Splits a folder or a ZIP file into the files and subfolders that students sent. */
+import type { Sender } from '../../lessons/homework/senders';
+import { findLmsSender, findSenderInPath } from '../../lessons/homework/senders';
+import type { InputFile, UnpackedFile } from '../../lessons/homework/submissionFiles';
+import { unpackFiles } from '../../lessons/homework/submissionFiles';
+import { groupBy } from '../../lib/groupBy';
+import { isProgramFile, mayHoldProgram } from './chooseProgram';
+
+/** The lecturer's own files, such as the assignment and earlier grades. */
+const COURSE_FILE = /^[^/]+\.(csv|json|md|pyi)$/i;
+
+/** A file or subfolder that one student sent. */
+export interface SubmittedEntry {
+  readonly name: string;
+  readonly sender: Sender;
+  readonly files: readonly UnpackedFile[];
+  readonly mayBeCourseFile: boolean;
+}
+
+const getTopName = (path: string): string => path.replace(/\/.*/s, '');
+
+const removeTopName = (files: readonly UnpackedFile[]): UnpackedFile[] =>
+  files.map((file) => ({ ...file, path: file.path.replace(/^[^/]*\//, '') }));
+
+/** Paths become relative to the folder or ZIP file, and to a folder that was zipped as a whole. */
+function removeRoot(files: readonly UnpackedFile[]): UnpackedFile[] {
+  const inner = removeTopName(files);
+  const top = getTopName(inner[0]?.path ?? '');
+  const isZippedFolder =
+    /\.zip$/i.test(getTopName(files[0]?.path ?? '')) &&
+    findLmsSender(top) === null &&
+    inner.every(({ path }) => path.startsWith(`${top}/`));
+  return isZippedFolder ? removeTopName(inner) : inner;
+}
+
+/** Moodle's names are unmistakable at any depth. */
+function getEntryName({ path }: UnpackedFile): string {
+  const names = path.split('/');
+  const at = names.findIndex((name) => findLmsSender(name)?.lmsId?.column === 'Identifier');
+  return names.slice(0, Math.max(0, at) + 1).join('/');
+}
+
+/** The paths of `input` start with the name of the folder or ZIP file. */
+export function splitIntoEntries(input: readonly InputFile[]): SubmittedEntry[] {
+  const groups = [...groupBy(removeRoot([...unpackFiles(input, mayHoldProgram)]), getEntryName)]
+    // A hidden file or folder is a tool's, unless it holds a program.
+    .filter(
+      ([name, files]) =>
+        name !== '' && (!name.startsWith('.') || files.some(({ path }) => isProgramFile(path))),
+    )
+    // The order does not depend on the locale, so that all shards agree on it.
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  // Names such as `lab_2_4711_ring.js` look like Canvas's, which start with each student's name.
+  const accounts = groups.flatMap(([name]) => findLmsSender(name)?.name ?? []);
+  const isCanvas = accounts.length === 1 || new Set(accounts).size > 1;
+  return groups.map(([name, files]) => {
+    const account = findLmsSender(name);
+    const isAccount = account !== null && (isCanvas || account.lmsId?.column === 'Identifier');
+    // A dot in a folder's name does not start an extension.
+    const isFolder = files[0]?.path !== name && !/\.zip$/i.test(name);
+    return {
+      name,
+      sender: isAccount ? account : findSenderInPath(isFolder ? `${name}.folder` : name),
+      files,
+      mayBeCourseFile: !isAccount && !isFolder && COURSE_FILE.test(name),
+    };
+  });
+}

@@ -1,0 +1,38 @@
+/** The option `--gradebook` of `grade` and `test`. */
+import type { HomeworkGrades } from '../lessons/homework/gradeTypes';
+import type { Gradebook } from '../lessons/homework/gradesCsv';
+import { GRADEBOOKS, listGradebookStudents } from '../lessons/homework/gradesCsv';
+import { findExportedColumns, findWorksheetProblem } from '../lessons/homework/moodleWorksheet';
+import { createUsageError } from './exitCodesAndErrors';
+import type { CliArgs } from './optionParsing';
+import { parseChoiceOption } from './optionParsing';
+import { formatCountWithNoun } from './terminalFormatting';
+
+export function parseGradebookOption({
+  gradebook,
+  out,
+  format,
+}: CliArgs['options']): Gradebook | undefined {
+  if (gradebook === undefined) return undefined;
+  const choice = parseChoiceOption('gradebook', gradebook, GRADEBOOKS);
+  if (out === undefined && format !== undefined)
+    throw createUsageError('--gradebook and --format can be used together only with --out.');
+  return choice;
+}
+
+export function requireUsableGradebook(grades: HomeworkGrades, gradebook?: Gradebook): void {
+  const problem = gradebook === 'moodle-worksheet' ? findWorksheetProblem(grades) : null;
+  if (problem !== null) throw createUsageError(problem);
+}
+
+export function listGradebookFindings(grades: HomeworkGrades, gradebook?: Gradebook): string[] {
+  if (gradebook === undefined) return [];
+  const leftOut = grades.students.length - listGradebookStudents(grades, gradebook).length;
+  return [
+    leftOut > 0 &&
+      `The gradebook file omits ${formatCountWithNoun(leftOut, 'student')} who ${leftOut === 1 ? 'has' : 'have'} no grade or no match in the roster.`,
+    gradebook === 'moodle-worksheet' &&
+      findExportedColumns(grades) === null &&
+      'The worksheet is in English, with grades out of 100. Otherwise, give the worksheet from Moodle as --roster.',
+  ].filter((line) => line !== false);
+}

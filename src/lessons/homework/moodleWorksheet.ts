@@ -1,0 +1,65 @@
+/** Fills in Moodle's grading worksheet. Without the exported one as the roster, it is in English and out of 100. */
+import { formatCsvRow } from '../../lib/csvWriter';
+import type { HomeworkGrades, StudentGrade } from './gradeTypes';
+import { findLmsSender } from './senders';
+import type { WorksheetColumns } from './worksheetColumns';
+import { ENGLISH_WORKSHEET, findParticipantNumber, findWorksheetColumns } from './worksheetColumns';
+
+export const findExportedColumns = ({ students }: HomeworkGrades): WorksheetColumns | null =>
+  findWorksheetColumns(students.find(({ roster }) => roster !== null)?.roster ?? {});
+
+function findIdentifier(
+  { source, roster }: StudentGrade,
+  exported: WorksheetColumns | null,
+): string | undefined {
+  const lmsId = findLmsSender(source)?.lmsId;
+  const number = lmsId?.column === 'Identifier' ? lmsId.value : undefined;
+  if (exported === null) return number && `Participant ${number}`;
+  // A row with another number is a namesake's, or from another assignment.
+  const isOwnRow =
+    roster !== null && (number === undefined || number === findParticipantNumber(roster));
+  return isOwnRow ? roster[exported.identifier] : undefined;
+}
+
+export function listWorksheetStudents(grades: HomeworkGrades): StudentGrade[] {
+  const exported = findExportedColumns(grades);
+  return grades.students.filter((one) => one.status === 'graded' && findIdentifier(one, exported));
+}
+
+/** Says why Moodle could not import the worksheet, or returns null. */
+export function findWorksheetProblem(grades: HomeworkGrades): string | null {
+  const exported = findExportedColumns(grades);
+  if (exported !== null && !(exported.maxGrade > 0))
+    return 'The worksheet has no maximum grade. In Moodle, set the grade type to Point, and download it again.';
+  if (listWorksheetStudents(grades).length > 0) return null;
+  return exported === null
+    ? 'No submission has a Moodle participant number. Use the ZIP file from Moodle, or its grading worksheet as the roster.'
+    : 'No submission matches a row of the worksheet. Download both from the same assignment.';
+}
+
+/** Moodle shows a comment as HTML. */
+const escapeComment = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+
+/** Returns the lines of the file. Students without a grade are left out, so that Moodle keeps their comments. */
+export function listWorksheetLines(
+  grades: HomeworkGrades,
+  getComment: (student: StudentGrade) => string,
+): string[] {
+  const exported = findExportedColumns(grades);
+  const { identifier, grade, modified, feedback, maxGrade } = exported ?? ENGLISH_WORKSHEET;
+  const rows = listWorksheetStudents(grades).map((student) => [
+    findIdentifier(student, exported),
+    Number((((student.total ?? 0) * maxGrade) / (grades.maxTotal || 1)).toFixed(2)),
+    // With this time, Moodle protects a grade that was changed after the download.
+    student.roster?.[modified] || '-',
+    escapeComment(getComment(student)),
+  ]);
+  return [[identifier, grade, modified, feedback], ...rows].map((row) =>
+    row
+      .slice(0, feedback === undefined ? -1 : undefined)
+      // Moodle's mark for "never" is not a formula.
+      .map((cell) => (cell === '-' ? cell : formatCsvRow([cell])))
+      .join(','),
+  );
+}
