@@ -15,7 +15,7 @@ const removeCommentLines = (source: string): string =>
     .map((line) => line.trimEnd())
     .join('\n');
 
-const isUntouchedStarter = (
+export const isUntouchedStarter = (
   { starter, pythonStarter = starter }: Assignment,
   program: string,
 ): boolean =>
@@ -30,9 +30,8 @@ function findReasonForNoPoints(
   passed: readonly AssignmentTest[],
   program: string,
 ): string | null {
-  if (passed.length === 0) return null;
   if (isUntouchedStarter(assignment, program)) return 'The unchanged starter earns no points.';
-  if (assignment.tests.some(requiresLeader) && !passed.some(requiresLeader))
+  if (passed.length > 0 && assignment.tests.some(requiresLeader) && !passed.some(requiresLeader))
     return 'A program earns points only if it passes at least one test that requires a leader.';
   return null;
 }

@@ -164,7 +164,7 @@ export interface AssignmentPoints {
   readonly total: number;
   readonly max: number;
   readonly byTest: readonly number[];
-  /** Why the passed tests earned nothing. */
+  /** Why the program earns nothing, whichever tests it passed. */
   readonly note?: string;
 }
 

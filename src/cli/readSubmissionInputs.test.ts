@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { findAssignment } from '../assignments/assignmentCatalog';
 import { collectPrograms } from '../assignments/grading/collectPrograms';
 import { readInputFiles } from '../lessons/homework/submissionFiles';
 import { readSubmissionInputs } from './readSubmissionInputs';
@@ -23,7 +24,9 @@ it('finds programs whose names start with a dot, but not the files of tools', as
     ...createProcessIo(folder),
     log: () => undefined,
   });
-  const files = collectPrograms(input, null).programs.map(({ file }) => file);
+  const files = collectPrograms(input, null, { assignment: findAssignment('ring')! }).programs.map(
+    ({ file }) => file,
+  );
   expect(files).toEqual(['.ada.js', 'bob/.ring.js', 'cy/ring.js', '']);
 });
 

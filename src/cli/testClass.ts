@@ -71,10 +71,15 @@ function toRow(tested: TestedProgram, flag: string | undefined): GradedSubmissio
 function listFindings(one: TestedProgram, flag: string | undefined, hasRoster: boolean): string[] {
   const { name, student } = one;
   if (name === '') return [`Missing: ${student.id} ${student.name}`];
+  const note = 'problem' in one ? one.problem : one.report.points?.note;
+  const hint =
+    student.name === ''
+      ? 'Name it after the student ID.'
+      : "For namesakes, use Moodle's grading worksheet or Canvas's export as the roster.";
   return [
     flag !== undefined && `Flag: ${name}: ${flag}`,
-    'problem' in one && `Note: ${name}: ${one.problem}`,
-    hasRoster && one.onRoster === null && `Not on the roster, or a namesake: ${name}`,
+    note !== undefined && `Note: ${name}: ${note}`,
+    hasRoster && one.onRoster === null && `No match in the roster: ${name}. ${hint}`,
     !one.report.graded && `Not graded, because a test could not be finished: ${name}`,
   ].filter((line) => line !== false);
 }
@@ -98,7 +103,10 @@ export async function testClass(
       `--gradebook ${gradebook} requires --roster, because programs contain no student ID.`,
     );
   const files = await readSubmissionInputs([path], [options['roster'] ?? ''], io, mayHoldProgram);
-  const { programs, skipped } = collectPrograms(files, roster, options['file']);
+  const { programs, skipped } = collectPrograms(files, roster, {
+    assignment,
+    wanted: options['file'],
+  });
   const [first] = programs;
   if (!first?.name) throw createUsageError(`${path} contains no submissions.`);
   if ('problem' in first && first.file === files[0]?.path)

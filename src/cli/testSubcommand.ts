@@ -1,6 +1,6 @@
 /** The `test` subcommand: tests one program against an assignment, or grades a class's submissions. */
 import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
-import type { ChosenProgram } from '../assignments/grading/chooseProgram';
+import type { ChosenProgram, ProgramChoice } from '../assignments/grading/chooseProgram';
 import {
   MAX_PROGRAM_BYTES,
   chooseProgram,
@@ -29,9 +29,13 @@ import { testSubmission } from './testSubmission';
 const FORMATS = ['json', 'text', 'gradescope'] as const;
 const FOLDER_OPTIONS = ['out', 'shard', 'file', 'roster', 'id-column', 'gradebook'];
 
-async function readStudentFolder(path: string, io: CliIo, wanted?: string): Promise<ChosenProgram> {
+async function readStudentFolder(
+  path: string,
+  io: CliIo,
+  choice: ProgramChoice,
+): Promise<ChosenProgram> {
   const files = await readSubmissionInputs([path], [], io, mayHoldProgram);
-  return chooseProgram([...unpackFiles(files, mayHoldProgram)], wanted);
+  return chooseProgram([...unpackFiles(files, mayHoldProgram)], choice);
 }
 
 /** `test PROGRAM|FOLDER|ZIP --assignment ID|FILE` */
@@ -54,7 +58,7 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   if (hasFolder && !isGradescope) return testClass(path, grader, workers, args, io);
   // Gradescope puts one student's files in a folder.
   const submission = hasFolder
-    ? await readStudentFolder(path, io, options['file'])
+    ? await readStudentFolder(path, io, { ...grader, wanted: options['file'] })
     : readProgram({ path, content: await readInputBytes(path, MAX_PROGRAM_BYTES + 1, io) });
   const misplaced = FOLDER_OPTIONS.find(
     (name) => options[name] !== undefined && !(hasFolder && name === 'file'),

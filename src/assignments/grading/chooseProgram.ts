@@ -1,7 +1,9 @@
 /** Finds the program among one student's files. */
 import type { UnpackedFile } from '../../lessons/homework/submissionFiles';
 import { MAX_PROGRAM_CODE_POINTS } from '../../scenario/limits';
+import { isUntouchedStarter } from '../awardPoints';
 import { decodeProgramFile } from '../decodeProgramFile';
+import type { Assignment } from '../types';
 
 export const MAX_PROGRAM_BYTES = 4 * MAX_PROGRAM_CODE_POINTS;
 const HANDLER = /\bonMessage\b|@(conclave\.)?on_message\b/;
@@ -39,8 +41,16 @@ const prefer = (
   test: (one: ChosenProgram) => boolean,
 ): readonly ChosenProgram[] => (all.some(test) ? all.filter(test) : all);
 
-/** `wanted` is the file name to prefer. */
-export function chooseProgram(files: readonly UnpackedFile[], wanted?: string): ChosenProgram {
+export interface ProgramChoice {
+  readonly assignment: Assignment;
+  /** The file name to prefer. */
+  readonly wanted?: string | undefined;
+}
+
+export function chooseProgram(
+  files: readonly UnpackedFile[],
+  { assignment, wanted }: ProgramChoice,
+): ChosenProgram {
   const read = (test: (path: string) => boolean): ChosenProgram[] =>
     files.filter(({ path }) => test(path)).map(readProgram);
   const isWanted =
@@ -53,6 +63,7 @@ export function chooseProgram(files: readonly UnpackedFile[], wanted?: string): 
     isWanted('_'),
     // Hidden files are usually a tool's.
     ({ file }) => !file.includes('/.'),
+    (one) => 'program' in one && hasHandler(one) && !isUntouchedStarter(assignment, one.program),
     // A text beside a script is usually a report, even if it names a handler.
     ({ file }) => isProgramFile(file),
     hasHandler,

@@ -9,6 +9,8 @@ import { buildReport, failWithoutRun } from '../testResults';
 import { collectPrograms } from './collectPrograms';
 import { toClassGrades } from './toClassGrades';
 
+const ring = findAssignment('ring')!;
+
 type Files = Record<string, string | Uint8Array>;
 
 const zip = (files: Files) =>
@@ -24,8 +26,9 @@ const zip = (files: Files) =>
 function collect(files: Files, rosterText?: string) {
   const roster = rosterText === undefined ? null : readRoster(rosterText);
   if (roster?.ok === false) throw new Error(JSON.stringify(roster.problems));
-  return collectPrograms([{ path: 'class.zip', content: zip(files) }], roster?.value ?? null)
-    .programs;
+  return collectPrograms([{ path: 'class.zip', content: zip(files) }], roster?.value ?? null, {
+    assignment: ring,
+  }).programs;
 }
 
 const list = (files: Files, roster?: string) =>
@@ -36,7 +39,6 @@ const list = (files: Files, roster?: string) =>
 
 /** A program with a 1 fails the first test. */
 function grade(files: Files, roster?: string) {
-  const ring = findAssignment('ring')!;
   const tested = collect(files, roster).map((one) => ({
     ...one,
     report: buildReport(
@@ -96,6 +98,26 @@ it('groups the files of Canvas, but not names that only resemble them', () => {
     list({ 'raymo_LATE_41_98_ring-1.js': 'A', 'raymo_41_99_a.pdf': '', 'weili_42_97_a.cjs': 'B' }),
   ).toEqual(['raymo: A', 'weili: B']);
   expect(list({ 'lab_2_4711_a.js': 'A', 'lab_2_4712_a.js': 'B' })).toHaveLength(2);
+});
+
+it('credits nobody with the work of a namesake who has another number', () => {
+  const roster = 'Student,ID,SIS User ID,Section\n"Wei, Li",41,s1,A';
+  expect(list({ 'weili_42_9_a.js': 'B' }, roster)).toEqual(['weili: B', 's1: -']);
+  expect(list({ 'weili_41_8_a.js': 'A', 'weili_42_9_a.js': 'B' }, roster)).toEqual([
+    's1: A',
+    'weili: B',
+  ]);
+});
+
+it('prefers a student’s own work to the starter', () => {
+  expect(
+    list({
+      'a/ring.js': ring.starter,
+      'a/x.txt': 'onMessage',
+      'b/ring.js': ring.starter,
+      'b/x.js': 'onMessage',
+    }),
+  ).toEqual(['a: onMessage', 'b: onMessage']);
 });
 
 it('reads a zipped folder of plain names', () => {

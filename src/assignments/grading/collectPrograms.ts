@@ -1,10 +1,10 @@
 /** Finds one program for each student, with the rosters and the LMS file names that homework uses. */
 import type { Roster, RosterStudent } from '../../lessons/homework/roster';
-import { createRosterIndex } from '../../lessons/homework/rosterIndex';
+import { createRosterIndex, findLmsNumber } from '../../lessons/homework/rosterIndex';
 import { getNameKey } from '../../lessons/homework/senders';
 import type { InputFile } from '../../lessons/homework/submissionFiles';
 import { groupBy } from '../../lib/groupBy';
-import type { ChosenProgram } from './chooseProgram';
+import type { ChosenProgram, ProgramChoice } from './chooseProgram';
 import { chooseProgram } from './chooseProgram';
 import type { SubmittedEntry } from './splitIntoEntries';
 import { splitIntoEntries } from './splitIntoEntries';
@@ -25,7 +25,7 @@ export interface CollectedPrograms {
 const getAccountKey = ({ sender }: SubmittedEntry): string | undefined =>
   sender.lmsId && `${sender.name}/${sender.lmsId.value}`;
 
-/** A name that several accounts share identifies nobody, although their numbers still may. */
+/** An account's number decides. Without numbers in the roster, its name does, unless another account shares it. */
 function matchRoster(
   entries: readonly SubmittedEntry[],
   students: readonly RosterStudent[],
@@ -40,10 +40,10 @@ function matchRoster(
       const hasNamesake =
         new Set(accountsByName.get(getNameKey(sender.name))?.map(getAccountKey)).size > 1;
       const byFileName = sender.kind === 'label' ? index.findById(sender.name) : undefined;
-      return [
-        entry,
-        byFileName ?? index.findSender(hasNamesake ? { ...sender, name: '' } : sender),
-      ];
+      const student =
+        byFileName ?? index.findSender(hasNamesake ? { ...sender, name: '' } : sender);
+      const number = student && sender.lmsId && findLmsNumber(student, sender.lmsId.column);
+      return [entry, number && number !== sender.lmsId?.value ? undefined : student];
     }),
   );
 }
@@ -60,11 +60,15 @@ function listMissing(
     programs.filter(({ onRoster, student }) => onRoster === null && student.name !== ''),
     ({ student }) => getNameKey(student.name),
   );
+  const hasUnclearSubmission = (one: RosterStudent): boolean => {
+    const [key, number] = [
+      getNameKey(one.name),
+      findLmsNumber(one, 'ID') ?? findLmsNumber(one, 'Identifier'),
+    ];
+    return number === undefined && received.get(key)?.length === expected.get(key)?.length;
+  };
   return others
-    .filter(
-      ({ name }) =>
-        received.get(getNameKey(name))?.length !== expected.get(getNameKey(name))?.length,
-    )
+    .filter((one) => !hasUnclearSubmission(one))
     .map((one) => ({
       name: '',
       file: '',
@@ -74,18 +78,18 @@ function listMissing(
     }));
 }
 
-/** The paths of `files` start with the name of the folder or ZIP file. `wanted` is the file name to prefer. */
+/** The paths of `files` start with the name of the folder or ZIP file. */
 export function collectPrograms(
   files: readonly InputFile[],
   roster: Roster | null,
-  wanted?: string,
+  choice: ProgramChoice,
 ): CollectedPrograms {
   const students = roster?.students ?? [];
   const all = splitIntoEntries(files);
   const matches = matchRoster(all, students);
   const skipped = all.filter((entry) => entry.mayBeCourseFile && !matches.get(entry));
   const entries = all.filter((entry) => !skipped.includes(entry));
-  const withProgram = entries.filter((entry) => 'program' in chooseProgram(entry.files, wanted));
+  const withProgram = entries.filter((entry) => 'program' in chooseProgram(entry.files, choice));
   // `ada.pdf` belongs to `ada.js`, but `ada.py` may be another student's.
   const findMainEntry = (entry: SubmittedEntry): SubmittedEntry =>
     withProgram.includes(entry)
@@ -99,7 +103,7 @@ export function collectPrograms(
   const programs = [...groups.values()].flatMap((group): StudentProgram[] => {
     const chosen = chooseProgram(
       group.flatMap((entry) => entry.files),
-      wanted,
+      choice,
     );
     const main =
       group.find((entry) => entry.files.some(({ path }) => path === chosen.file)) ?? group[0];

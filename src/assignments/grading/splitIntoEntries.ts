@@ -50,8 +50,8 @@ export function splitIntoEntries(input: readonly InputFile[]): SubmittedEntry[] 
     )
     // The order does not depend on the locale, so that all shards agree on it.
     .sort(([a], [b]) => (a < b ? -1 : 1));
-  // Names such as `lab_2_4711_ring.js` look like Canvas's, which start with each student's name.
-  const accounts = groups.flatMap(([name]) => findLmsSender(name)?.name ?? []);
+  // Names such as `lab_2_4711_ring.js` look like Canvas's, whose first number differs for each student.
+  const accounts = groups.flatMap(([name]) => findLmsSender(name)?.lmsId?.value ?? []);
   const isCanvas = accounts.length === 1 || new Set(accounts).size > 1;
   return groups.map(([name, files]) => {
     const account = findLmsSender(name);

@@ -18,6 +18,15 @@ function indexBy(
   return (key) => (groups.get(key)?.length === 1 ? groups.get(key)?.[0]?.student : undefined);
 }
 
+/** Returns the number that Canvas (`ID`) or Moodle (`Identifier`) puts in the student's file names, if the roster has it. */
+export function findLmsNumber(
+  { columns }: RosterStudent,
+  column: 'ID' | 'Identifier',
+): string | undefined {
+  if (column === 'Identifier') return findParticipantNumber(columns);
+  return 'Section' in columns ? columns['ID'] : undefined;
+}
+
 export interface RosterIndex {
   /** Accepts the student's ID, username or email address, with or without its domain. */
   findById(id: string): RosterStudent | undefined;
@@ -36,10 +45,9 @@ export function createRosterIndex(students: readonly RosterStudent[]): RosterInd
     ].map(normalizeStudentId),
   );
   const byName = indexBy(students, ({ name }) => [getNameKey(name)]);
-  const byLmsId = indexBy(students, ({ columns }) => [
-    'Section' in columns ? `ID ${columns['ID']}` : '',
-    `Identifier ${findParticipantNumber(columns)}`,
-  ]);
+  const byLmsId = indexBy(students, (one) =>
+    (['ID', 'Identifier'] as const).map((column) => `${column} ${findLmsNumber(one, column)}`),
+  );
   const findById = (id: string): RosterStudent | undefined =>
     byId(normalizeStudentId(id)) ?? byOtherId(normalizeStudentId(id));
   const findByName = (name: string): RosterStudent | undefined => byName(getNameKey(name));

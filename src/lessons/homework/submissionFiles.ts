@@ -69,7 +69,10 @@ function* readZip(
       },
     });
   } catch {
-    yield { path, problem: 'The ZIP archive is damaged or encrypted. Download it again.' };
+    yield {
+      path,
+      problem: `The ZIP archive is damaged or encrypted. ${depth === 0 ? 'Download it again.' : 'Ask for a new one.'}`,
+    };
     return;
   }
   const toPath = (name: string): string => `${path}/${repairEntryName(name)}`;
