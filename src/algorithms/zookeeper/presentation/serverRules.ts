@@ -31,7 +31,7 @@ function formatNotifiedWatchers({ effects }: Step): string {
   const found = effects.flatMap((effect) =>
     effect.do === 'send' && effect.message.type === 'NodeDeleted' ? [effect.to] : [],
   );
-  return found.join(', ');
+  return [...new Set(found)].join(', ');
 }
 
 const getTimeoutValues = ({ params }: ServerRuleStep): RuleConditionValues => ({
