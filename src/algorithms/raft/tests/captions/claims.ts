@@ -210,7 +210,8 @@ const votingClaims: readonly CaptionStatementCheck[] = [
     holds: (context, no, total, node = '', lost) =>
       countVotes(context, false) === Number(no) &&
       Number(no) > Number(total) - majority(context) &&
-      getNodeSnapshot(context.now, node).role === 'follower' &&
+      self(context) === node &&
+      after(context).role === 'follower' &&
       term(context) === Number(lost),
   },
   {

@@ -136,7 +136,8 @@ const preVoteClaims: readonly CaptionStatementCheck[] = [
     holds: (context, no, total, node = '', own) =>
       countPreVotes(context, false) === Number(no) &&
       Number(no) > Number(total) - majority(context) &&
-      getNodeSnapshot(context.now, node).role === 'follower' &&
+      self(context) === node &&
+      after(context).role === 'follower' &&
       after(context).stable.currentTerm === Number(own),
   },
   {
