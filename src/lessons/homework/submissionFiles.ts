@@ -23,8 +23,8 @@ export type ContentFilter = (path: string) => boolean;
 
 /** A student may zip their file before the LMS zips it again. */
 const MAX_ZIP_DEPTH = 2;
-/** These are ZIP archives too, but their parts are not submissions. */
-const OFFICE_FILE = /\.(?:docx|xlsx|pptx|od[tsp]|pages|numbers)$/i;
+/** Office documents are ZIP archives too, even if renamed as a script, but their parts are not submissions. */
+const OFFICE_FILE = /\.(?:docx|xlsx|pptx|od[tsp]|pages|numbers|[cm]?js|ts|py)$/i;
 const TOO_LARGE = 'The file is too large.';
 const NOT_TEXT = 'This is not a text file. Save a spreadsheet as CSV, or paste the link instead.';
 
