@@ -8,7 +8,6 @@ import type { ExamAnswer } from './examTypes';
 import type { QuestionBank, QuizVariant } from './questionBank';
 import {
   listCorrectOptions,
-  renderGeneralFeedback,
   renderParagraphs,
   renderQuestion,
   renderXmlDocument,
@@ -83,7 +82,7 @@ function addQuestion(quiz: SvgNode, variant: QuizVariant): void {
   const text = addHtml(question, 'questiontext', html);
   for (const { name: file, svg } of images)
     add(text, 'file', { name: file, path: '/', encoding: 'base64' }, toBase64(strToU8(svg)));
-  addHtml(question, 'generalfeedback', renderGeneralFeedback(part));
+  addHtml(question, 'generalfeedback', renderParagraphs(part.explanation));
   add(question, 'defaultgrade', {}, formatDecimal(part.points));
   addAnswers(question, part.answer);
   quiz.appendChild(createTextNode('\n'));

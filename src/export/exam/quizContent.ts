@@ -56,7 +56,11 @@ export function renderQuestion(
   for (const [index, { drawing, caption }] of problem.figures.entries()) {
     const name = `${id}_${index + 1}.svg`;
     images.push({ name, svg: renderImage(drawing) });
-    add(add(figures, 'p'), 'img', { src: `${imageFolder}/${name}`, alt: drawing.text });
+    add(add(figures, 'p'), 'img', {
+      src: `${imageFolder}/${name}`,
+      alt: drawing.text,
+      style: 'max-width: 100%; height: auto',
+    });
     if (caption !== '') add(figures, 'p', {}, caption);
   }
   const html = [
@@ -67,6 +71,7 @@ export function renderQuestion(
   return { html, images };
 }
 
+/** Moodle does not need this, because it shows the correct answer itself. */
 export const renderGeneralFeedback = ({ answer, explanation }: ExamPart): string =>
   renderParagraphs(
     answer.type === 'written' ? '' : `Correct answer: ${formatCorrectAnswer(answer)}`,
