@@ -33,6 +33,7 @@ const APP_PACKAGES = [
   'minisearch',
   'tinykeys',
   'zustand',
+  'idb-keyval',
   'fflate',
   'd3',
   '@codemirror',

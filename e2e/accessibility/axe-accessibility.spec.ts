@@ -18,7 +18,6 @@ import {
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { expectDialogLoaded, FirstScreen, PANEL_NAMES } from '../support/firstScreenPageObject';
 import { Glossary } from '../support/glossaryPageObject';
-import { GradingPage } from '../support/gradingPageObject';
 import { GuaranteesDialog } from '../support/guaranteesPageObject';
 import { LearnPage, TeachPage } from '../support/learnPageObject';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
@@ -159,9 +158,9 @@ test('the dialogs and the embedded view have no violations', FULL, async ({ page
   await expectNoAxeViolations(page, 'embedded view');
 });
 
-test('the exercise form, grading and a comparison have no violations', FULL, async ({ page }) => {
+test('the exercise form and a comparison have no violations', FULL, async ({ page }) => {
   const conclave = await openRun(page);
-  const [form, grading] = [new ExerciseForm(conclave), new GradingPage(conclave)];
+  const form = new ExerciseForm(conclave);
   await new RunSetup(conclave).nodeCount.click();
   await expectNoAxeViolations(page, 'the node counts');
   await conclave.menuItem('New exercise…').click();
@@ -173,15 +172,6 @@ test('the exercise form, grading and a comparison have no violations', FULL, asy
   await form.addTwist('link delay', '1', '2', '3');
   await form.conventions.click();
   await expectNoAxeViolations(page, 'conventions');
-  await page.keyboard.press('Escape');
-  await expect(conclave.dialog).toHaveCount(0);
-
-  await grading.open();
-  const { fragment } = await findMomentInClusterState('crashed', 'raft', 5);
-  const text = `Ada: ${fragment}\nBob: ${fragment.slice(0, 60)}`;
-  await grading.checkPastedAnswers(text);
-  await expect(grading.rows).toHaveCount(3);
-  await expectNoAxeViolations(page, 'grading');
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
 

@@ -85,7 +85,7 @@ test('own questions get variants, parts, a pool and a ticked answer', FULL, asyn
     ],
   });
   await editor.grade.click();
-  await expect(conclave.dialog).toContainText('Week 3');
+  await expect(new GradingPage(conclave).homework).toContainText('Week 3');
 });
 
 test(

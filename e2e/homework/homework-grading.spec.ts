@@ -1,11 +1,13 @@
-/** Tests grading the answers to a lesson's tasks, and homework. The page must save the same file as the CLI. */
+/** Tests grading the answers to a lesson's tasks, homework and programs. The page must save the same file as the CLI. */
 import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { zipSync } from 'fflate';
 import type { Page } from 'playwright/test';
 import type * as SampleAnswers from '../../src/lessons/testing/sampleAnswers';
 import type * as SampleHomework from '../../src/lessons/testing/sampleHomework';
+import { expectNoAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
 import { GradingPage, TaskSubmissionPage } from '../support/gradingPageObject';
 import { ExercisePage } from '../support/homeworkPageObject';
@@ -19,11 +21,11 @@ async function writeInput(name: string, content: string | Buffer): Promise<strin
   return path;
 }
 
-/** Returns the CSV file that `grade --out` writes, with links to the page's site. */
+/** Returns the CSV file that `--out` writes, with links to the page's site. */
 async function gradeWithCli(page: Page, ...args: string[]): Promise<Buffer> {
   const out = test.info().outputPath('grades.csv');
   const options = ['--out', out, '--base', page.url().replace(/#.*/, '')];
-  await promisify(execFile)(process.execPath, ['scripts/sim.mjs', 'grade', ...args, ...options]);
+  await promisify(execFile)(process.execPath, ['scripts/sim.mjs', ...args, ...options]);
   return readFile(out);
 }
 
@@ -58,12 +60,17 @@ test(
     await expect(grading.rows).toHaveCount(expected.length + 2);
     await expect(grading.rows.nth(1)).toContainText(/Ada =1\+1.*Crash it.*Solved/);
     const lesson = await writeInput('lesson.json', JSON.stringify(GRADING_TEST_LESSON));
-    const table = await gradeWithCli(page, lesson, await writeInput('answers.txt', answers));
+    const table = await gradeWithCli(
+      page,
+      'grade',
+      lesson,
+      await writeInput('answers.txt', answers),
+    );
     expect(`\ufeff${await grading.csvText.inputValue()}`).toBe(
       table.toString().replaceAll('\r\n', '\n'),
     );
     const solved = expected.filter((one) => one.solved).length + 1;
-    await expect(grading.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
+    await expect(grading.main).toContainText(`${solved} of ${expected.length + 1} solved`);
 
     await grading.openRun('Student 1');
     await expect(conclave.notices).toContainText(
@@ -71,14 +78,16 @@ test(
     );
     await expect(conclave.leaders).toHaveCount(2);
     await grading.allAnswers.click();
-    await expect(grading.rows).toHaveCount(expected.length + 2);
+    await expect(grading.students).toHaveCount(expected.length + 1);
 
     const csv = Buffer.from(`Link;Name;ID\r\n${copied};Zo\xeb;7\r\n;Bob;8\r\n`, 'latin1');
-    await grading.openAnswers(csv);
-    await expect(grading.rows).toHaveText([/Student/, /Zoë.*7.*Solved/, /Bob.*8.*No link/]);
-    await expect(grading.dialog).toContainText('read as Windows-1252');
-    const fromCli = await gradeWithCli(page, lesson, await writeInput('answers.txt', csv));
-    expect((await grading.saveCsv()).text).toBe(fromCli.toString());
+    await grading.pastedLinks.clear();
+    await grading.addFile('class.csv', csv);
+    await expect(grading.rows).toHaveText([/Student/, /Zoë.*7.*Solved/, /Bob.*8.*No submission/]);
+    await expectNoAxeViolations(page, 'answers to tasks');
+    await expect(grading.main).toContainText('read as Windows-1252');
+    const fromCli = await gradeWithCli(page, 'grade', lesson, await writeInput('answers.txt', csv));
+    expect((await grading.saveDetailedCsv()).text).toBe(fromCli.toString());
   },
 );
 
@@ -102,17 +111,15 @@ test(
     await grading.open();
     await grading.openLesson(await readFile(lesson));
     await grading.openRoster(Buffer.from(sample.roster));
-    await expect(grading.dialog).toContainText('roster.csv: 120 students');
+    await expect(grading.main).toContainText('120 students, with IDs');
     await grading.addFolder(inbox);
     const graded = sample.expected.filter(({ status }) => status === 'graded');
-    await expect(grading.dialog).toContainText(`${graded.length} students graded`, {
+    await expect(grading.main).toContainText(`${graded.length} students graded`, {
       timeout: 60_000,
     });
 
     await grading.showDetails('Bob');
-    await expect(grading.dialog).toContainText(
-      /“Bully”: Answered 999; the correct answer is \d+\./,
-    );
+    await expect(grading.main).toContainText(/Bully.*Answered 999; the correct answer is \d+\./);
     await grading.onlyToReview.check();
     const toReview = sample.expected.filter(
       (one) => one.flags.length > 0 || one.status === 'unreadable',
@@ -120,9 +127,77 @@ test(
     await expect(grading.students).toHaveCount(toReview.length);
 
     const roster = await writeInput('roster.csv', sample.roster);
-    const fromCli = await gradeWithCli(page, lesson, inbox, '--roster', roster);
+    const fromCli = await gradeWithCli(page, 'grade', lesson, inbox, '--roster', roster);
     expect((await grading.saveDetailedCsv()).bytes.toString('latin1')).toBe(
       fromCli.toString('latin1'),
     );
   },
 );
+
+/** Student 1 has a namesake, every third writes Python, and the last sends nothing. */
+async function createProgramClass(starter: string) {
+  const [js, py] = await Promise.all(
+    ['js', 'py'].map((type) => readFile(`examples/programs/bully.${type}`)),
+  );
+  const pdf = Buffer.from('%PDF-1.7\0');
+  const files: Record<string, Uint8Array> = {};
+  const rows = ['Identifier,Full name,Email address,Grade,Maximum grade'];
+  for (let n = 1; n <= 120; n++) {
+    const name = `Student ${n === 2 ? 1 : n}`;
+    const folder = `${name}_${n}_assignsubmission_file`;
+    rows.push(`Participant ${n},${name},s${n}@example.org,,10.00`);
+    if (n === 120) continue;
+    if (n % 5 === 0) files[`${folder}/report.pdf`] = pdf;
+    if (n === 2) files[`${folder}/bully (1).txt`] = Buffer.from(starter);
+    else if (n === 4)
+      files[`${folder}/hang.js`] = Buffer.from(
+        'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);',
+      );
+    else if (n % 3 === 0) files[`${folder}/solution.zip`] = zipSync({ 'src/bully.py': py! });
+    else if (n !== 5) files[`${folder}/bully.js`] = js!;
+  }
+  return { zip: Buffer.from(zipSync(files)), roster: Buffer.from(rows.join('\n')) };
+}
+
+test('grades 120 programs like the CLI, and keeps a changed mark', FULL, async ({ page }) => {
+  test.slow();
+  const example = JSON.parse(await readFile('examples/assignment.json', 'utf8'));
+  const assignment = Buffer.from(JSON.stringify({ ...example, tests: example.tests.slice(0, 1) }));
+  const { zip, roster } = await createProgramClass(example.starter.join('\n'));
+  const conclave = new ConclavePage(page);
+  const grading = new GradingPage(conclave);
+  await page.goto('./#grade');
+  await grading.openLesson(assignment);
+  await grading.openRoster(roster);
+  await grading.addFile('class.zip', zip);
+  await expect(grading.main).toContainText(/[1-9]\d*% graded/, { timeout: 30_000 });
+  await conclave.button('Cancel').click();
+  await expect.poll(() => page.workers().length).toBe(0);
+  await grading.grade.click();
+  await expect(grading.students).toHaveCount(120, { timeout: 60_000 });
+  const fromCli = await gradeWithCli(
+    page,
+    'test',
+    await writeInput('class.zip', zip),
+    `--assignment=${await writeInput('short.json', assignment)}`,
+    `--roster=${await writeInput('roster.csv', roster)}`,
+  );
+  expect((await grading.saveDetailedCsv()).text).toBe(fromCli.toString());
+
+  await grading.openRun('s2@example.org');
+  await conclave.expectPage('Code');
+  await grading.allAnswers.click();
+  await grading.changeMark('2', '');
+  await expect(grading.main).toContainText('Enter a number from 0 to 1.');
+  await grading.changeMark('0,5', 'Shown in the lab.');
+  await grading.main.getByLabel('Find a student').fill('s2');
+  await expectNoAxeViolations(page, 'programs');
+  await page.reload();
+  const { text } = await grading.saveWorksheet();
+  expect(text).toContain('Participant 1,10,');
+  expect(text).toMatch(/Participant 2,5,.*from 0 to 0.5. Shown in the lab/);
+  expect(text.match(/^Participant/gm)).toHaveLength(118);
+  await conclave.button('Remove roster.csv').click();
+  await expect(grading.students).toHaveCount(119);
+  expect((await grading.saveWorksheet()).text).toContain('Participant 2,50,');
+});

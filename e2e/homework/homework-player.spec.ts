@@ -145,10 +145,9 @@ test(
     ]);
     await homework.gradeReceipt.click();
     const grading = new GradingPage(conclave);
-    await expect(grading.dialog).toContainText('open the file that you handed out');
+    await expect(grading.main).toContainText('open the file that you handed out');
     await grading.openLesson(Buffer.from(JSON.stringify(HOMEWORK)));
     await expect(grading.pastedLinks).toHaveValue(/#h=/);
-    await grading.grade.click();
     // The winner, the ticked option and the task are correct.
     await expect(grading.totals).toHaveText('3');
   },

@@ -1,4 +1,4 @@
-/** The page objects for handing in a lesson's task, and for the dialog that grades tasks and homework. */
+/** The page objects for handing in a lesson's task, and for the grading page. */
 import type { Locator } from 'playwright/test';
 import { CommandPalettePage } from './commandPalettePageObject';
 import type { ConclavePage } from './conclavePageObject';
@@ -24,7 +24,7 @@ export class TaskSubmissionPage {
 }
 
 export class GradingPage {
-  readonly dialog: Locator;
+  readonly main: Locator;
   readonly rows: Locator;
   readonly students: Locator;
   readonly totals: Locator;
@@ -38,45 +38,47 @@ export class GradingPage {
   readonly allAnswers: Locator;
 
   constructor(readonly conclave: ConclavePage) {
-    const { dialog } = conclave;
-    this.dialog = dialog;
-    this.rows = dialog.getByRole('row');
-    this.students = dialog.getByRole('rowheader');
-    this.totals = dialog.locator('td.homework-grading__total');
-    this.csvText = dialog.locator('textarea[readonly]');
-    this.pastedLinks = dialog.getByPlaceholder('Or paste links here');
-    this.homework = dialog.getByRole('combobox', { name: 'Homework' });
-    this.grade = dialog.getByRole('button', { name: 'Grade', exact: true });
-    this.onlyToReview = dialog.getByLabel('Show only students to review');
-    this.allAnswers = conclave.button('All answers');
+    const main = conclave.page.getByRole('main');
+    this.main = main;
+    this.rows = main.getByRole('row');
+    this.students = main.getByRole('rowheader');
+    this.totals = main.locator('td.grading__total');
+    this.csvText = main.locator('textarea[readonly]');
+    this.pastedLinks = main.getByPlaceholder('Or paste links here');
+    this.homework = main.getByRole('combobox', { name: 'Material' });
+    this.grade = main.getByRole('button', { name: 'Grade', exact: true });
+    this.onlyToReview = main.getByLabel('Show only students to review');
+    this.allAnswers = conclave.button('Back to the grades');
   }
 
   async open(): Promise<void> {
     await new CommandPalettePage(this.conclave).run('grade', /^Grade submissions/);
   }
 
-  /** Opens the dialog from the end of a lesson, and checks these answers. */
+  /** Opens the page from the end of a lesson, and checks these answers. */
   async checkAnswers(text: string): Promise<void> {
     await this.conclave.button('For teachers: check answers').click();
+    await expect(this.homework).not.toHaveText('Choose…');
     await this.checkPastedAnswers(text);
   }
 
   async checkPastedAnswers(text: string): Promise<void> {
-    await this.dialog.getByRole('textbox', { name: 'Answers' }).fill(text);
-    await this.conclave.button('Check').click();
+    await this.pastedLinks.fill(text);
+    await this.grade.click();
   }
 
   private async chooseFile(label: string, name: string, buffer: Buffer): Promise<void> {
-    const input = this.dialog.locator(`input[name="${label}"]`);
+    const input = this.main.locator(`input[name="${label}"]`);
     await input.setInputFiles({ name, mimeType: 'text/plain', buffer });
   }
 
-  openLesson(content: Buffer): Promise<void> {
-    return this.chooseFile('Open lesson file', 'lesson.json', content);
+  async openLesson(content: Buffer): Promise<void> {
+    await this.chooseFile('Open your file', 'lesson.json', content);
+    await expect(this.homework).not.toHaveText('Choose…');
   }
 
-  openAnswers(content: Buffer): Promise<void> {
-    return this.chooseFile('Open answers file', 'class.csv', content);
+  addFile(name: string, content: Buffer): Promise<void> {
+    return this.chooseFile('Add files', name, content);
   }
 
   openRoster(content: Buffer): Promise<void> {
@@ -84,19 +86,26 @@ export class GradingPage {
   }
 
   addFolder(path: string): Promise<void> {
-    return this.dialog.locator('input[name="Add folder"]').setInputFiles(path);
+    return this.main.locator('input[name="Add folder"]').setInputFiles(path);
   }
 
   async openRun(student: string): Promise<void> {
-    await this.dialog.getByRole('button', { name: `Open run: ${student}`, exact: true }).click();
+    await this.showDetails(student);
+    await this.main.getByRole('button', { name: 'Open run' }).first().click();
   }
 
   async showDetails(student: string): Promise<void> {
-    await this.dialog.getByRole('button', { name: student }).first().click();
+    await this.students.getByRole('button', { name: student }).first().click();
   }
 
-  saveCsv(): Promise<DownloadedFile> {
-    return downloadFile(this.conclave.button('Save as CSV'));
+  async changeMark(points: string, note: string): Promise<void> {
+    await this.main.getByLabel(/^Points/).fill(points);
+    await this.main.getByLabel('Note').fill(note);
+    await this.conclave.button('Save').click();
+  }
+
+  saveWorksheet(): Promise<DownloadedFile> {
+    return downloadFile(this.conclave.button('Moodle grading worksheet'));
   }
 
   saveDetailedCsv(): Promise<DownloadedFile> {

@@ -192,6 +192,8 @@ export interface TestJob {
   readonly test: number;
 }
 
+export type AssignmentJob = Omit<TestJob, 'test'>;
+
 export interface TestProgress {
   readonly phase: 'running' | 'shrinking';
   /** The share of this test's runs that has finished, from 0 to 1. */

@@ -4,7 +4,8 @@ import { findAssignment } from '../assignments/assignmentCatalog';
 import { runAssignment } from '../assignments/runAssignment';
 import type { Assignment } from '../assignments/types';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
-import { formatGradesCsv, formatTestReport } from './formatTestReports';
+import { formatGradesCsv } from '../assignments/grading/gradedSubmissions';
+import { formatTestReport } from './formatTestReports';
 
 it('prints the cause, the steps and the notes of a failure, and quotes its code once', async () => {
   const steps = [{ expect: 'leader' }] as const;

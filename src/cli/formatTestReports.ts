@@ -1,39 +1,16 @@
-/** Formats the results of an assignment's tests, as text for one program and as CSV for many. */
+/** Formats the results of an assignment's tests as text, for one program and for a class. */
+import type { GradedSubmission } from '../assignments/grading/gradedSubmissions';
+import { countPassed, findFirstFailure, listNotes } from '../assignments/grading/gradedSubmissions';
 import { isUngraded } from '../assignments/testResults';
-import type { Assignment, AssignmentReport, TestFailure, TestResult } from '../assignments/types';
-import type { StudentGrade } from '../lessons/homework/gradeTypes';
-import { formatCsvRow } from '../lib/csvWriter';
+import type { AssignmentReport, TestFailure, TestResult } from '../assignments/types';
 import { formatExplanation } from './formatExplanation';
 import { formatMs, formatTable, wrapText } from './terminalFormatting';
-
-export interface GradedSubmission extends AssignmentReport {
-  /** The name of the file or subfolder. */
-  readonly submission: string;
-  readonly file: string;
-  readonly student?: Pick<StudentGrade, 'id' | 'name' | 'email'>;
-  readonly status?: StudentGrade['status'];
-  /** Says which other program this one equals. */
-  readonly flag?: string | undefined;
-}
-
-const countPassed = ({ tests }: AssignmentReport): number =>
-  tests.filter(({ passed }) => passed).length;
-/** The reason for a missing grade comes before any failure. */
-const findFirstFailure = ({ tests }: AssignmentReport) => {
-  const failures = tests.filter((test) => !test.passed);
-  return failures.find(isUngraded) ?? failures[0];
-};
 
 const INDENT = ' '.repeat(6);
 
 /** What happened and why, for a table cell. Step numbers refer to the full report. */
 const summarizeFailure = ({ actual, cause }: TestFailure): string =>
   [actual, cause?.conclusions[0]?.text ?? []].flat().join(' ');
-
-const listNotes = ({ tests, points }: AssignmentReport): string[] =>
-  tests
-    .flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`))
-    .concat(points?.note ?? []);
 
 /** Returns the indented lines below a test's name. `quoted` collects the lines of code that were already shown. */
 export function formatTestDetails(
@@ -99,42 +76,4 @@ export function formatGradesTable(graded: readonly GradedSubmission[], width: nu
     return [one.submission, score, points, [why, ...listNotes(one)].join(' ').trim()];
   });
   return formatTable([['Submission', 'Passed', 'Points', 'First failure'], ...rows], width);
-}
-
-/** Each test has a column with 1 or 0. Without a verdict, all grade cells are empty. */
-export function formatGradesCsv(
-  { tests }: Assignment,
-  graded: readonly GradedSubmission[],
-): string[] {
-  const names = tests.map(({ name }) => name);
-  const header = ['submission', 'file', 'passed', 'testsPassed', 'tests', ...names];
-  const rows = graded.map((one) => {
-    const { name, expected, actual, link, cause } = findFirstFailure(one) ?? {};
-    const showGrade = <T>(value: T): T | '' => (one.graded === false ? '' : value);
-    const marks = one.tests.map(({ passed }) => showGrade(Number(passed)));
-    return [
-      one.submission,
-      one.file,
-      showGrade(one.passed),
-      showGrade(countPassed(one)),
-      tests.length,
-      ...marks,
-      name,
-      expected,
-      actual,
-      link,
-      cause?.conclusions.map(({ text }) => text).join(' '),
-      listNotes(one).join(' '),
-      one.points?.total,
-      one.points?.max,
-      one.flag,
-      one.student?.id,
-      one.student?.name,
-      one.student?.email,
-      one.status,
-    ];
-  });
-  const details = ['firstFailure', 'expected', 'actual', 'link', 'cause', 'notes'];
-  const grade = ['points', 'maxPoints', 'flag', 'studentId', 'name', 'email', 'status'];
-  return [[...header, ...details, ...grade], ...rows].map(formatCsvRow);
 }

@@ -1,6 +1,6 @@
 /** The `grade` subcommand for a homework lesson: points for each student, flags and gradebook files. */
 import { gradeHomework } from '../lessons/homework/gradeHomework';
-import type { HomeworkGrades, StudentGrade } from '../lessons/homework/gradeTypes';
+import type { ClassGrades, StudentGrade } from '../lessons/homework/gradeTypes';
 import type { Gradebook } from '../lessons/homework/gradesCsv';
 import { formatGradesCsv, formatGradesCsvFile, listReasons } from '../lessons/homework/gradesCsv';
 import type { LoadedLesson } from '../lessons/readLesson';
@@ -26,7 +26,7 @@ export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook'];
 const getLabel = ({ id, name }: StudentGrade): string =>
   [...new Set([id, name])].filter(Boolean).join(' ');
 
-function summarize(grades: HomeworkGrades, width: number): string[] {
+function summarize(grades: ClassGrades, width: number): string[] {
   const rows = grades.students.map((student) => [
     truncateWithEllipsis(getLabel(student), 32),
     student.scores.map(({ points }) => points).join(' '),
@@ -36,7 +36,7 @@ function summarize(grades: HomeworkGrades, width: number): string[] {
   return formatTable([['Student', 'Points', 'Total', 'Reasons'], ...rows], width);
 }
 
-function listFindings(grades: HomeworkGrades, gradebook?: Gradebook): string[] {
+function listFindings(grades: ClassGrades, gradebook?: Gradebook): string[] {
   const { students, unassigned, warnings } = grades;
   const listWith = (status: StudentGrade['status']): StudentGrade[] =>
     students.filter((student) => student.status === status);

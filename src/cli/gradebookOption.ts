@@ -1,5 +1,5 @@
 /** The option `--gradebook` of `grade` and `test`. */
-import type { HomeworkGrades } from '../lessons/homework/gradeTypes';
+import type { ClassGrades } from '../lessons/homework/gradeTypes';
 import type { Gradebook } from '../lessons/homework/gradesCsv';
 import { GRADEBOOKS, listGradebookStudents } from '../lessons/homework/gradesCsv';
 import { findExportedColumns, findWorksheetProblem } from '../lessons/homework/moodleWorksheet';
@@ -20,12 +20,12 @@ export function parseGradebookOption({
   return choice;
 }
 
-export function requireUsableGradebook(grades: HomeworkGrades, gradebook?: Gradebook): void {
+export function requireUsableGradebook(grades: ClassGrades, gradebook?: Gradebook): void {
   const problem = gradebook === 'moodle-worksheet' ? findWorksheetProblem(grades) : null;
   if (problem !== null) throw createUsageError(problem);
 }
 
-export function listGradebookFindings(grades: HomeworkGrades, gradebook?: Gradebook): string[] {
+export function listGradebookFindings(grades: ClassGrades, gradebook?: Gradebook): string[] {
   if (gradebook === undefined) return [];
   const leftOut = grades.students.length - listGradebookStudents(grades, gradebook).length;
   return [

@@ -1,18 +1,19 @@
 /** The `test` subcommand for a folder or a ZIP file of submissions. */
-import { mayHoldProgram } from '../assignments/grading/chooseProgram';
-import type { StudentProgram } from '../assignments/grading/collectPrograms';
+import { hasSeveralPrograms, mayHoldProgram } from '../assignments/grading/chooseProgram';
 import { collectPrograms } from '../assignments/grading/collectPrograms';
 import { flagEqualPrograms } from '../assignments/grading/flagEqualPrograms';
-import type { TestedProgram } from '../assignments/grading/toClassGrades';
-import { getGradeStatus, toClassGrades } from '../assignments/grading/toClassGrades';
+import { formatGradesCsv, listGradedSubmissions } from '../assignments/grading/gradedSubmissions';
+import type { Grader } from '../assignments/grading/testSubmission';
+import { testSubmissions } from '../assignments/grading/testSubmission';
+import { toClassGrades } from '../assignments/grading/toClassGrades';
 import { buildReport } from '../assignments/testResults';
+import type { StudentGrade } from '../lessons/homework/gradeTypes';
 import { formatGradesCsvFile } from '../lessons/homework/gradesCsv';
 import { BYTE_ORDER_MARK } from '../lib/csvWriter';
 import { parseShardOption } from './batchOptions';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import type { ExitCode } from './exitCodesAndErrors';
-import { formatGradesCsv, formatGradesTable } from './formatTestReports';
-import type { GradedSubmission } from './formatTestReports';
+import { formatGradesTable } from './formatTestReports';
 import {
   listGradebookFindings,
   parseGradebookOption,
@@ -26,62 +27,13 @@ import { startProgressBar } from './progressBar';
 import { readSubmissionInputs } from './readSubmissionInputs';
 import type { CliIo } from './stdioAndFileAccess';
 import { formatCountWithNoun } from './terminalFormatting';
-import type { Grader } from './testSubmission';
-import { testSubmission } from './testSubmission';
 
-async function testAll(
-  grader: Grader,
-  programs: readonly StudentProgram[],
-  workers: number,
-  io: CliIo,
-): Promise<TestedProgram[]> {
-  const advance = startProgressBar(io, programs.length, 'submissions');
-  const tested: TestedProgram[] = [];
-  const queue = programs.entries();
-  const work = async (): Promise<void> => {
-    for (const [index, one] of queue) {
-      tested[index] = { ...one, report: await testSubmission(grader, one) };
-      advance(1);
-    }
-  };
-  await Promise.all(Array.from({ length: workers }, work));
-  return tested;
-}
-
-function toRow(tested: TestedProgram, flag: string | undefined): GradedSubmission {
-  const {
-    name: submission,
-    file,
-    student: { id, name, email },
-    report: { points, ...report },
-  } = tested;
-  const status = getGradeStatus(tested);
-  return {
-    submission,
-    file,
-    student: { id, name, email },
-    status,
-    flag,
-    ...report,
-    ...(status === 'missing' && { graded: false }),
-    ...(status === 'graded' && points && { points }),
-  };
-}
-
-function listFindings(one: TestedProgram, flag: string | undefined, hasRoster: boolean): string[] {
-  const { name, student } = one;
-  if (name === '') return [`Missing: ${student.id} ${student.name}`];
-  const note = 'problem' in one ? one.problem : one.report.points?.note;
-  const hint =
-    student.name === ''
-      ? 'Name it after the student ID.'
-      : "For namesakes, use Moodle's grading worksheet or Canvas's export as the roster.";
+function listFindings({ id, name, status, source, flags, notes }: StudentGrade): string[] {
+  if (status === 'missing') return [`Missing: ${id} ${name}`];
   return [
-    flag !== undefined && `Flag: ${name}: ${flag}`,
-    note !== undefined && `Note: ${name}: ${note}`,
-    hasRoster && one.onRoster === null && `No match in the roster: ${name}. ${hint}`,
-    !one.report.graded && `Not graded, because a test could not be finished: ${name}`,
-  ].filter((line) => line !== false);
+    ...flags.map(({ message }) => `Flag: ${source}: ${message}`),
+    ...notes.map((note) => `Note: ${source}: ${note}`),
+  ];
 }
 
 /** As in `grade`, a wrong submission is not an error. */
@@ -97,8 +49,7 @@ export async function testClass(
   const { assignment } = grader;
   const gradebook = parseGradebookOption(options);
   const roster = await loadRoster(options, io);
-  const hasRoster = roster !== null;
-  if (!hasRoster && (gradebook === 'moodle' || gradebook === 'canvas'))
+  if (roster === null && (gradebook === 'moodle' || gradebook === 'canvas'))
     throw createUsageError(
       `--gradebook ${gradebook} requires --roster, because programs contain no student ID.`,
     );
@@ -116,7 +67,7 @@ export async function testClass(
     throw createUsageError('--gradebook cannot be used with --shard.');
   // These errors are reported before any time is spent on testing.
   const untested = programs.map((one) => ({ ...one, report: buildReport(assignment, [], '') }));
-  requireUsableGradebook(toClassGrades(assignment, untested, hasRoster), gradebook);
+  requireUsableGradebook(toClassGrades(assignment, untested, roster), gradebook);
   const sink =
     out === undefined
       ? null
@@ -127,9 +78,10 @@ export async function testClass(
     assignment,
     programs.filter((one) => 'program' in one),
   );
-  const tested = await testAll(grader, programs.slice(from, to), workers, io);
-  const rows = tested.map((one) => toRow(one, flags.get(one.name)));
-  const grades = toClassGrades(assignment, tested, hasRoster);
+  const advance = startProgressBar(io, to - from, 'submissions');
+  const tested = await testSubmissions(grader, programs.slice(from, to), workers, () => advance(1));
+  const grades = toClassGrades(assignment, tested, roster, flags);
+  const rows = listGradedSubmissions(tested, grades);
   const csv = gradebook
     ? formatGradesCsvFile(grades, gradebook)
     : `${formatGradesCsv(assignment, rows).join('\n')}\n`;
@@ -144,7 +96,11 @@ export async function testClass(
     summarize: (width) => formatGradesTable(submitted, width),
     findings: [
       ...skipped.map((name) => `Skipped (not a submission): ${name}`),
-      ...tested.flatMap((one) => listFindings(one, flags.get(one.name), hasRoster)),
+      ...grades.students.flatMap(listFindings),
+      ...grades.warnings.map((warning) => `Warning: ${warning}`),
+      ...(programs.some(hasSeveralPrograms)
+        ? ['To choose among several programs, use --file.']
+        : []),
       ...listGradebookFindings(grades, gradebook),
       `${submitted.filter(({ passed }) => passed).length} of ${formatCountWithNoun(submitted.length, 'submission')} passed all tests.`,
     ],

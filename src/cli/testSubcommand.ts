@@ -7,6 +7,7 @@ import {
   mayHoldProgram,
   readProgram,
 } from '../assignments/grading/chooseProgram';
+import { testSubmission } from '../assignments/grading/testSubmission';
 import { unpackFiles } from '../lessons/homework/submissionFiles';
 import { formatProgramWarning } from '../lib/programWarnings';
 import { loadAssignmentInput } from './assignmentSubcommand';
@@ -24,7 +25,7 @@ import { isFolder, readSubmissionInputs } from './readSubmissionInputs';
 import { parseBaseUrl } from './shareLinkSubcommands';
 import type { CliIo } from './stdioAndFileAccess';
 import { testClass } from './testClass';
-import { testSubmission } from './testSubmission';
+import { testUnderWatchdog } from './testUnderWatchdog';
 
 const FORMATS = ['json', 'text', 'gradescope'] as const;
 const FOLDER_OPTIONS = ['out', 'shard', 'file', 'roster', 'id-column', 'gradebook'];
@@ -53,7 +54,11 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
     throw createUsageError('The program and the assignment cannot both be read from stdin.');
   const workers = parseJobsOption(options);
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
-  const grader = { assignment: await loadAssignmentInput(source, io), base };
+  const grader = {
+    assignment: await loadAssignmentInput(source, io),
+    base,
+    test: testUnderWatchdog,
+  };
   const hasFolder = /\.zip$/i.test(path) || (await isFolder(path));
   if (hasFolder && !isGradescope) return testClass(path, grader, workers, args, io);
   // Gradescope puts one student's files in a folder.

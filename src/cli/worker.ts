@@ -10,7 +10,7 @@ import { buildCoverageReport } from '../fuzz/coverageReport';
 import { ProgramError } from '../lib/programError';
 import { allowAllPrograms } from '../programs/allowPrograms';
 import { runAssignment } from '../assignments/runAssignment';
-import type { AssignmentJob } from './testUnderWatchdog';
+import type { AssignmentJob } from '../assignments/types';
 import { reportCallsToWatchdog } from './watchdogMemory';
 import { POOL_WORKER_MARKER } from './workerProtocol';
 import type { WorkerJobRequest, WorkerJobResponse } from './workerProtocol';

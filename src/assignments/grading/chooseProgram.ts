@@ -33,6 +33,11 @@ export function readProgram(input: UnpackedFile): ChosenProgram {
   return text.ok ? { file, program: text.value } : { file, problem: 'This is not a text file.' };
 }
 
+const SEVERAL_PROGRAMS = 'There are several programs';
+
+export const hasSeveralPrograms = (one: ChosenProgram): boolean =>
+  'problem' in one && one.problem.startsWith(SEVERAL_PROGRAMS);
+
 const hasHandler = (one: ChosenProgram): boolean => 'program' in one && HANDLER.test(one.program);
 
 /** Returns the files that pass the test, or all of them if none does. */
@@ -89,6 +94,6 @@ export function chooseProgram(
     .join(', ');
   return {
     file: '',
-    problem: `There are several programs: ${names}. Submit only one, or choose one with --file.`,
+    problem: `${SEVERAL_PROGRAMS}: ${names}. Only one can be tested.`,
   };
 }

@@ -23,13 +23,16 @@ const zip = (files: Files) =>
     ),
   );
 
-function collect(files: Files, rosterText?: string) {
-  const roster = rosterText === undefined ? null : readRoster(rosterText);
+function toRoster(text?: string) {
+  const roster = text === undefined ? null : readRoster(text);
   if (roster?.ok === false) throw new Error(JSON.stringify(roster.problems));
-  return collectPrograms([{ path: 'class.zip', content: zip(files) }], roster?.value ?? null, {
+  return roster?.value ?? null;
+}
+
+const collect = (files: Files, roster?: string) =>
+  collectPrograms([{ path: 'class.zip', content: zip(files) }], toRoster(roster), {
     assignment: ring,
   }).programs;
-}
 
 const list = (files: Files, roster?: string) =>
   collect(files, roster).map(
@@ -51,7 +54,7 @@ function grade(files: Files, roster?: string) {
       'own',
     ),
   }));
-  return toClassGrades(ring, tested, roster !== undefined);
+  return toClassGrades(ring, tested, toRoster(roster));
 }
 
 const MOODLE = {

@@ -1,7 +1,7 @@
 /** Finds one program for each student, with the rosters and the LMS file names that homework uses. */
 import type { Roster, RosterStudent } from '../../lessons/homework/roster';
-import { createRosterIndex, findLmsNumber } from '../../lessons/homework/rosterIndex';
-import { getNameKey } from '../../lessons/homework/senders';
+import { createRosterIndex, listUnclearNamesakes } from '../../lessons/homework/rosterIndex';
+import type { Sender } from '../../lessons/homework/senders';
 import type { InputFile } from '../../lessons/homework/submissionFiles';
 import { groupBy } from '../../lib/groupBy';
 import type { ChosenProgram, ProgramChoice } from './chooseProgram';
@@ -14,6 +14,7 @@ export type StudentProgram = ChosenProgram & {
   readonly name: string;
   readonly student: Pick<RosterStudent, 'id' | 'name' | 'email'>;
   readonly onRoster: RosterStudent | null;
+  readonly lmsId?: Sender['lmsId'];
 };
 
 export interface CollectedPrograms {
@@ -25,50 +26,31 @@ export interface CollectedPrograms {
 const getAccountKey = ({ sender }: SubmittedEntry): string | undefined =>
   sender.lmsId && `${sender.name}/${sender.lmsId.value}`;
 
-/** An account's number decides. Without numbers in the roster, its name does, unless another account shares it. */
 function matchRoster(
   entries: readonly SubmittedEntry[],
   students: readonly RosterStudent[],
 ): Map<SubmittedEntry, RosterStudent | undefined> {
-  const index = createRosterIndex(students);
-  const accountsByName = groupBy(entries.filter(getAccountKey), ({ sender }) =>
-    getNameKey(sender.name),
+  const index = createRosterIndex(
+    students,
+    entries.map(({ sender }) => sender),
   );
-  return new Map(
-    entries.map((entry) => {
-      const { sender } = entry;
-      const hasNamesake =
-        new Set(accountsByName.get(getNameKey(sender.name))?.map(getAccountKey)).size > 1;
-      const byFileName = sender.kind === 'label' ? index.findById(sender.name) : undefined;
-      const student =
-        byFileName ?? index.findSender(hasNamesake ? { ...sender, name: '' } : sender);
-      const number = student && sender.lmsId && findLmsNumber(student, sender.lmsId.column);
-      return [entry, number && number !== sender.lmsId?.value ? undefined : student];
-    }),
-  );
+  const find = (sender: Sender): RosterStudent | undefined =>
+    (sender.kind === 'label' ? index.findById(sender.name) : undefined) ?? index.findSender(sender);
+  return new Map(entries.map((entry) => [entry, find(entry.sender)]));
 }
 
-/** Namesakes who all sent something are not missing, even if the roster cannot tell them apart. */
 function listMissing(
   students: readonly RosterStudent[],
   programs: readonly StudentProgram[],
 ): StudentProgram[] {
   const matched = new Set(programs.map(({ onRoster }) => onRoster));
   const others = students.filter((one) => !matched.has(one));
-  const expected = groupBy(others, ({ name }) => getNameKey(name));
-  const received = groupBy(
-    programs.filter(({ onRoster, student }) => onRoster === null && student.name !== ''),
-    ({ student }) => getNameKey(student.name),
+  const namesakes = listUnclearNamesakes(
+    others,
+    programs.flatMap(({ onRoster, student }) => (onRoster ? [] : student.name)),
   );
-  const hasUnclearSubmission = (one: RosterStudent): boolean => {
-    const [key, number] = [
-      getNameKey(one.name),
-      findLmsNumber(one, 'ID') ?? findLmsNumber(one, 'Identifier'),
-    ];
-    return number === undefined && received.get(key)?.length === expected.get(key)?.length;
-  };
   return others
-    .filter((one) => !hasUnclearSubmission(one))
+    .filter((one) => !namesakes.includes(one))
     .map((one) => ({
       name: '',
       file: '',
@@ -115,7 +97,15 @@ export function collectPrograms(
       name: onRoster?.name || (sender.lmsId ? sender.name : ''),
       email: onRoster?.email ?? '',
     };
-    return [{ ...chosen, name, student, onRoster }];
+    return [
+      {
+        ...chosen,
+        name,
+        student,
+        onRoster,
+        lmsId: sender.lmsId ?? group.find(getAccountKey)?.sender.lmsId,
+      },
+    ];
   });
   return {
     programs: [...programs, ...listMissing(students, programs)],

@@ -42,7 +42,8 @@ function getEntryName({ path }: UnpackedFile): string {
 
 /** The paths of `input` start with the name of the folder or ZIP file. */
 export function splitIntoEntries(input: readonly InputFile[]): SubmittedEntry[] {
-  const groups = [...groupBy(removeRoot([...unpackFiles(input, mayHoldProgram)]), getEntryName)]
+  const roots = groupBy([...unpackFiles(input, mayHoldProgram)], ({ path }) => getTopName(path));
+  const groups = [...groupBy([...roots.values()].flatMap(removeRoot), getEntryName)]
     // A hidden file or folder is a tool's, unless it holds a program.
     .filter(
       ([name, files]) =>

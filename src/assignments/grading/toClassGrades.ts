@@ -1,17 +1,37 @@
 /** Puts the results of programs into the form that the gradebook files of homework are written from. */
-import type { HomeworkGrades, StudentGrade } from '../../lessons/homework/gradeTypes';
+import type { ClassGrades, Flag, StudentGrade } from '../../lessons/homework/gradeTypes';
+import type { Roster } from '../../lessons/homework/roster';
+import { NAMESAKE_HINT } from '../../lessons/homework/rosterIndex';
+import { warnOfStaff } from '../../lessons/homework/rosterNotes';
 import { getMaxPoints, getMaxTotal } from '../awardPoints';
-import type { Assignment, AssignmentReport } from '../types';
-import type { StudentProgram } from './collectPrograms';
+import type { Assignment } from '../types';
+import type { TestedProgram } from './testSubmission';
 
-export type TestedProgram = StudentProgram & { readonly report: AssignmentReport };
-
-export function getGradeStatus(tested: TestedProgram): StudentGrade['status'] {
+function getGradeStatus(tested: TestedProgram): StudentGrade['status'] {
   if (tested.name === '') return 'missing';
   return 'program' in tested && tested.report.graded ? 'graded' : 'unreadable';
 }
 
-function toStudentGrade(tested: TestedProgram): StudentGrade {
+function listFlags(
+  { student, onRoster }: TestedProgram,
+  hasRoster: boolean,
+  equals?: string,
+): Flag[] {
+  const flags: Flag[] = equals === undefined ? [] : [{ kind: 'equalProgram', message: equals }];
+  if (!hasRoster || onRoster !== null) return flags;
+  const hint =
+    student.name === '' ? 'Name the file or folder after the student ID.' : NAMESAKE_HINT;
+  return [...flags, { kind: 'unknownId', message: `No match in the roster. ${hint}` }];
+}
+
+function listNotes(tested: TestedProgram): string[] {
+  if ('problem' in tested) return tested.name === '' ? [] : [tested.problem];
+  const { points } = tested.report;
+  if (points === undefined) return ['Not graded, because a test could not be finished.'];
+  return points.note === undefined ? [] : [points.note];
+}
+
+function toStudentGrade(tested: TestedProgram, flags: readonly Flag[]): StudentGrade {
   const { student, report } = tested;
   const points = 'program' in tested ? report.points : undefined;
   return {
@@ -25,26 +45,35 @@ function toStudentGrade(tested: TestedProgram): StudentGrade {
       const reason = test?.passed === false ? test.actual : points?.note;
       return { points: earned, ...(reason !== undefined && { reason }) };
     }),
-    flags: [],
-    notes: 'problem' in tested ? [tested.problem] : [],
+    flags,
+    notes: listNotes(tested),
+    lmsId: tested.lmsId,
     source: tested.name,
     link: '',
     roster: tested.onRoster?.columns ?? null,
   };
 }
 
+/** `equalPrograms` is the result of `flagEqualPrograms`. */
 export function toClassGrades(
   assignment: Assignment,
   tested: readonly TestedProgram[],
-  hasRoster: boolean,
-): HomeworkGrades {
+  roster: Roster | null,
+  equalPrograms?: ReadonlyMap<string, string>,
+): ClassGrades {
+  const hasRoster = roster !== null;
   return {
     lesson: assignment.title,
     columns: assignment.tests.map((test) => ({ title: test.name, maxPoints: getMaxPoints(test) })),
     maxTotal: getMaxTotal(assignment),
     hasRoster,
-    students: tested.map(toStudentGrade),
+    students: tested.map((one) =>
+      toStudentGrade(one, listFlags(one, hasRoster, equalPrograms?.get(one.name))),
+    ),
     unassigned: [],
-    warnings: [],
+    warnings: warnOfStaff(
+      roster?.header ?? [],
+      tested.some(({ name }) => name === ''),
+    ),
   };
 }

@@ -33,6 +33,7 @@ export const assignmentTexts = {
   'assignment.runTests': 'Run tests',
   'assignment.cancel': 'Cancel',
   'assignment.noTests': 'To test your program, choose an assignment in the Task tab.',
+  'assignment.points': 'Points: {{total}} of {{max}}.',
   'assignment.summary.none': 'Not tested yet',
   'assignment.summary.running': 'Testing, {{finished}} of {{total}} done…',
   'assignment.summary.passed': 'All {{total}} tests passed',

@@ -69,7 +69,6 @@ export const dialogTexts = {
   'conclave.runs':
     'The simulation runs in your browser. Every run is deterministic, so you can step through it in both directions or share it as a URL.',
 
-  'answers.title': 'Grade submissions',
   'export.title': 'Export',
   'solution.title': 'Worked solution',
   'worksheet.title': 'Print worksheets',

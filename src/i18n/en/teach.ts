@@ -40,4 +40,14 @@ export const teachTexts = {
   'teach.do.delete': 'Delete',
   'teach.more': 'More actions: {{title}}',
   'teach.failed': 'This did not work: {{why}}',
+
+  'activity.label': 'Material',
+  'activity.choose': 'Choose…',
+  'activity.group.own': 'Your material',
+  'activity.group.assignment': 'Programming assignments',
+  'activity.group.lesson': 'Lessons',
+  'activity.group.practice': 'Practice topics',
+  'activity.openFile': 'Open your file',
+  'activity.unreadable': '{{name}} could not be opened. {{reason}}',
+  'activity.deleted': 'It has been deleted.',
 } as const;

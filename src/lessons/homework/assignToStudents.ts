@@ -73,7 +73,10 @@ export function assignToStudents(
   roster: readonly RosterStudent[],
 ): Assignments {
   const items = removeCollectors(received);
-  const index = createRosterIndex(roster);
+  const index = createRosterIndex(
+    roster,
+    items.flatMap(({ sender }) => sender ?? []),
+  );
   const rosterPeople = new Map(
     roster.map((one): [RosterStudent, Person] => [
       one,

@@ -5,6 +5,8 @@ import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { AssignedItem, Person } from './assignToStudents';
 import { findCopiedAnswers } from './findCopiedAnswers';
 import type { Flag } from './gradeTypes';
+import { isEmailAddress } from './rosterColumns';
+import { NAMESAKE_HINT } from './rosterIndex';
 import { findMismatchedScenes } from './scoreSubmission';
 import { areNamesCompatible, describeSender } from './senders';
 import type { StudentInstance } from './studentInstance';
@@ -99,18 +101,35 @@ function flagDuplicate({ link }: Attempt, sameId: readonly Attempt[]): Flag[] {
   return [{ kind: 'duplicate', message }];
 }
 
-function flagUnknownId(
-  { person, submission, owner, isIdOnRoster }: Attempt,
-  missingIds: readonly string[],
-): Flag[] {
+/** True if the roster cannot confirm the ID, as when it has only email addresses and the student entered a number. */
+export function isIdUnverifiable({ person, submission, isIdOnRoster, sender }: Attempt): boolean {
+  if (!person.onRoster || isIdOnRoster || sender?.kind !== 'account') return false;
+  const { id, name, otherIds } = person.onRoster;
+  const isAccountNumber = (one: string): boolean =>
+    /^\D{5,}(\d+)$/.exec(one)?.[1] === (sender.lmsId?.value ?? '');
+  return (
+    !isEmailAddress(submission.studentId) &&
+    [id, ...otherIds].every((one) => one === name || isEmailAddress(one) || isAccountNumber(one))
+  );
+}
+
+function flagUnknownId(attempt: Attempt, missing: readonly Person[]): Flag[] {
+  const { person, submission, owner, isIdOnRoster } = attempt;
   if (person.onRoster !== undefined && (isIdOnRoster || owner !== undefined)) return [];
+  if (isIdUnverifiable(attempt)) return [];
   const { studentId } = submission;
   if (person.onRoster !== undefined) {
     const message = `Entered the ID ${studentId} instead of ${person.id}, and was graded on that ID's variant.`;
     return [{ kind: 'unknownId', message }];
   }
-  const closest = findClosestWord(studentId, missingIds);
-  const hint = closest === null ? '' : ` It may be a typo for ${closest}, who is missing.`;
+  const closest = findClosestWord(
+    studentId,
+    missing.map(({ id }) => id),
+  );
+  const hasNamesake =
+    person.account && missing.some(({ name }) => areNamesCompatible(name, person.name));
+  const typoHint = closest === null ? '' : ` It may be a typo for ${closest}, who is missing.`;
+  const hint = hasNamesake ? ` ${NAMESAKE_HINT}` : typoHint;
   const subject = owner === undefined ? `The ID ${studentId}` : 'The sender';
   return [{ kind: 'unknownId', message: `${subject} is not on the roster.${hint}` }];
 }
@@ -125,8 +144,8 @@ export function createFlagger(works: readonly StudentWork[]): (work: StudentWork
   const known = works.flatMap(({ person, instance }) => (instance ? { person, instance } : []));
   const instances = known.map(({ instance }) => instance);
   const hasRoster = works.some(({ person }) => person.onRoster !== undefined);
-  const missingIds = works.flatMap(({ person, counted }) =>
-    person.onRoster && !counted ? person.id : [],
+  const missing = works.flatMap(({ person, counted }) =>
+    person.onRoster && !counted ? person : [],
   );
   // After an edit, an old instance can equal another student's new one by chance.
   const graded = works.filter(({ counted }) => counted !== null).length;
@@ -157,7 +176,7 @@ export function createFlagger(works: readonly StudentWork[]): (work: StudentWork
     const flags = [
       ...attempts.flatMap((one) => flagSharedId(one, attemptsById.get(getId(one)) ?? [])),
       ...(counted.owner === undefined ? flagContent(counted) : []),
-      ...(hasRoster ? flagUnknownId(counted, missingIds) : []),
+      ...(hasRoster ? flagUnknownId(counted, missing) : []),
     ];
     return [...new Map(flags.map((flag) => [flag.message, flag])).values()];
   };

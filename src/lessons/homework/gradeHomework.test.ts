@@ -14,8 +14,9 @@ import {
   toSubmissionUrl as toUrl,
 } from '../testing/sampleHomework';
 import { findCopiedAnswers } from './findCopiedAnswers';
-import type { HomeworkGrades } from './gradeTypes';
+import type { ClassGrades } from './gradeTypes';
 import { formatGradesCsv } from './gradesCsv';
+import { applyChange, identifyStudent, matchChanges } from './markChanges';
 import type { InstanceScene } from './studentInstance';
 import type { HomeworkSubmission } from './submission';
 import { formatSubmissionFile } from './submission';
@@ -32,10 +33,10 @@ beforeAll(async () => {
   bob = await solveHomework(lesson, 's2002');
 });
 
-const gradeText = (content: string, roster?: string, graded = lesson): Promise<HomeworkGrades> =>
+const gradeText = (content: string, roster?: string, graded = lesson): Promise<ClassGrades> =>
   gradeAtOnce(graded, [{ path: '', content }], roster);
 
-function gradeZip(entries: { [path: string]: string }, roster?: string): Promise<HomeworkGrades> {
+function gradeZip(entries: { [path: string]: string }, roster?: string): Promise<ClassGrades> {
   const files = Object.entries(entries).map(([path, text]) => [path, strToU8(text)] as const);
   return gradeAtOnce(
     lesson,
@@ -44,7 +45,7 @@ function gradeZip(entries: { [path: string]: string }, roster?: string): Promise
   );
 }
 
-const summarize = ({ students }: HomeworkGrades): string[] =>
+const summarize = ({ students }: ClassGrades): string[] =>
   students.map(({ id, name, status, total, flags }) =>
     [id || name, total ?? status, ...flags.map(({ kind }) => kind)].join(' '),
   );
@@ -236,5 +237,56 @@ describe('CSV', () => {
     expect(formatGradesCsv(await gradeText(toUrl(ada), roster), 'canvas')).toBe(
       `${header}\r\nPoints Possible,,,,,6\r\n"Lovelace, Ada",5,s1001,ada,A,6\r\n`,
     );
+  });
+});
+
+describe('Moodle', () => {
+  const PARTICIPANTS = 'First name,Last name,Email address,Groups\n';
+  const fromAccounts = (first: string, second: string, other = bob) => ({
+    [`${first}_11_assignsubmission_file/a.txt`]: formatSubmissionFile(ada),
+    [`${second}_12_assignsubmission_file/b.txt`]: formatSubmissionFile(other),
+  });
+
+  it('flags nobody for a number that the participant list cannot confirm', async () => {
+    const roster = `${PARTICIPANTS}Amy,Lee,a@x.org,\nMay,Lee,m@x.org,\nThe,Teacher,t@x.org,\n`;
+    const grades = await gradeZip(fromAccounts('Amy Lee', 'May Lee'), roster);
+    expect(summarize(grades)).toEqual(['a@x.org 6', 'm@x.org 6', 't@x.org missing']);
+    expect(grades.warnings.join()).toMatch(/no student numbers.*includes teachers/);
+  });
+
+  it.each([
+    [
+      `${PARTICIPANTS}Li,Wei,a@x.org,\nLi,Wei,b@x.org,\n`,
+      ['s1001 6 unknownId', 's2002 6 unknownId'],
+    ],
+    ['Name,ID number\nLi Wei,s2002\n', ['s2002 6', 's1001 6 unknownId']],
+    [
+      'Identifier,Full name,Email address\nParticipant 12,Li Wei,b@x.org\nParticipant 11,Li Wei,a@x.org\n',
+      ['b@x.org 6', 'a@x.org 6'],
+    ],
+  ])('gives each namesake one row with the roster %j', async (roster, rows) => {
+    const grades = await gradeZip(fromAccounts('Li Wei', 'Li Wei'), roster);
+    expect(summarize(grades)).toEqual(rows);
+    expect(
+      formatGradesCsv(grades, 'moodle-worksheet').match(/^Participant 1[12],100/gm),
+    ).toHaveLength(2);
+  });
+
+  it("accepts a classmate's ID, and finds the student again without the roster", async () => {
+    const files = fromAccounts('Ada Lovelace', 'Bob Kahn', ada);
+    const grades = await gradeZip(files, ROSTER);
+    const row = grades.students[1]!;
+    const change = { note: 'A typo.', student: identifyStudent(row), name: 'Bob', submission: 1 };
+    const accepted = applyChange(row, change, { submission: 1, maxTotal: 6 });
+    expect([row.total, accepted.total]).toEqual([0, 6]);
+    expect(formatGradesCsv({ ...grades, students: [accepted] }, 'moodle')).toContain(
+      'Bob Kahn,6,A typo.\r',
+    );
+    expect(applyChange(row, change, { submission: 2, maxTotal: 6 }).flags.at(-1)?.kind).toBe(
+      'outdatedChange',
+    );
+    const { students } = await gradeZip(files);
+    expect([...matchChanges(students, [change]).keys()]).toEqual([1]);
+    expect(matchChanges(students.slice(0, 1), [change]).size).toBe(0);
   });
 });

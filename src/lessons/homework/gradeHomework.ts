@@ -6,14 +6,16 @@ import { MAX_GRADED_ANSWERS } from '../limits';
 import type { LoadedLesson } from '../readLesson';
 import { sumPoints } from '../sumPoints';
 import { normalizeStudentId } from '../templates/instanceIdentity';
-import type { AssignedItem } from './assignToStudents';
+import type { AssignedItem, Person } from './assignToStudents';
 import { assignToStudents } from './assignToStudents';
 import type { Attempt, StudentWork } from './flagSubmissions';
-import { countMismatches, createFlagger } from './flagSubmissions';
-import type { HomeworkGrades, Score, StudentGrade } from './gradeTypes';
+import { countMismatches, createFlagger, isIdUnverifiable } from './flagSubmissions';
+import type { ClassGrades, StudentGrade } from './gradeTypes';
 import type { ReceivedItem } from './receiveSubmissions';
 import { receiveSubmissions } from './receiveSubmissions';
 import type { Roster } from './roster';
+import { listUnclearNamesakes } from './rosterIndex';
+import { warnOfStaff } from './rosterNotes';
 import { findMismatchedScenes, scoreSubmission } from './scoreSubmission';
 import { describeSender } from './senders';
 import type { StudentInstance } from './studentInstance';
@@ -84,15 +86,40 @@ function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedI
   ];
 }
 
-function* scoreAttempt({ submission, instance, owner }: Attempt): Generator<void, Score[]> {
-  const scores = yield* scoreSubmission(submission, instance);
-  if (owner === undefined) return scores;
+type Marks = Pick<StudentGrade, 'total' | 'scores' | 'scoresIfAccepted'>;
+
+function* scoreAttempt(attempt: Attempt | null): Generator<void, Marks> {
+  if (attempt === null) return { total: null, scores: [] };
+  const earned = yield* scoreSubmission(attempt.submission, attempt.instance);
+  if (attempt.owner === undefined)
+    return { total: sumPoints(earned.map(({ points }) => points)), scores: earned };
   // Reasons can reach the student as feedback, so they do not name the other student.
-  return scores.map(({ reason }) => ({
+  const scores = earned.map(({ reason }) => ({
     points: 0,
     reason: `${reason === undefined ? 'Correct, but' : 'Incorrect, and'} for another student's ID.`,
   }));
+  return { total: 0, scores, scoresIfAccepted: earned };
 }
+
+/** Leaves out the roster's namesakes who have their rows as accounts. */
+function removeUnclearNamesakes(
+  people: readonly Person[],
+  items: readonly AssignedItem[],
+): Person[] {
+  const senders = new Set(items.map(({ person }) => person));
+  const namesakes = listUnclearNamesakes(
+    people.flatMap((one) => (senders.has(one) ? [] : (one.onRoster ?? []))),
+    people.flatMap(({ account }) => (account?.lmsId ? account.name : [])),
+  );
+  return people.filter(({ onRoster }) => !onRoster || !namesakes.includes(onRoster));
+}
+
+const warnOfUnverifiedIds = (works: readonly StudentWork[]): string[] =>
+  works.some(({ counted }) => counted && isIdUnverifiable(counted))
+    ? [
+        'The roster has no student numbers, so the IDs that students entered were checked only against each other.',
+      ]
+    : [];
 
 function listWarnings(works: readonly StudentWork[], students: readonly StudentGrade[]): string[] {
   const isChanged = students.some(({ flags }) =>
@@ -119,7 +146,7 @@ export async function* gradeHomework(
   lesson: LoadedLesson,
   files: readonly InputFile[],
   roster: Roster | null,
-): Work<Result<HomeworkGrades>> {
+): Work<Result<ClassGrades>> {
   const { title } = lesson.lesson;
   const columns = listGradeColumns(lesson);
   if (columns.length === 0)
@@ -167,11 +194,14 @@ export async function* gradeHomework(
 
   const listFlags = createFlagger(works);
   const students: StudentGrade[] = [];
-  for (const work of works) {
+  const listed = new Set(removeUnclearNamesakes(people, items));
+  for (const work of works.filter(({ person }) => listed.has(person))) {
     const { person, counted } = work;
+    const sent = itemsByPerson.get(person) ?? [];
+    const lmsId = [counted, ...sent].find((one) => one?.sender?.lmsId)?.sender?.lmsId;
     const progress = { done: Math.min(all, ids.size + students.length), all };
-    const scores = counted === null ? [] : yield* withProgress(scoreAttempt(counted), progress);
-    const notes = listNotes(work, itemsByPerson.get(person) ?? []);
+    const marks = yield* withProgress(scoreAttempt(counted), progress);
+    const notes = listNotes(work, sent);
     // The roster decides who is missing. An empty row in a table may be a total or a teacher.
     if (roster !== null && !person.onRoster && counted === null && notes.length === 0) continue;
     const own = counted?.owner === undefined ? counted?.submission : undefined;
@@ -180,23 +210,31 @@ export async function* gradeHomework(
       name: person.name || (own?.name ?? ''),
       email: person.email,
       status: counted !== null ? 'graded' : notes.length > 0 ? 'unreadable' : 'missing',
-      total: counted && sumPoints(scores.map(({ points }) => points)),
-      scores,
+      ...marks,
       flags: listFlags(work),
       notes,
       source: counted?.source ?? '',
       link: counted?.link ?? '',
       roster: person.onRoster?.columns ?? null,
+      ...(lmsId && { lmsId }),
     });
   }
-  const value: HomeworkGrades = {
+  const value: ClassGrades = {
     lesson: title,
     columns,
     maxTotal: sumPoints(columns.map(({ maxPoints }) => maxPoints)),
     hasRoster: roster !== null,
     students,
     unassigned: (itemsByPerson.get(null) ?? []).map(describeUnassigned),
-    warnings: [...listWarnings(works, students), ...listUnanswerableQuestions(works)],
+    warnings: [
+      ...listWarnings(works, students),
+      ...listUnanswerableQuestions(works),
+      ...warnOfUnverifiedIds(works),
+      ...warnOfStaff(
+        roster?.header ?? [],
+        students.some(({ status }) => status === 'missing'),
+      ),
+    ],
   };
   return { ok: true, value };
 }

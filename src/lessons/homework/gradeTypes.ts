@@ -1,5 +1,6 @@
-/** The results of grading a homework. The CLI prints them as JSON, so the keys are stable. */
+/** The results of grading a class's homework or programs. The CLI prints them as JSON, so the keys are stable. */
 import type { RosterStudent } from './roster';
+import type { Sender } from './senders';
 
 /** One column of the grade table: the question or the task of a scene. */
 export interface GradeColumn {
@@ -24,8 +25,18 @@ export interface Flag {
     | 'duplicate'
     | 'matchingAnswers'
     | 'unknownId'
-    | 'lessonChanged';
+    | 'lessonChanged'
+    | 'equalProgram'
+    | 'outdatedChange';
   readonly message: string;
+}
+
+/** A lecturer's decision about one student. */
+export interface MarkChange {
+  /** Replaces the computed total. Without it, the submission is accepted as it is. */
+  readonly total?: number;
+  /** It reaches the student as feedback. */
+  readonly note: string;
 }
 
 export interface StudentGrade {
@@ -46,9 +57,14 @@ export interface StudentGrade {
   readonly link: string;
   /** The student's row in the roster. Null if the student is not on it, or there is no roster. */
   readonly roster: RosterStudent['columns'] | null;
+  /** The account that sent the student's files, if an LMS named them. */
+  readonly lmsId?: Sender['lmsId'];
+  /** What a submission with another student's ID earns if the lecturer accepts it. */
+  readonly scoresIfAccepted?: readonly Score[];
+  readonly change?: MarkChange & { readonly computedTotal: number | null };
 }
 
-export interface HomeworkGrades {
+export interface ClassGrades {
   readonly lesson: string;
   readonly columns: readonly GradeColumn[];
   readonly maxTotal: number;

@@ -1,7 +1,8 @@
 /** Writes grades as CSV: in detail, or for the gradebook import of Moodle or Canvas. */
 import type { CsvValue } from '../../lib/csvWriter';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
-import type { HomeworkGrades, StudentGrade } from './gradeTypes';
+import type { ClassGrades, StudentGrade } from './gradeTypes';
+import { describeChange } from './markChanges';
 import { listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
 import type { IdentifierKind } from './rosterColumns';
 import { getIdentifierKind, isEmailAddress } from './rosterColumns';
@@ -12,19 +13,23 @@ export type Gradebook = (typeof GRADEBOOKS)[number];
 type Rows = readonly (readonly CsvValue[])[];
 
 /** Returns a sentence for each question or task that lost points. */
-export const listReasons = ({ columns }: HomeworkGrades, { scores }: StudentGrade): string[] =>
+export const listReasons = ({ columns }: ClassGrades, { scores }: StudentGrade): string[] =>
   scores.flatMap(({ reason, alternative }, x) =>
     reason === undefined ? [] : `“${alternative ?? columns[x]?.title}”: ${reason}`,
   );
+
+/** An acceptance shows only its note, so that the student does not learn of a flag. */
+function listFeedback(grades: ClassGrades, student: StudentGrade): string[] {
+  const { change } = student;
+  const decision = change?.total === undefined ? [change?.note ?? ''] : describeChange(student);
+  return [...decision.filter(Boolean), ...listReasons(grades, student)];
+}
 
 /**
  * Returns the students in a gradebook file. Moodle aborts the import at an unknown student, and both
  * systems erase an existing grade if its cell is empty, so those rows are left out.
  */
-export function listGradebookStudents(
-  grades: HomeworkGrades,
-  gradebook?: Gradebook,
-): StudentGrade[] {
+export function listGradebookStudents(grades: ClassGrades, gradebook?: Gradebook): StudentGrade[] {
   if (gradebook === 'moodle-worksheet') return listWorksheetStudents(grades);
   return grades.students.filter(
     ({ id, status, roster }) =>
@@ -42,7 +47,7 @@ const getStudentNumber = (student: StudentGrade): string =>
 
 const getEmail = ({ id, email }: StudentGrade): string => email || (isEmailAddress(id) ? id : '');
 
-function listDetailedRows(grades: HomeworkGrades, base: string): Rows {
+function listDetailedRows(grades: ClassGrades, base: string): Rows {
   const { columns, maxTotal, students } = grades;
   const titles = columns.map(({ title, maxPoints }) => `${title} (max ${maxPoints})`);
   const last = ['Flags', 'Reasons', 'Notes', 'File', 'Link'];
@@ -57,7 +62,7 @@ function listDetailedRows(grades: HomeworkGrades, base: string): Rows {
       student.total,
       student.flags.map(({ message }) => message).join(' '),
       listReasons(grades, student).join(' '),
-      student.notes.join(' '),
+      [...student.notes, ...describeChange(student)].join(' '),
       student.source,
       student.link && base + student.link,
     ]),
@@ -65,7 +70,7 @@ function listDetailedRows(grades: HomeworkGrades, base: string): Rows {
 }
 
 /** Moodle lets the lecturer map the columns. It needs one that identifies every student. */
-function listMoodleRows(grades: HomeworkGrades): Rows {
+function listMoodleRows(grades: ClassGrades): Rows {
   const students = listGradebookStudents(grades);
   const candidates: readonly (readonly [string, (student: StudentGrade) => string])[] = [
     ['ID number', getStudentNumber],
@@ -81,7 +86,7 @@ function listMoodleRows(grades: HomeworkGrades): Rows {
       ...identifiers.map(([, getCell]) => getCell(student)),
       student.name,
       student.total,
-      listReasons(grades, student).join(' '),
+      listFeedback(grades, student).join(' '),
     ]),
   ];
 }
@@ -90,7 +95,7 @@ function listMoodleRows(grades: HomeworkGrades): Rows {
  * Canvas requires these first columns, and takes every further one for an assignment. It finds a
  * student by its own ID, then by the SIS IDs, then by name.
  */
-function listCanvasRows(grades: HomeworkGrades): Rows {
+function listCanvasRows(grades: ClassGrades): Rows {
   const { lesson, maxTotal, students } = grades;
   // The header of an existing assignment ends with its number, as in "Homework 1 (4711)".
   const exported = Object.keys(students[0]?.roster ?? {});
@@ -119,12 +124,12 @@ const joinLines = (lines: readonly string[]): string => lines.map((line) => `${l
 const formatRows = (rows: Rows): string => joinLines(rows.map(formatCsvRow));
 
 /** `base` is the app's URL, which makes the links in the detailed table clickable. */
-export function formatGradesCsv(grades: HomeworkGrades, gradebook?: Gradebook, base = ''): string {
+export function formatGradesCsv(grades: ClassGrades, gradebook?: Gradebook, base = ''): string {
   if (gradebook === undefined) return formatRows(listDetailedRows(grades, base));
   if (gradebook === 'moodle-worksheet')
     return joinLines(
       listWorksheetLines(grades, (one) =>
-        [`Points: ${one.total} of ${grades.maxTotal}.`, ...listReasons(grades, one)].join(' '),
+        [`Points: ${one.total} of ${grades.maxTotal}.`, ...listFeedback(grades, one)].join(' '),
       ),
     );
   return formatRows(gradebook === 'moodle' ? listMoodleRows(grades) : listCanvasRows(grades));
@@ -132,7 +137,7 @@ export function formatGradesCsv(grades: HomeworkGrades, gradebook?: Gradebook, b
 
 /** The file that the page and `grade --out` save. Only the one for spreadsheets needs a byte order mark. */
 export const formatGradesCsvFile = (
-  grades: HomeworkGrades,
+  grades: ClassGrades,
   gradebook?: Gradebook,
   base = '',
 ): string =>

@@ -1,18 +1,16 @@
 /** Fills in Moodle's grading worksheet. Without the exported one as the roster, it is in English and out of 100. */
 import { formatCsvRow } from '../../lib/csvWriter';
-import type { HomeworkGrades, StudentGrade } from './gradeTypes';
-import { findLmsSender } from './senders';
+import type { ClassGrades, StudentGrade } from './gradeTypes';
 import type { WorksheetColumns } from './worksheetColumns';
 import { ENGLISH_WORKSHEET, findParticipantNumber, findWorksheetColumns } from './worksheetColumns';
 
-export const findExportedColumns = ({ students }: HomeworkGrades): WorksheetColumns | null =>
+export const findExportedColumns = ({ students }: ClassGrades): WorksheetColumns | null =>
   findWorksheetColumns(students.find(({ roster }) => roster !== null)?.roster ?? {});
 
 function findIdentifier(
-  { source, roster }: StudentGrade,
+  { lmsId, roster }: StudentGrade,
   exported: WorksheetColumns | null,
 ): string | undefined {
-  const lmsId = findLmsSender(source)?.lmsId;
   const number = lmsId?.column === 'Identifier' ? lmsId.value : undefined;
   if (exported === null) return number && `Participant ${number}`;
   // A row with another number is a namesake's, or from another assignment.
@@ -21,13 +19,13 @@ function findIdentifier(
   return isOwnRow ? roster[exported.identifier] : undefined;
 }
 
-export function listWorksheetStudents(grades: HomeworkGrades): StudentGrade[] {
+export function listWorksheetStudents(grades: ClassGrades): StudentGrade[] {
   const exported = findExportedColumns(grades);
   return grades.students.filter((one) => one.status === 'graded' && findIdentifier(one, exported));
 }
 
 /** Says why Moodle could not import the worksheet, or returns null. */
-export function findWorksheetProblem(grades: HomeworkGrades): string | null {
+export function findWorksheetProblem(grades: ClassGrades): string | null {
   const exported = findExportedColumns(grades);
   if (exported !== null && !(exported.maxGrade > 0))
     return 'The worksheet has no maximum grade. In Moodle, set the grade type to Point, and download it again.';
@@ -43,7 +41,7 @@ const escapeComment = (text: string): string =>
 
 /** Returns the lines of the file. Students without a grade are left out, so that Moodle keeps their comments. */
 export function listWorksheetLines(
-  grades: HomeworkGrades,
+  grades: ClassGrades,
   getComment: (student: StudentGrade) => string,
 ): string[] {
   const exported = findExportedColumns(grades);

@@ -3,7 +3,7 @@ import { groupBy } from '../../lib/groupBy';
 import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { RosterStudent } from './roster';
 import type { Sender } from './senders';
-import { areNamesCompatible, getNameKey } from './senders';
+import { areNamesCompatible, getNameKey, getNameWords } from './senders';
 import { findParticipantNumber } from './worksheetColumns';
 
 /** Maps each key to its student. A key that several students share identifies nobody. */
@@ -19,7 +19,7 @@ function indexBy(
 }
 
 /** Returns the number that Canvas (`ID`) or Moodle (`Identifier`) puts in the student's file names, if the roster has it. */
-export function findLmsNumber(
+function findLmsNumber(
   { columns }: RosterStudent,
   column: 'ID' | 'Identifier',
 ): string | undefined {
@@ -35,7 +35,14 @@ export interface RosterIndex {
   findSender(sender: Sender, claimed?: RosterStudent): RosterStudent | undefined;
 }
 
-export function createRosterIndex(students: readonly RosterStudent[]): RosterIndex {
+/**
+ * An account's number decides who sent a file. Without numbers in the roster, the account's name does,
+ * unless another of the class's `senders` shares it.
+ */
+export function createRosterIndex(
+  students: readonly RosterStudent[],
+  senders: readonly Sender[],
+): RosterIndex {
   const byId = indexBy(students, ({ id }) => [normalizeStudentId(id)]);
   const byOtherId = indexBy(students, ({ otherIds, email, columns }) =>
     // Students do not know Canvas's own numbers, so a typo must not match one.
@@ -50,19 +57,51 @@ export function createRosterIndex(students: readonly RosterStudent[]): RosterInd
   );
   const findById = (id: string): RosterStudent | undefined =>
     byId(normalizeStudentId(id)) ?? byOtherId(normalizeStudentId(id));
-  const findByName = (name: string): RosterStudent | undefined => byName(getNameKey(name));
+  const byWords = indexBy(students, ({ name }) => [getNameWords(name)]);
+  const findByName = (name: string): RosterStudent | undefined =>
+    byWords(getNameWords(name)) ?? byName(getNameKey(name));
+  const accounts = groupBy(
+    senders.filter(({ lmsId }) => lmsId),
+    ({ name }) => getNameKey(name),
+  );
+  const findByOwnName = ({ name, lmsId }: Sender): RosterStudent | undefined => {
+    const others =
+      lmsId && accounts.get(getNameKey(name))?.filter((one) => one.lmsId?.value !== lmsId.value);
+    if (!others?.length) return findByName(name);
+    const words = getNameWords(name);
+    return others.some((one) => getNameWords(one.name) === words) ? undefined : byWords(words);
+  };
   return {
     findById,
     findByName,
-    findSender({ kind, name, ids, lmsId }, claimed) {
+    findSender(sender, claimed) {
+      const { kind, name, ids, lmsId } = sender;
       const withoutDomains = ids.map((id) => id.replace(/@.*/, ''));
       const matches = [...ids, ...withoutDomains].map(findById);
       if (kind !== 'account' && claimed !== undefined && matches.includes(claimed)) return claimed;
-      return (
+      const student =
         (lmsId && byLmsId(`${lmsId.column} ${lmsId.value}`)) ??
         ids.map(findById).find(Boolean) ??
-        (claimed && areNamesCompatible(name, claimed.name) ? claimed : findByName(name))
-      );
+        (claimed && areNamesCompatible(name, claimed.name) ? claimed : findByOwnName(sender));
+      const number = student && lmsId && findLmsNumber(student, lmsId.column);
+      return number && number !== lmsId?.value ? undefined : student;
     },
   };
+}
+
+export const NAMESAKE_HINT =
+  "For namesakes, use Moodle's grading worksheet or Canvas's export as the roster.";
+
+/**
+ * Returns those of the `unmatched` students who all sent something, although the roster cannot tell
+ * them apart. `senderNames` are those of the accounts that match nobody.
+ */
+export function listUnclearNamesakes(
+  unmatched: readonly RosterStudent[],
+  senderNames: readonly string[],
+): RosterStudent[] {
+  const received = groupBy(senderNames.filter(Boolean), getNameKey);
+  return [...groupBy(unmatched, ({ name }) => getNameKey(name))]
+    .flatMap(([key, group]) => (received.get(key)?.length === group.length ? group : []))
+    .filter((one) => (findLmsNumber(one, 'ID') ?? findLmsNumber(one, 'Identifier')) === undefined);
 }

@@ -65,3 +65,15 @@ export function noteUnreadIds(
   const hint = 'If these are students, put each in a row.';
   return noteRows(unique.flat(), 'Not read, although in the format of the IDs', hint);
 }
+
+/** Moodle's participant list has a column of groups, but none that tells teachers from students. */
+export function warnOfStaff(header: readonly string[], isAnyoneMissing: boolean): string[] {
+  if (
+    !isAnyoneMissing ||
+    !/^(?:groups|gruppen|groupes|grupos|gruppi|groepen)$/i.test(header.at(-1) ?? '')
+  )
+    return [];
+  return [
+    "Moodle's participant list includes teachers, so some of those without a submission may not be students. The grading worksheet lists only students.",
+  ];
+}

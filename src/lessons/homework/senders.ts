@@ -84,3 +84,6 @@ export function areNamesCompatible(a: string, b: string): boolean {
   if (short.length === 0) return false;
   return getNameKey(a) === getNameKey(b) || short.every((word) => long.includes(word));
 }
+
+/** The name's words in sorted order. Unlike their letters, they tell "Amy Lee" from "May Lee". */
+export const getNameWords = (name: string): string => splitName(name).toSorted().join(' ');

@@ -69,7 +69,7 @@ export const isCorrectFor = (
   response: QuestionResponse,
 ): boolean => correct !== null && isCorrectResponse(response, correct, scene.ask);
 
-function describeResponse({ scene }: InstanceScene, response: QuestionResponse): string {
+export function describeResponse({ scene }: InstanceScene, response: QuestionResponse): string {
   if (response.type !== 'choice')
     return truncateWithEllipsis(formatResponse(response), 4 * MAX_QUOTED_LENGTH);
   const text = scene.ask?.options?.[response.value]?.text;

@@ -1,6 +1,7 @@
 /** Turns the files that a lecturer collected, including ZIP archives, into texts. */
 import { unzipSync } from 'fflate';
 import { fromUtf8 } from '../../lib/utf8';
+import type { Problem } from '../../scenario/types';
 import { MAX_ANSWERS_FILE_BYTES, MAX_HOMEWORK_INPUT_BYTES } from '../limits';
 import { decodeAnswersFile } from '../submissions/decodeAnswersFile';
 import { isSystemFile } from './systemFiles';
@@ -12,7 +13,7 @@ export interface InputFile {
 }
 
 export type InputText = { readonly path: string } & (
-  | { readonly text: string }
+  | { readonly text: string; readonly notes?: readonly Problem[] | undefined }
   | { readonly problem: string }
 );
 
@@ -111,7 +112,7 @@ export function* readInputFiles(files: readonly InputFile[]): Generator<InputTex
     else if (typeof file.content === 'string') yield { path, text: file.content };
     else {
       const text = decodeAnswersFile(file.content);
-      yield text.ok ? { path, text: text.value } : { path, problem: NOT_TEXT };
+      yield text.ok ? { path, text: text.value, notes: text.notes } : { path, problem: NOT_TEXT };
     }
   }
 }

@@ -4,7 +4,7 @@ import homeworkDocument from '../../../examples/homework.json';
 import type { Result } from '../../scenario/types';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import { gradeHomework } from '../homework/gradeHomework';
-import type { Flag, HomeworkGrades, StudentGrade } from '../homework/gradeTypes';
+import type { Flag, ClassGrades, StudentGrade } from '../homework/gradeTypes';
 import { readRoster } from '../homework/roster';
 import type { HomeworkSubmission, SubmittedAnswer } from '../homework/submission';
 import {
@@ -72,7 +72,7 @@ export async function gradeAtOnce(
   lesson: LoadedLesson,
   files: readonly InputFile[],
   roster?: string,
-): Promise<HomeworkGrades> {
+): Promise<ClassGrades> {
   const grading = gradeHomework(
     lesson,
     files,

@@ -31,6 +31,7 @@ import {
   LazyExploreBanner,
   LazyPresentationToolbar,
   LazyComparisonPage,
+  LazyGradingPage,
   LazyLearnPage,
   LazyStoryPage,
   LazyTeachPage,
@@ -100,6 +101,8 @@ function IndexPage({ view }: { readonly view: IndexView }): ReactNode {
         <LazyBoundary>
           {view === 'teach' ? (
             <LazyTeachPage />
+          ) : view === 'grade' ? (
+            <LazyGradingPage />
           ) : (
             <LazyLearnPage showsPractice={view === 'practice'} />
           )}

@@ -19,7 +19,6 @@ export const loaders = {
   exams: () => import('../features/worksheet/ExamDialogs'),
   charts: () => import('../features/export/exportCharts'),
   breakIt: () => import('../features/counterexample/BreakItDialog'),
-  answers: () => import('../features/grading/GradingDialog'),
   compare: loadComparisonPage,
 };
 
@@ -60,7 +59,6 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   rules: createLazyDialog(otherDialogs, 'NetworkLinkSettingsDialog'),
   glossary: createLazyDialog(otherDialogs, 'GlossaryDialog'),
   legend: createLazyDialog(otherDialogs, 'LegendDialog'),
-  answers: createLazyDialog(loaders.answers, 'GradingDialog'),
   batch: createLazyDialog(otherDialogs, 'BatchRunDialog'),
   complexity: createLazyDialog(otherDialogs, 'MessageComplexityDialog'),
   export: createLazyDialog(loaders.export, 'ExportDialog'),

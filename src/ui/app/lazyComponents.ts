@@ -45,6 +45,9 @@ export const loadSpeakerNotesPage = () => import('../features/present/PresenterN
 export const LazyCodePage = createLazyComponent(async () => (await loadProgramEditor()).CodePage);
 export const LazyLearnPage = createLazyComponent(async () => (await loaders.learn()).LearnPage);
 export const LazyTeachPage = createLazyComponent(async () => (await loaders.teach()).TeachPage);
+export const LazyGradingPage = createLazyComponent(
+  async () => (await import('../features/grading/GradingPage')).GradingPage,
+);
 export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
 export const LazyInspectorPanels = createLazyComponent(
   async () => (await loaders.panels()).InspectorPanels,

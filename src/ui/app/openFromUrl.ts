@@ -2,7 +2,13 @@
 import { parseShortLink } from '../../scenario/shortLinks';
 import { launchLessonFromUrl } from '../features/lesson/lessonLauncher';
 import type { IndexView } from '../lib/pageUrl';
-import { CODE_FRAGMENT, findAssignmentId, findIndexView, isLessonUrl } from '../lib/pageUrl';
+import {
+  CODE_FRAGMENT,
+  findAssignmentId,
+  findIndexView,
+  getIndexPage,
+  isLessonUrl,
+} from '../lib/pageUrl';
 import type { App } from '../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
 import { linkedAssignmentStore } from '../state/programs/assignmentLink';
@@ -23,7 +29,7 @@ function showIndex(app: App, index: IndexView): void {
   clearModeNotices();
   if (pageStore.getState().present) app.modes.togglePresentation(app.stores);
   (getComparison(app)?.combinedApp ?? app).controls.pause();
-  if (index !== 'teach') app.stores.lesson.setState({ resume: null });
+  if (getIndexPage(index) === 'learn') app.stores.lesson.setState({ resume: null });
   pageStore.setState({ index, dialog: null, loadError: null });
 }
 

@@ -10,7 +10,7 @@ import { EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
 import { CLUSTER_ACTIONS } from '../state/actions/clusterActions';
 import { pageActionTexts } from '../state/actions/pageActions';
 import { faultActionTexts } from '../../i18n/en/faultActions';
-import { answerGradingTexts } from '../../i18n/en/answerGrading';
+import { taskSubmissionTexts } from '../../i18n/en/taskSubmission';
 import { counterexampleTexts } from '../../i18n/en/counterexample';
 import { whatIfTexts } from '../../i18n/en/whatIf';
 import { compareTexts } from '../../i18n/en/compare';
@@ -30,6 +30,7 @@ import { timelineTexts } from '../../i18n/en/timeline';
 import { legendTexts } from '../../i18n/en/legend';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { learnTexts } from '../../i18n/en/learn';
+import { gradingTexts } from '../../i18n/en/grading';
 import { teachTexts } from '../../i18n/en/teach';
 import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
@@ -66,6 +67,7 @@ const catalog: { readonly [key: string]: string } = {
   ...logGridTexts,
   ...learnTexts,
   ...teachTexts,
+  ...gradingTexts,
   ...menuTexts,
   ...noticeTexts,
   ...offlineTexts,
@@ -76,7 +78,7 @@ const catalog: { readonly [key: string]: string } = {
   ...lessonPlayerTexts,
   ...homeworkPlayerTexts,
   ...instructorTexts,
-  ...answerGradingTexts,
+  ...taskSubmissionTexts,
   ...glossaryTexts,
   ...faultActionTexts,
   ...pendingEventTexts,

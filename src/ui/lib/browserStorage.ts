@@ -18,6 +18,7 @@ export type StorageKey =
   | `completed.${string}`
   | `homework.${string}`
   | `lesson.${string}`
+  | `marks.${string}`
   | `passed.${string}`
   | `program.${string}`;
 

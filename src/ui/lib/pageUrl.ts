@@ -23,10 +23,13 @@ export const isLessonUrl = ({ hash, search }: Pick<Location, 'hash' | 'search'>)
   (hash.length <= 1 && /[?&]lesson=/.test(search));
 
 /** The views that list material and show no run. */
-export type IndexView = 'learn' | 'practice' | 'teach';
+export type IndexView = 'learn' | 'practice' | 'teach' | 'grade';
+
+export const getIndexPage = (view: IndexView): 'learn' | 'teach' =>
+  view === 'teach' || view === 'grade' ? 'teach' : 'learn';
 
 export const findIndexView = ({ hash }: Pick<Location, 'hash'>): IndexView | null =>
-  (/^#(learn|practice|teach)=?(&|$)/.exec(hash)?.[1] as IndexView | undefined) ?? null;
+  (/^#(learn|practice|teach|grade)=?(&|$)/.exec(hash)?.[1] as IndexView | undefined) ?? null;
 
 export const CODE_FRAGMENT = '#code';
 

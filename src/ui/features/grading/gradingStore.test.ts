@@ -1,55 +1,41 @@
-/** Tests that grading is asynchronous, can be stopped, and is canceled by a new text. */
-import { beforeEach, expect, it } from 'vitest';
-import type { LoadedLesson } from '../../../lessons';
-import { readLesson } from '../../../lessons';
-import type { SampleClassSubmissions } from '../../../lessons/testing/sampleAnswers';
+/** Tests that only the newest grading gives a result, also without IndexedDB. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readActivityText } from '../../../assignments/activity';
 import {
   GRADING_TEST_LESSON,
   createSampleClassSubmissions,
 } from '../../../lessons/testing/sampleAnswers';
+import { requireValue } from '../../lib/labels/formatProblems';
 import {
+  cancelGrading,
+  chooseActivity,
+  closeActivity,
+  gradeInputs,
   gradingStore,
-  gradePastedAnswers,
-  stopGrading,
-  setLessonToGrade,
-  setPastedAnswersText,
+  setInputs,
 } from './gradingStore';
 
-let lesson: LoadedLesson;
-let submissions: SampleClassSubmissions;
+const { text, expected } = await createSampleClassSubmissions();
 
 beforeEach(async () => {
-  const read = await readLesson(GRADING_TEST_LESSON, 'link');
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  lesson = read.value;
-  submissions = await createSampleClassSubmissions();
-  setPastedAnswersText(submissions.text);
+  setInputs({ text });
+  await chooseActivity(requireValue(await readActivityText(JSON.stringify(GRADING_TEST_LESSON))));
+});
+afterEach(closeActivity);
+
+it('grades what was pasted before the lesson was chosen', async () => {
+  await gradeInputs();
+  const { students = [] } = gradingStore.getState().result?.grades ?? {};
+  expect(students.map(({ total }) => total === 1)).toEqual(expected.map(({ solved }) => solved));
 });
 
-it('keeps the partial results when stopped', async () => {
-  const checking = gradePastedAnswers(lesson);
+it.each([
+  ['is canceled', cancelGrading],
+  ['gets another text', () => setInputs({ text: 'Nothing' })],
+])('gives no result or error if it %s', async (_, interrupt) => {
+  const grading = gradeInputs();
   expect(gradingStore.getState().progress).not.toBeNull();
-  stopGrading();
-  await checking;
-  const { checked, progress } = gradingStore.getState();
-  expect(progress).toBeNull();
-  expect(checked?.isStopped).toBe(true);
-  expect(checked?.answers.length).toBeLessThan(submissions.expected.length);
-});
-
-it('discards the results for a text that was replaced', async () => {
-  const checking = gradePastedAnswers(lesson);
-  setPastedAnswersText('Nothing');
-  await checking;
-  expect(gradingStore.getState()).toMatchObject({ text: 'Nothing', checked: null, progress: null });
-});
-
-it('clears the lesson when the text changes, unless the user chose it', () => {
-  const choice = { id: 'a', title: 'A', load: () => Promise.resolve(lesson) };
-  setLessonToGrade(choice, false);
-  setPastedAnswersText('x');
-  expect(gradingStore.getState().lesson).toBeNull();
-  setLessonToGrade(choice, true);
-  setPastedAnswersText('y');
-  expect(gradingStore.getState().lesson).toBe(choice);
+  interrupt();
+  await grading;
+  expect(gradingStore.getState()).toMatchObject({ result: null, progress: null, error: '' });
 });

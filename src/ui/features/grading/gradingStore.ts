@@ -1,96 +1,131 @@
-/**
- * The latest grading results. They are kept for the lifetime of the page, so that the user can
- * inspect a run and return.
- */
+/** The activity, the submissions and the results on the grading page. Grading continues while another page is shown. */
 import { createStore } from 'zustand/vanilla';
-import type { LoadedLesson } from '../../../lessons';
-import type { GradedAnswer } from '../../../lessons/grading';
-import { startGradingAnswers } from '../../../lessons/grading';
-import { runInTimeSlices } from '../../lib/timeSlicing';
+import type { Activity } from '../../../assignments/activity';
+import { getActivityDocument, getActivityId } from '../../../assignments/activity';
+import { readRoster } from '../../../lessons/homework/roster';
+import { requireValue } from '../../lib/labels/formatProblems';
+import { checkTaskAnswers } from './checkTaskAnswers';
+import type { GradedClass, GradingJob, Upload } from './gradedClass';
+import { gradeHomeworkClass } from './gradeHomeworkClass';
+import type { GradingInputs } from './gradingStorage';
+import {
+  NO_INPUTS,
+  loadInputs,
+  removeStoredClass,
+  saveInputs,
+  saveLastActivity,
+} from './gradingStorage';
 
-export interface GradingResult {
-  readonly answers: readonly GradedAnswer[];
-  readonly skippedLines: readonly string[];
-  /** True if the text has more answers than can be graded at once. */
-  readonly isCut: boolean;
-  /** True if the user stopped the grading early. */
-  readonly isStopped: boolean;
+interface GradingState extends GradingInputs {
+  readonly activity: Activity | null;
+  /** Null unless grading is under way. */
+  readonly progress: { readonly share: number | null } | null;
+  readonly result: GradedClass | null;
+  readonly error: string;
+  /** The index of the student whose work is shown. */
+  readonly opened: number | null;
 }
 
-export interface GradableLesson {
-  readonly id: string;
-  readonly title: string;
-  readonly load: () => Promise<LoadedLesson>;
-}
-
-export interface GradingState {
-  readonly text: string;
-  /** The lesson that the answers belong to, or null if it is not known yet. */
-  readonly lesson: GradableLesson | null;
-  /** True if the user chose the lesson. Otherwise it is inferred from the answers. */
-  readonly isPicked: boolean;
-  /**
-   * How many answers have been graded, or null if no grading is in progress. `all` is null while
-   * the text is still being scanned for links.
-   */
-  readonly progress: { readonly done: number; readonly all: number | null } | null;
-  readonly checked: GradingResult | null;
-}
+const NO_RESULT = { progress: null, result: null, error: '', opened: null } as const;
 
 export const gradingStore = createStore<GradingState>(() => ({
-  text: '',
-  lesson: null,
-  isPicked: false,
-  progress: null,
-  checked: null,
+  activity: null,
+  ...NO_INPUTS,
+  ...NO_RESULT,
 }));
 
-/** Incremented for each grading, so that only the newest one continues. */
-let generation = 0;
+let controller = new AbortController();
 
-/** Cancels any grading and clears its results, because the text or lesson has changed. */
-function reset(change: Partial<GradingState>): void {
-  generation++;
-  gradingStore.setState({ ...change, progress: null, checked: null });
+export function cancelGrading(): void {
+  controller.abort();
+  controller = new AbortController();
+  gradingStore.setState(NO_RESULT);
 }
 
-/**
- * Sets the pasted text to grade. Also clears the lesson to grade against, unless the user chose it
- * explicitly.
- */
-export function setPastedAnswersText(text: string): void {
-  const { isPicked, lesson } = gradingStore.getState();
-  reset({ text, lesson: isPicked ? lesson : null });
+/** Cancels any grading and clears its result, which is now out of date. */
+export function setInputs(change: Partial<GradingInputs>): void {
+  const { activity } = gradingStore.getState();
+  cancelGrading();
+  gradingStore.setState(change);
+  if (activity !== null) saveInputs(getActivityId(activity), change);
 }
 
-/**
- * Sets the lesson to grade against. `isPicked` is true if the user chose it, and false if it was
- * inferred from the answers.
- */
-export function setLessonToGrade(lesson: GradableLesson | null, isPicked: boolean): void {
-  reset({ lesson, isPicked });
+/** A ZIP file or folder that is added again replaces the earlier one. Students' own files often share a name. */
+export function joinUploads(earlier: readonly Upload[], added: readonly Upload[]): Upload[] {
+  const isReplaced = ({ names, files }: Upload): boolean =>
+    files.every(({ path }) => /\/|\.zip$/i.test(path)) &&
+    added.some((one) => one.names.join() === names.join());
+  return [...earlier.filter((one) => !isReplaced(one)), ...added];
 }
 
-/** Grades the text in time slices, so that the page stays responsive. */
-export async function gradePastedAnswers(lesson: LoadedLesson): Promise<void> {
-  const ownGeneration = ++generation;
-  const grading = startGradingAnswers(lesson, gradingStore.getState().text);
-  gradingStore.setState({ progress: { done: 0, all: null }, checked: null });
-  const isDone = await runInTimeSlices(
-    () => grading.advance(),
-    () => {
-      if (ownGeneration !== generation || gradingStore.getState().progress === null) return false;
-      gradingStore.setState({ progress: { done: grading.answers.length, all: grading.found } });
-      return true;
-    },
+export const joinTexts = (earlier: string, added: string): string =>
+  earlier.includes(added) ? earlier : `${earlier}\n${added}`.trimStart();
+
+/** Brings back the activity's stored submissions, and adds those that belong to no activity yet. */
+export async function chooseActivity(activity: Activity): Promise<void> {
+  const id = getActivityId(activity);
+  const stored = await loadInputs(id);
+  const before = gradingStore.getState();
+  const isSame = before.activity !== null && getActivityId(before.activity) === id;
+  gradingStore.setState({ activity, ...(!isSame && stored) });
+  if (before.activity === null)
+    setInputs({
+      ...(before.uploads.length > 0 && { uploads: joinUploads(stored.uploads, before.uploads) }),
+      text: joinTexts(stored.text, before.text),
+      roster: before.roster ?? stored.roster,
+    });
+  void saveLastActivity(JSON.stringify(getActivityDocument(activity)));
+  void gradeInputs();
+}
+
+/** Leaves the activity's submissions in storage. */
+export function closeActivity(): void {
+  cancelGrading();
+  gradingStore.setState({ activity: null, ...NO_INPUTS });
+}
+
+export async function removeClass(activity: Activity): Promise<void> {
+  closeActivity();
+  await removeStoredClass(getActivityId(activity));
+}
+
+export function listSubmitted({ activity, uploads, text }: GradingState): readonly Upload[] {
+  if (text.trim() === '' || activity?.kind === 'assignment') return uploads;
+  return [{ names: [], files: [{ path: '', content: text }] }, ...uploads];
+}
+
+async function gradeClass(activity: Activity, job: GradingJob): Promise<GradedClass> {
+  if (activity.kind === 'assignment')
+    return (await import('./gradeProgramClass')).gradeProgramClass(activity.assignment, job);
+  return (activity.kind === 'homework' ? gradeHomeworkClass : checkTaskAnswers)(
+    activity.loaded,
+    job,
   );
-  if (ownGeneration !== generation) return;
-  const { answers, skippedLines, isTruncated } = grading;
-  const checked = { answers: [...answers], skippedLines, isCut: isTruncated, isStopped: !isDone };
-  gradingStore.setState({ progress: null, checked });
 }
 
-/** Stops grading and keeps the results so far. */
-export function stopGrading(): void {
-  gradingStore.setState({ progress: null });
+/** Does nothing without an activity and submissions. */
+export async function gradeInputs(): Promise<void> {
+  cancelGrading();
+  const { signal } = controller;
+  const { activity, roster: given } = gradingStore.getState();
+  const uploads = listSubmitted(gradingStore.getState());
+  if (activity === null || uploads.length === 0) return;
+  const update = (change: Partial<GradingState>): void => {
+    if (!signal.aborted) gradingStore.setState(change);
+  };
+  const onProgress = (share: number | null): void => update({ progress: { share } });
+  onProgress(null);
+  try {
+    // Grading without a roster that failed to load would silently give other results.
+    const roster =
+      given && activity.kind !== 'lesson'
+        ? requireValue(readRoster(given.file.content, given.idColumn))
+        : null;
+    update({
+      progress: null,
+      result: await gradeClass(activity, { uploads, roster, signal, onProgress }),
+    });
+  } catch (error) {
+    update({ progress: null, error: (error as Error).message });
+  }
 }

@@ -1,6 +1,8 @@
 /** Reads the files and folders that the user chose or dropped. */
-import type { InputFile } from '../../../lessons/homework/submissionFiles';
+import type { ContentFilter } from '../../../lessons/homework/submissionFiles';
+import { isSystemFile } from '../../../lessons/homework/systemFiles';
 import { MAX_HOMEWORK_INPUT_BYTES } from '../../../lessons/limits';
+import type { Upload } from './gradedClass';
 
 export interface ChosenFile {
   readonly path: string;
@@ -37,13 +39,21 @@ export async function listDroppedFiles(transfer: DataTransfer): Promise<ChosenFi
 }
 
 /** Rejects if a file cannot be read, or if the files are too large. */
-export async function readChosenFiles(chosen: readonly ChosenFile[]): Promise<InputFile[]> {
-  if (chosen.reduce((bytes, { file }) => bytes + file.size, 0) > MAX_HOMEWORK_INPUT_BYTES)
-    throw new Error(`They exceed ${MAX_HOMEWORK_INPUT_BYTES / 1024 / 1024} MiB.`);
-  return Promise.all(
-    chosen.map(async ({ path, file }) => ({
-      path,
-      content: new Uint8Array(await file.arrayBuffer()),
-    })),
-  );
+export async function readChosenFiles(
+  chosen: readonly ChosenFile[],
+  needsContent: ContentFilter = () => true,
+): Promise<Upload> {
+  const blobs = chosen
+    .filter(({ path }) => !isSystemFile(path))
+    .map(({ path, file }) => ({ path, blob: needsContent(path) ? file : new Blob() }));
+  if (blobs.reduce((bytes, { blob }) => bytes + blob.size, 0) > MAX_HOMEWORK_INPUT_BYTES)
+    throw new Error(
+      `The files exceed ${MAX_HOMEWORK_INPUT_BYTES / 1024 / 1024} MiB. Remove large attachments.`,
+    );
+  const files = blobs.map(async ({ path, blob }) => ({
+    path,
+    content: new Uint8Array(await blob.arrayBuffer()),
+  }));
+  const names = new Set(chosen.map(({ path }) => path.replace(/\/.*/s, '')));
+  return { names: [...names], files: await Promise.all(files) };
 }

@@ -8,32 +8,30 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LoadedLesson } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { openGradingPage } from '../../state/actions/openGradingPage';
+import type { App } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
 import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLauncher';
 
 registerUiTranslations(instructorTexts);
 
-export async function openGrading(loaded: LoadedLesson, id: string): Promise<void> {
-  const { setLessonToGrade } = await import('../grading/gradingStore');
-  setLessonToGrade({ id, title: loaded.lesson.title, load: async () => loaded }, true);
-  pageStore.setState({ dialog: 'answers' });
-}
-
 interface HomeworkAction {
   readonly key: string;
   readonly icon: LucideIcon;
-  readonly open: (lesson: LoadedLesson, id: string) => void | Promise<void>;
+  readonly open: (lesson: LoadedLesson, app: App) => void | Promise<void>;
 }
 
 const ACTIONS: readonly HomeworkAction[] = [
   { key: 'instructor.print', icon: Printer, open: ({ lesson }) => openWorksheetDialog(lesson) },
   { key: 'instructor.export', icon: FileOutput, open: ({ lesson }) => openQuizExport(lesson) },
-  { key: 'instructor.grade', icon: ClipboardCheck, open: openGrading },
+  {
+    key: 'instructor.grade',
+    icon: ClipboardCheck,
+    open: (lesson, app) => openGradingPage(app, { lesson }),
+  },
 ];
 
 interface Props {
-  /** Identifies the lesson in the grading dialog. */
-  readonly id: string;
   /** Returns null if the lesson has problems, which the caller shows. */
   readonly load: () => Promise<LoadedLesson | null>;
   /** Says why the buttons are disabled, or is null. */
@@ -41,8 +39,9 @@ interface Props {
   readonly isCompact: boolean;
 }
 
-export function HomeworkActions({ id, load, reason, isCompact }: Props): ReactNode {
+export function HomeworkActions({ load, reason, isCompact }: Props): ReactNode {
   const { t } = useTranslation();
+  const app = useApp();
   return ACTIONS.map(({ key, icon, open }) => (
     <Button
       key={key}
@@ -53,7 +52,7 @@ export function HomeworkActions({ id, load, reason, isCompact }: Props): ReactNo
       onPress={() =>
         void runExportAndReportErrors(async () => {
           const lesson = await load();
-          if (lesson !== null) await open(lesson, id);
+          if (lesson !== null) await open(lesson, app);
         })
       }
     >

@@ -25,14 +25,14 @@ interface Props {
 export function InstructorTools({ activeLesson, asksForId }: Props): ReactNode {
   const { t } = useTranslation();
   useStore(ownHomeworkStore);
-  const { id, instance } = activeLesson;
+  const { instance } = activeLesson;
   if (instance?.purpose !== 'homework') return null;
   const { template } = instance;
   if (isKeyWithheld(activeLesson)) return asksForId && <FileRequest lesson={template.lesson} />;
   return (
     <div className="row instructor-tools" role="group" aria-label={t('instructor.title')}>
       <p>{t('instructor.own')}</p>
-      <HomeworkActions isCompact id={id} load={async () => template} reason={null} />
+      <HomeworkActions isCompact load={async () => template} reason={null} />
     </div>
   );
 }

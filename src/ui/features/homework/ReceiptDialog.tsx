@@ -11,26 +11,19 @@ import { Button } from '../../components/Button';
 import { Table } from '../../components/Table';
 import { ProblemList } from '../../components/ProblemList';
 import { useApp } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { openGradingPage } from '../../state/actions/openGradingPage';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
 import { receiptStore } from '../../state/stores/receiptStore';
-import { homeworkGradingStore, setHomeworkInputs } from '../grading/homeworkGradingStore';
 import { describeResponse } from './describeResponse';
 import './homework.css';
 
 registerUiTranslations({ ...lessonPlayerTexts, ...homeworkPlayerTexts });
 
-/** Adds the submission to those that are already in the grading dialog. */
-function openInGrading(text: string): void {
-  const before = homeworkGradingStore.getState().text;
-  if (!before.includes(text)) setHomeworkInputs({ text: `${before}\n${text}`.trimStart() });
-  pageStore.setState({ dialog: 'answers' });
-}
-
 export function ReceiptDialog(): ReactNode {
   const { t } = useTranslation();
   const { text } = useStore(receiptStore);
-  const { active } = useStore(useApp().stores.lesson);
+  const app = useApp();
+  const { active } = useStore(app.stores.lesson);
   // Grading the open homework would show the student its answers.
   const canGrade = active === null || !isKeyWithheld(active);
   const submission = decodeSubmission(text);
@@ -69,7 +62,7 @@ export function ReceiptDialog(): ReactNode {
         ))}
       </Table>
       {canGrade && (
-        <Button variant="outlined" onPress={() => openInGrading(text)}>
+        <Button variant="outlined" onPress={() => openGradingPage(app, { submission: text })}>
           {t('receipt.grade')}
         </Button>
       )}

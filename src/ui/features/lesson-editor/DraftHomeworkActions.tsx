@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { LoadedLesson } from '../../../lessons';
 import { HomeworkActions } from '../homework/HomeworkActions';
 import { buildPlayableLesson } from './buildLesson';
-import { draftStore, getDraftProgressId } from './draftStoreInstance';
+import { draftStore } from './draftStoreInstance';
 
 interface Props {
   readonly reason: string | null;
@@ -18,7 +18,5 @@ export function DraftHomeworkActions({ reason, isCompact = false, onProblems }: 
     if (!lesson.ok) onProblems?.();
     return lesson.ok ? lesson.value : null;
   };
-  return (
-    <HomeworkActions id={getDraftProgressId()} load={load} reason={reason} isCompact={isCompact} />
-  );
+  return <HomeworkActions load={load} reason={reason} isCompact={isCompact} />;
 }

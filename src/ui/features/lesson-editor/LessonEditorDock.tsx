@@ -41,6 +41,7 @@ export const EDITOR_ACTIONS = {
   add: addCurrentRunToLesson,
   homework: openHomeworkEditor,
 };
+export { buildPlayableLesson } from './buildLesson';
 
 registerUiTranslations(lessonEditorTexts);
 
@@ -53,13 +54,7 @@ export function LessonEditorDock(): ReactNode {
   const draft = useStore(draftStore.store, (state) => state.draft);
   useEffect(() => {
     if (draft.scenes.length === 0) return undefined;
-    const edited = {
-      id: getDraftProgressId(),
-      title: getLessonDisplayTitle(draft),
-      isHomework: draft.mode === 'homework',
-      build: () => buildLessonDocument(draft),
-    };
-    editedLessonStore.setState(edited, true);
+    editedLessonStore.setState({ build: () => buildLessonDocument(draft) }, true);
     return () => editedLessonStore.setState(null, true);
   }, [draft]);
   return (

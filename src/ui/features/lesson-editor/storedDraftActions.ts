@@ -6,7 +6,7 @@ import { openLessonEditorPanel } from '../../state/actions/editorActions';
 import type { App } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { markOwnHomework } from '../../state/stores/ownHomework';
-import { openGrading } from '../homework/HomeworkActions';
+import { openGradingPage } from '../../state/actions/openGradingPage';
 import { previewLesson } from '../lesson/openLessonInstance';
 import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLauncher';
 import { browserDraftStorage } from './browserDraftStorage';
@@ -61,7 +61,7 @@ export const STORED_DRAFT_ACTIONS = {
     await previewLesson(app, lesson, progressId, 0, studentId, 'teach');
     if (pageStore.getState().loadError === null) app.modes.togglePresentation(app.stores);
   }),
-  grade: withLesson((lesson, progressId) => openGrading(lesson, progressId)),
+  grade: withLesson((lesson, _progressId, app) => openGradingPage(app, { lesson })),
   print: withLesson(({ lesson }) => openWorksheetDialog(lesson)),
   export: withLesson(({ lesson }) => openQuizExport(lesson)),
   delete: (_app, id) => deleteStoredDraft(id),

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCurrentPage } from '../../state/context/currentMode';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { openGradingPage } from '../../state/actions/openGradingPage';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { restartLesson, goToLessonScene } from './lessonController';
@@ -29,7 +29,7 @@ export function LessonEndScreen({
         {activeLesson.instance === null &&
           !isBuiltInLesson(id) &&
           activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
-            <Button variant="outlined" onPress={() => pageStore.setState({ dialog: 'answers' })}>
+            <Button variant="outlined" onPress={() => openGradingPage(app)}>
               {t('key.answers')}
             </Button>
           )}

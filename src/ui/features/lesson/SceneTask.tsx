@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, LessonTask } from '../../../lessons';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { openGradingPage } from '../../state/actions/openGradingPage';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { useLessonLayout } from '../../state/context/lessonLayout';
@@ -108,11 +108,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
         <TaskSubmission task={run.scene.scene.title} lesson={loaded.lesson.title} />
       )}
       {(isAssigned || showsSubmission) && (
-        <Button
-          variant="link"
-          className="lesson__teachers"
-          onPress={() => pageStore.setState({ dialog: 'answers' })}
-        >
+        <Button variant="link" className="lesson__teachers" onPress={() => openGradingPage(app)}>
           {t('lesson.answers')}
         </Button>
       )}

@@ -15,12 +15,12 @@ import { Button } from '../../components/Button';
 import { TextField } from '../../components/TextField';
 import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';
-import { answerGradingTexts } from '../../../i18n/en/answerGrading';
+import { taskSubmissionTexts } from '../../../i18n/en/taskSubmission';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 import { isTaskSolvedByRun } from './sceneProgress';
 
-registerUiTranslations(answerGradingTexts);
+registerUiTranslations(taskSubmissionTexts);
 
 /** The longest name that a share link accepts. */
 const NAME_CHARACTERS_MAX = 80;

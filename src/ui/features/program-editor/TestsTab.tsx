@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
+import { awardPoints } from '../../../assignments/awardPoints';
 import { Button } from '../../components/Button';
 import { StepProgress } from '../../components/StepProgress';
 import { NextActivities } from '../syllabus/NextActivities';
@@ -30,10 +31,18 @@ export function TestsTab(): ReactNode {
   }));
   const failed = rows.filter(({ status }) => status === 'failed');
   const hasPassed = !isOutdated && rows.every(({ status }) => status === 'passed');
+  const results = run?.results.filter((result) => typeof result !== 'string') ?? [];
+  const points =
+    run && results.length === rows.length && awardPoints(assignment, results, run.draft.source);
   return (
     <div className="assignment">
       <h3 className="tests__summary">{summary}</h3>
       <StepProgress steps={rows.map(({ status }) => STEPS[status])} />
+      {points && (
+        <p className="note">
+          {t('assignment.points', { total: points.total, max: points.max })} {points.note}
+        </p>
+      )}
       {/* The count changes too often to be announced. */}
       <p className="visually-hidden" role="status">
         {run?.isRunning === false && !isOutdated && summary}

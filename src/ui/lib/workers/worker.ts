@@ -1,7 +1,7 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
-import type { TestJob } from '../../../assignments/types';
+import type { AssignmentJob, TestJob } from '../../../assignments/types';
 import { loadAndRunSearchJob } from '../../../fuzz/search/searchJobs';
 import type { BatchJobHandler } from '../../../lab/batchJobHandlers';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
@@ -33,6 +33,16 @@ const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = {
     (await import('../../../assignments/runAssignment')).runAssignmentTest(job, (progress) =>
       postMessage({ progress }),
     ),
+  assignment: async ({ assignment, program, language }: AssignmentJob) => {
+    const { runAssignment } = await import('../../../assignments/runAssignment');
+    let index = 0;
+    return runAssignment(
+      assignment,
+      program,
+      (result) => postMessage({ progress: [index++, result] }),
+      language,
+    );
+  },
 };
 
 async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {
@@ -47,6 +57,6 @@ async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerRespon
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
   // A test's verdict must not depend on the speed of the device.
-  reportCalls(data.reportsEveryCall === true, data.kind === 'assignmentTest');
+  reportCalls(data.reportsEveryCall === true, data.kind.startsWith('assignment'));
   void handleRequest(data).then((response) => postMessage(response));
 });

@@ -23,7 +23,7 @@ export interface WorkerPool {
 export type PoolWorker = JobWorker;
 
 /** Leaves one core free for the page. */
-const getDefaultWorkerCount = (): number =>
+export const getDefaultWorkerCount = (): number =>
   Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1));
 
 /** `onDone` is called after each job. `start` creates a worker. */

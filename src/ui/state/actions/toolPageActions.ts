@@ -18,6 +18,7 @@ import {
 import { pageStore } from '../stores/globalUiStore';
 import { handleEscape, toggleActionHistoryPanel } from './clusterShortcutHandlers';
 import { openProgramEditor } from './editorActions';
+import { openGradingPage } from './openGradingPage';
 import type { PageActionTable } from './pageActionTypes';
 
 const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
@@ -145,7 +146,7 @@ export const TOOL_PAGE_ACTIONS = {
     group: 'page',
     words: 'Grade submissions',
     keys: [],
-    go: createDialogOpener('answers'),
+    go: (app) => openGradingPage(app),
     needsNoRun: true,
   },
   export: {

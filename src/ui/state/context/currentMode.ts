@@ -1,5 +1,6 @@
 /** Reads the page's current mode. */
 import { useStore } from 'zustand';
+import { getIndexPage } from '../../lib/pageUrl';
 import type { IndexView } from '../../lib/pageUrl';
 import type { Mode, PageId } from '../modes/modeTransitions';
 import { getModeComparison, getModePage } from '../modes/modeTransitions';
@@ -8,7 +9,7 @@ import type { ActiveComparison, App } from './appContext';
 import { useApp } from './appContext';
 
 const toPage = (index: IndexView | null, mode: Mode<unknown>): PageId =>
-  index === null ? getModePage(mode) : index === 'teach' ? 'teach' : 'learn';
+  index === null ? getModePage(mode) : getIndexPage(index);
 
 export const getCurrentPage = ({ mode }: App): PageId =>
   toPage(pageStore.getState().index, mode.getState());

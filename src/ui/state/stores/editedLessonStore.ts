@@ -1,11 +1,8 @@
-/** The draft that the editor shows. The menu items that print, export and grade apply to it. */
+/** The draft that the editor shows. The menu items that print and export apply to it. */
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../../lessons';
 
-export interface EditedLesson {
-  readonly id: string;
-  readonly title: string;
-  readonly isHomework: boolean;
+interface EditedLesson {
   readonly build: () => Promise<Lesson>;
 }
 

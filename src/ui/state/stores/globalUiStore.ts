@@ -25,7 +25,6 @@ export type DialogId =
   | 'rules'
   | 'glossary'
   | 'legend'
-  | 'answers'
   | 'batch'
   | 'complexity'
   | 'worksheet'

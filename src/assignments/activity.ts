@@ -1,0 +1,36 @@
+/** What a lecturer hands out: a lesson, a homework, a practice topic or a programming assignment. */
+import type { LoadedLesson } from '../lessons';
+import { readLessonText } from '../lessons';
+import { isJsonObject } from '../scenario/copyAsPlainJson';
+import { parseJsonFile } from '../scenario/parseJsonText';
+import type { Result } from '../scenario/types';
+import { readAssignmentText } from './readAssignment';
+import type { Assignment } from './types';
+
+export type Activity =
+  | { readonly kind: 'lesson' | 'homework' | 'practice'; readonly loaded: LoadedLesson }
+  | { readonly kind: 'assignment'; readonly assignment: Assignment };
+
+export const toLessonActivity = (loaded: LoadedLesson): Activity => ({
+  kind: loaded.lesson.mode === 'homework' ? 'homework' : 'lesson',
+  loaded,
+});
+
+/** Returns what the activity's file contains. */
+export const getActivityDocument = (activity: Activity): LoadedLesson['lesson'] | Assignment =>
+  activity.kind === 'assignment' ? activity.assignment : activity.loaded.lesson;
+
+/** Stays the same when the file is corrected. */
+export const getActivityId = (activity: Activity): string =>
+  `${activity.kind} ${('loaded' in activity && activity.loaded.lesson.seed) || getActivityDocument(activity).title}`;
+
+/** Reads a lesson file or an assignment file. */
+export async function readActivityText(text: string): Promise<Result<Activity>> {
+  const document = parseJsonFile(text);
+  if (document.ok && isJsonObject(document.value) && 'tests' in document.value) {
+    const read = readAssignmentText(text);
+    return read.ok ? { ...read, value: { kind: 'assignment', assignment: read.value } } : read;
+  }
+  const read = await readLessonText(text);
+  return read.ok ? { ...read, value: toLessonActivity(read.value) } : read;
+}

@@ -1,0 +1,97 @@
+/** Saves the grades in detail, or for a gradebook. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ClassGrades } from '../../../lessons/homework/gradeTypes';
+import type { Gradebook } from '../../../lessons/homework/gradesCsv';
+import { formatGradesCsvFile, listGradebookStudents } from '../../../lessons/homework/gradesCsv';
+import {
+  findExportedColumns,
+  findWorksheetProblem,
+} from '../../../lessons/homework/moodleWorksheet';
+import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
+import { Button } from '../../components/Button';
+import { CopyField, useCopyField } from '../../components/CopyField';
+import { downloadText } from '../../lib/download';
+import { ExportButton } from '../notices/ExportButton';
+import type { GradedClass } from './gradedClass';
+
+const GRADEBOOKS: readonly Gradebook[] = ['moodle-worksheet', 'moodle', 'canvas'];
+
+function GradebookDownload({
+  grades,
+  gradebook,
+}: {
+  readonly grades: ClassGrades;
+  readonly gradebook: Gradebook;
+}): ReactNode {
+  const { t } = useTranslation();
+  const count = listGradebookStudents(grades, gradebook).length;
+  const unmatched = grades.students.filter(({ total }) => total !== null).length - count;
+  const isWorksheet = gradebook === 'moodle-worksheet';
+  const problem = isWorksheet
+    ? findWorksheetProblem(grades)
+    : count === 0
+      ? t('grading.needsRoster')
+      : null;
+  const max = isWorksheet ? findExportedColumns(grades)?.maxGrade : grades.maxTotal;
+  return (
+    <div>
+      <ExportButton
+        label={t(`grading.download.${gradebook}`)}
+        disabledReason={problem}
+        save={() =>
+          downloadText(
+            `grades-${gradebook}.csv`,
+            formatGradesCsvFile(grades, gradebook),
+            'text/csv',
+          )
+        }
+      />
+      <p className="note">
+        {problem ?? t('grading.contains', { count, max: max ?? t('grading.defaultWorksheet') })}{' '}
+        {problem === null && unmatched > 0 && <b>{t('grading.leftOut', { count: unmatched })}</b>}
+      </p>
+    </div>
+  );
+}
+
+function CopyButton({ csv }: { readonly csv: string }): ReactNode {
+  const { t } = useTranslation();
+  const { field, button, isCopied, isBlocked } = useCopyField(csv.replace(BYTE_ORDER_MARK, ''));
+  return (
+    <div>
+      <Button variant="outlined" {...button}>
+        {t(isCopied ? 'grading.copied' : 'grading.copy')}
+      </Button>
+      <CopyField {...field} label={t('grading.table')} rows={5} isHidden={!isBlocked} />
+      {isBlocked && <p role="alert">{t('grading.copyByHand')}</p>}
+    </div>
+  );
+}
+
+interface Props {
+  readonly grades: ClassGrades;
+  readonly details: GradedClass['formatDetails'];
+  readonly hasMarks: boolean;
+}
+
+export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode {
+  const { t } = useTranslation();
+  const hasGrades = hasMarks && grades.students.some(({ total }) => total !== null);
+  return (
+    <div className="grading__downloads">
+      {hasGrades &&
+        GRADEBOOKS.map((one) => <GradebookDownload key={one} grades={grades} gradebook={one} />)}
+      <div>
+        <ExportButton
+          label={t('grading.download.details')}
+          save={() =>
+            downloadText(hasMarks ? 'grades.csv' : 'answers.csv', details(grades), 'text/csv')
+          }
+        />
+        <p className="note">{t('grading.detailsHelp')}</p>
+      </div>
+      {!hasMarks && <CopyButton csv={details(grades)} />}
+    </div>
+  );
+}

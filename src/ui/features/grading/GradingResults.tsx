@@ -1,0 +1,121 @@
+/** The results of grading: a summary, warnings, the downloads and the table. */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Activity } from '../../../assignments/activity';
+import type { ClassGrades } from '../../../lessons/homework/gradeTypes';
+import { Checkbox } from '../../components/Checkbox';
+import { TextField } from '../../components/TextField';
+import { GradeDownloads } from './GradeDownloads';
+import type { GradedClass } from './gradedClass';
+import { GradesTable, needsReview } from './GradesTable';
+import { MarkForm } from './MarkForm';
+import { StudentDetails } from './StudentDetails';
+import { useChangedGrades } from './useChangedGrades';
+
+function formatSummary(
+  t: TFunction,
+  { students, maxTotal }: ClassGrades,
+  hasMarks: boolean,
+): string {
+  const totals = students.flatMap(({ total }) => total ?? []);
+  const sum = totals.reduce((a, b) => a + b, 0);
+  const missing = students.filter(({ status, change }) => status === 'missing' && !change).length;
+  const review = students.filter(needsReview).length;
+  const average = Number((sum / totals.length).toFixed(1));
+  const graded = hasMarks
+    ? t('grading.gradedCount', { count: totals.length, average, maxTotal })
+    : t('grading.solvedCount', { solved: sum, all: students.length - missing });
+  return [
+    totals.length === 0 ? t('grading.noSubmissions') : graded,
+    review > 0 && t('grading.reviewCount', { count: review }),
+    missing > 0 && t('grading.missingCount', { count: missing }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export function GradingResults({
+  activity,
+  result,
+}: {
+  readonly activity: Activity;
+  readonly result: GradedClass;
+}): ReactNode {
+  const { t } = useTranslation();
+  const { grades, unmatched, isUnsaved, setChange } = useChangedGrades(activity, result);
+  const { students, unassigned, maxTotal } = grades;
+  // The list is fixed when the filter is turned on, so that a row stays while it is being reviewed.
+  const [toReview, setToReview] = useState<readonly boolean[] | null>(null);
+  const [query, setQuery] = useState('');
+  const hasMarks = activity.kind !== 'lesson';
+  const shown = students.flatMap(({ name, id, email, source }, at) =>
+    toReview?.[at] !== false &&
+    [name, id, email, source].join(' ').toLowerCase().includes(query.trim().toLowerCase())
+      ? at
+      : [],
+  );
+  const warnings = [
+    ...grades.warnings,
+    ...(isUnsaved ? [t('grading.unsavedMarks')] : []),
+    ...(unmatched.length > 0
+      ? [t('grading.unmatched', { names: unmatched.map(({ name }) => name).join('; ') })]
+      : []),
+  ];
+  const renderDetails = (at: number): ReactNode => (
+    <StudentDetails result={result} student={students[at]!} at={at}>
+      {hasMarks && (
+        <MarkForm
+          student={students[at]!}
+          maxTotal={maxTotal}
+          onChange={(change) => setChange(at, change)}
+        />
+      )}
+    </StudentDetails>
+  );
+  return (
+    <section className="stack stack--loose" aria-labelledby="grading-summary">
+      <h2 id="grading-summary">{formatSummary(t, grades, hasMarks)}</h2>
+      {warnings.map((warning) => (
+        <p key={warning} role="alert" className="callout">
+          {warning}
+        </p>
+      ))}
+      {unassigned.length > 0 && (
+        <details className="disclosure">
+          <summary>{t('grading.unassigned', { count: unassigned.length })}</summary>
+          <p className="grading__skipped">{unassigned.join('\n')}</p>
+        </details>
+      )}
+      {students.length > 0 && (
+        <>
+          <GradeDownloads grades={grades} details={result.formatDetails} hasMarks={hasMarks} />
+          <div className="card grading__grades">
+            <div className="row row--loose">
+              <TextField
+                label={t('grading.find')}
+                hideLabel
+                type="search"
+                placeholder={t('grading.find')}
+                value={query}
+                onChange={setQuery}
+              />
+              <Checkbox
+                label={t('grading.onlyReview')}
+                checked={toReview !== null}
+                onChange={(isOn) => setToReview(isOn ? students.map(needsReview) : null)}
+              />
+            </div>
+            <GradesTable
+              grades={grades}
+              shown={shown}
+              hasMarks={hasMarks}
+              renderDetails={renderDetails}
+            />
+          </div>
+        </>
+      )}
+    </section>
+  );
+}

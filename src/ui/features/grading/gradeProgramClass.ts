@@ -1,0 +1,62 @@
+/** Tests a class's programs in web workers. */
+import { collectPrograms } from '../../../assignments/grading/collectPrograms';
+import { flagEqualPrograms } from '../../../assignments/grading/flagEqualPrograms';
+import {
+  formatGradesCsv,
+  listGradedSubmissions,
+} from '../../../assignments/grading/gradedSubmissions';
+import type { Grader, TestedProgram } from '../../../assignments/grading/testSubmission';
+import { testSubmissions } from '../../../assignments/grading/testSubmission';
+import { toClassGrades } from '../../../assignments/grading/toClassGrades';
+import type { Assignment } from '../../../assignments/types';
+import type { InputFile } from '../../../lessons/homework/submissionFiles';
+import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
+import { getUrlWithFragment } from '../../lib/pageUrl';
+import { testInWorker } from '../../lib/workers/testInWorker';
+import { getDefaultWorkerCount } from '../../lib/workers/workerPool';
+import type { GradedClass, GradingJob, StudentWork, Upload } from './gradedClass';
+import { findOrComputeReport } from './gradingStorage';
+
+/** One folder or ZIP file holds the class, as in the CLI. Of several that were chosen together, each is a student's. */
+const listClassFiles = ({ names, files }: Upload): readonly InputFile[] =>
+  names.length === 1 ? files : files.map((file) => ({ ...file, path: `class/${file.path}` }));
+
+function describeWork(tested: TestedProgram): StudentWork {
+  if (!('program' in tested)) return { items: [] };
+  const items = tested.report.tests.map((test) => {
+    const { actual = '', cause, scenario = null } = test.passed ? {} : test;
+    const lines = [actual, cause?.conclusions[0]?.text ?? '', ...(test.notes ?? [])];
+    return { title: test.name, lines, run: scenario && JSON.stringify(scenario) };
+  });
+  return { items, program: tested.program };
+}
+
+export async function gradeProgramClass(
+  assignment: Assignment,
+  { uploads, roster, signal, onProgress }: GradingJob,
+): Promise<GradedClass> {
+  const { programs, skipped } = collectPrograms(uploads.flatMap(listClassFiles), roster, {
+    assignment,
+  });
+  const grader: Grader = {
+    assignment,
+    base: getUrlWithFragment(''),
+    test: (job) => findOrComputeReport(job, () => testInWorker(job, signal)),
+  };
+  let done = 0;
+  onProgress(0);
+  const tested = await testSubmissions(grader, programs, getDefaultWorkerCount(), () =>
+    onProgress(++done / programs.length),
+  );
+  const flags = flagEqualPrograms(
+    assignment,
+    programs.filter((one) => 'program' in one),
+  );
+  return {
+    grades: { ...toClassGrades(assignment, tested, roster, flags), unassigned: skipped },
+    submissions: tested.map((one) => ('program' in one ? one.program : '')),
+    loadWork: async (at) => describeWork(tested[at]!),
+    formatDetails: (changed) =>
+      `${BYTE_ORDER_MARK}${formatGradesCsv(assignment, listGradedSubmissions(tested, changed)).join('\n')}\n`,
+  };
+}

@@ -1,0 +1,71 @@
+/** Stores the lecturer's changes to an activity's marks, and applies them to the computed grades. */
+import { useEffect, useMemo, useReducer } from 'react';
+import type { Activity } from '../../../assignments/activity';
+import { getActivityId } from '../../../assignments/activity';
+import type { ClassGrades, MarkChange } from '../../../lessons/homework/gradeTypes';
+import type { SavedChange } from '../../../lessons/homework/markChanges';
+import { applyChange, identifyStudent, matchChanges } from '../../../lessons/homework/markChanges';
+import { hashText } from '../../../lib/rollingHash';
+import type { StorageKey } from '../../lib/browserStorage';
+import { readLocalStorage, removeLocalStorage, watchOtherTabs } from '../../lib/browserStorage';
+import { discardUnsavedWork, readUnsavedWork, saveOrHoldWork } from '../../lib/unsavedWork';
+import type { GradedClass } from './gradedClass';
+
+const getKey = (activity: Activity): StorageKey => `marks.${getActivityId(activity)}`;
+const readText = (key: StorageKey): string => readUnsavedWork(key) ?? readLocalStorage(key) ?? '[]';
+
+export function removeChanges(activity: Activity): void {
+  removeLocalStorage(getKey(activity));
+  discardUnsavedWork(getKey(activity));
+}
+
+export interface ChangedGrades {
+  readonly grades: ClassGrades;
+  /** The changes that belong to no row. They apply again if the student returns. */
+  readonly unmatched: readonly SavedChange[];
+  readonly isUnsaved: boolean;
+  /** Null restores the computed mark. */
+  readonly setChange: (student: number, change: MarkChange | null) => void;
+}
+
+export function useChangedGrades(
+  activity: Activity,
+  { grades, submissions }: GradedClass,
+): ChangedGrades {
+  const [, render] = useReducer((count: number) => count + 1, 0);
+  const key = getKey(activity);
+  useEffect(() => watchOtherTabs(key, render), [key]);
+  const text = readText(key);
+  const changed = useMemo(() => {
+    const changes = JSON.parse(text) as SavedChange[];
+    const matches = matchChanges(grades.students, changes);
+    const students = grades.students.map((student, at) => {
+      const change = matches.get(at);
+      return change
+        ? applyChange(student, change, { ...grades, submission: hashText(submissions[at]!) })
+        : student;
+    });
+    const matched = new Set(matches.values());
+    return {
+      grades: { ...grades, students },
+      unmatched: changes.filter((one) => !matched.has(one)),
+    };
+  }, [grades, submissions, text]);
+  const setChange: ChangedGrades['setChange'] = (at, change) => {
+    const row = grades.students[at]!;
+    const changes = (JSON.parse(readText(key)) as SavedChange[]).filter(
+      (one) => !matchChanges(grades.students, [one]).has(at),
+    );
+    const name = row.name || row.id || row.source;
+    if (change !== null)
+      changes.push({
+        ...change,
+        student: identifyStudent(row),
+        name,
+        submission: hashText(submissions[at]!),
+      });
+    saveOrHoldWork(key, JSON.stringify(changes), true);
+    render();
+  };
+  return { ...changed, isUnsaved: readUnsavedWork(key) !== null, setChange };
+}
