@@ -12,6 +12,7 @@ import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
 import { createMeteredWasmPlugin } from './scripts/lib/meteredWasm.mjs';
 import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
+import { createScormPlugins } from './scripts/lib/scormBuild.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
 import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
@@ -97,7 +98,7 @@ const CHUNK_GROUPS = [
   { name: 'links', test: /runLinkAndFileCodec/ },
 ];
 
-const createSiteConfig = (): ViteUserConfig => ({
+const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
   base: './',
   // An unknown URL returns 404 instead of falling back to index.html.
   appType: 'mpa',
@@ -111,6 +112,7 @@ const createSiteConfig = (): ViteUserConfig => ({
     createPreviewHeadersPlugin(),
     createEmbedPlugin(),
     createServiceWorkerPlugin(),
+    scorm.page,
   ],
   build: {
     target: BROWSER_TARGETS,
@@ -122,7 +124,7 @@ const createSiteConfig = (): ViteUserConfig => ({
     chunkSizeWarningLimit: 2500,
     rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },
   },
-  worker: { format: 'es', plugins: () => [createMeteredWasmPlugin()] },
+  worker: { format: 'es', plugins: () => [createMeteredWasmPlugin(), scorm.worker] },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     environment: 'node',

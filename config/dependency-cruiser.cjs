@@ -149,13 +149,17 @@ const ALLOWED_IMPORTS = {
     ],
     packages: [],
   },
+  scorm: {
+    internal: [SHARED_TYPES, ...modulePaths('assignments', 'lessons', 'lib')],
+    packages: ['fflate'],
+  },
   ui: {
     internal: [
       SHARED_TYPES,
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
       ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
-      ...modulePaths('assignments', 'explanation'),
+      ...modulePaths('assignments', 'explanation', 'scorm'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -173,7 +177,7 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation'),
+      ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation', 'scorm'),
       '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr', 'fflate'],
@@ -182,7 +186,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|explanation|assignments|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|explanation|assignments|scorm|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

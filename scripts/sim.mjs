@@ -6,7 +6,7 @@ import './lib/checkNodeVersion.mjs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-const { CLI_SOURCES, ROOT, isStale, runNode } = await import('./lib/project.mjs');
+const { CLI_SOURCES, ROOT, buildIfStale, isStale, runNode } = await import('./lib/project.mjs');
 
 const OUTPUT = 'dist-cli/main.js';
 
@@ -22,6 +22,9 @@ if (isStale(OUTPUT, CLI_SOURCES)) {
     process.exit(10);
   }
 }
+
+// A SCORM package is made from the built site.
+if (process.argv[2] === 'scorm') await buildIfStale();
 
 // npm changes to the project root, and stores the original directory in INIT_CWD.
 const { npm_lifecycle_event: script, INIT_CWD: initialCwd = ROOT } = process.env;

@@ -28,6 +28,7 @@ import { addDigitFont } from './ui/app/digitFont';
 import { initDefaultPanel } from './ui/app/openOverviewByDefault';
 import { MainPage } from './ui/app/MainPage';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
+import { isMoodleFile, isScormPackage } from './ui/lib/detectHosting';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
 import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
 import { followLessonProgress } from './ui/state/stores/lessonProgress';
@@ -44,6 +45,8 @@ import './ui/app/enableScenarioHighlights';
 
 async function boot(): Promise<void> {
   reloadOnStaleChunk();
+  if (isMoodleFile() && !isScormPackage)
+    await (await import('./ui/app/keepStorageInMoodle')).keepStorageInMoodle();
   initTheme();
   addDigitFont();
   initPreferences();
@@ -68,6 +71,8 @@ async function boot(): Promise<void> {
       ...program,
     ),
   );
+  if (isScormPackage)
+    return (await import('./ui/app/startScormPlayer')).startScormPlayer(app, root);
   await start();
   bindShortcuts(app);
   bindFileDropAndPaste(app);

@@ -2,7 +2,7 @@
 import { decodeSubmission } from '../../src/lessons/homework/submission';
 import { findAxeViolations } from '../support/axeChecks';
 import { GradingPage } from '../support/gradingPageObject';
-import { ExercisePage, HomeworkPage } from '../support/homeworkPageObject';
+import { ExercisePage, HomeworkPage, findBullyWinner } from '../support/homeworkPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PHONE } from '../support/screens';
 
@@ -54,14 +54,6 @@ const HOMEWORK = {
   mode: 'homework',
   scenes: [BULLY, WINNER, CANDIDATES, TICKED, TASK],
 };
-
-/** The highest ID has crashed, so the next highest that is not down wins. */
-function findBullyWinner(givens: string): string {
-  const ids = /Nodes (.*?) run /.exec(givens)?.[1]?.match(/\d+/g) ?? [];
-  const down: readonly string[] = /[^.]* also down/.exec(givens)?.[0].match(/\d+/g) ?? [];
-  const others = ids.filter((id) => !down.includes(id));
-  return String(others.map(Number).sort((a, b) => b - a)[1]);
-}
 
 test(
   'does homework across a reload, and opens its submission as a receipt',

@@ -163,8 +163,10 @@ test(
     await expect(teach.drafts).toHaveText([
       /Counting messages.*Homework, 6 questions.*Edited today/,
     ]);
+    await teach.press('Grade', title);
+    await expect(page.getByRole('combobox', { name: 'Material' })).toHaveText(title);
+    await page.goBack();
     for (const [action, heading] of [
-      ['Grade', 'Grade submissions'],
       ['Print', 'Print worksheets'],
       ['Export', 'Export a question bank'],
     ] as const) {

@@ -128,3 +128,11 @@ export class HomeworkPage extends ExercisePage {
       .setInputFiles({ name: 'homework.json', mimeType: 'application/json', buffer });
   }
 }
+
+/** The highest ID has crashed, so the next highest that is not down wins. */
+export function findBullyWinner(givens: string): string {
+  const ids = /Nodes (.*?) run /.exec(givens)?.[1]?.match(/\d+/g) ?? [];
+  const down: readonly string[] = /[^.]* also down/.exec(givens)?.[0].match(/\d+/g) ?? [];
+  const others = ids.filter((id) => !down.includes(id));
+  return String(others.map(Number).sort((a, b) => b - a)[1]);
+}

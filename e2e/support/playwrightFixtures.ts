@@ -137,7 +137,10 @@ async function newContext(
 /** Closes pages and clears storage and permissions for the next test. */
 async function resetContext({ context, keeper }: SharedContext): Promise<void> {
   for (const page of context.pages()) if (page !== keeper) await page.close();
-  await keeper?.evaluate(() => localStorage.clear());
+  await keeper?.evaluate(async () => {
+    localStorage.clear();
+    for (const { name } of await indexedDB.databases()) indexedDB.deleteDatabase(name!);
+  });
   await context.clearPermissions();
 }
 

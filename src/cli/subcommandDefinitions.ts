@@ -11,6 +11,7 @@ import { runFuzzCommand } from './fuzzSubcommand';
 import { runCompareCommand } from './compareSubcommand';
 import { runListAlgorithmsCommand, runDescribeCommand } from './describeAlgorithmSubcommands';
 import { MAX_QUIZ_VARIANTS, MAX_WORKSHEETS } from '../export/exam/examLimits';
+import { runScormCommand } from './scormSubcommand';
 import { runQuizCommand, runWorksheetCommand } from './examSubcommands';
 import type { ExitCode } from './exitCodesAndErrors';
 import { runGradeAnswersCommand } from './gradeSubcommand';
@@ -444,6 +445,25 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'quiz examples/homework.json --count 20 --format qti --out quiz.zip',
     ],
     perform: runQuizCommand,
+  },
+  {
+    name: 'scorm',
+    group: TEACHING,
+    summary: 'export an activity as a SCORM package for an LMS',
+    description:
+      "Export a lesson, homework, practice topic or assignment as a SCORM 1.2 package. The student's browser computes the score, so it suits low-stakes work only.",
+    arguments: [
+      ['<source>', 'a lesson or assignment file, lesson:ID, practice:ID or assignment:ID'],
+    ],
+    options: [
+      ['--out <file>', 'the ZIP file to write (required)'],
+      ['--resubmit', 'let students submit again after they have seen their score'],
+    ],
+    examples: [
+      'scorm examples/homework.json --out homework.zip',
+      'scorm assignment:bully --resubmit --out lab.zip',
+    ],
+    perform: runScormCommand,
   },
   {
     name: 'assignment',

@@ -2,6 +2,8 @@
 export const dialogTexts = {
   'dialog.close': 'Close',
 
+  'scorm.title': 'Export a SCORM package',
+  'submit.title': 'Submit your work',
   'receipt.title': 'Homework submission',
   'complexity.title': 'Message complexity',
   'scenarios.title': 'Scenarios',

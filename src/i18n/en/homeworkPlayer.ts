@@ -39,6 +39,7 @@ export const homeworkPlayerTexts = {
   'student.taskUnsolved': 'Task attempted, not solved',
   'student.taskUntried': 'Task not attempted',
   'student.submit': 'Submit',
+  'student.submitToLms': 'Submit my answers',
   'student.howToSubmit':
     'Conclave sends nothing. Hand in either the link or the file, in the way your lecturer asks. Each contains all your answers. If you change an answer, hand in a new one.',
   'student.copy': 'Copy submission link',

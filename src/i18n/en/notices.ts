@@ -25,6 +25,8 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.pausedAtHighlight': 'Paused at this scenario’s highlight.',
   'notice.continue': 'Continue',
   'notice.noKeyEvent': 'There are no more key events in the next 60 s or before the run ends.',
+  'notice.noBackup':
+    'Moodle will clear your work from this browser at your next login. Download it before you leave.',
   'notice.answer': 'You are viewing the answer submitted by {{by}}.',
   'notice.loadFailed': 'Part of the page could not be loaded. Check your connection and try again.',
   'notice.exportFailed': 'Export failed: {{why}}',

@@ -42,6 +42,7 @@ export const programEditorTexts = {
   'editor.deleted': 'Deleted {{name}}.',
   'editor.deletedOwnVersion':
     'Deleted this tab’s version of {{name}}. Another tab has changed the draft, and its version is now open.',
+  'editor.draftsInLms': 'Your drafts',
   'editor.drafts': 'Drafts in this browser',
   'editor.draft': '{{name}} ({{time}})',
   'editor.showRunning': 'Show the code that is running',

@@ -44,13 +44,14 @@ import { ScenarioHintNotifier } from '../features/notices/ScenarioHintNotifier';
 import { ToastNotices } from '../features/notices/ToastNotices';
 import { LessonPanelSlot, DetailsPanelDock, DetailsPanelTab } from './DetailsPanelDock';
 import { Button } from '../components/Button';
+import { isScormPackage } from '../lib/detectHosting';
 import type { IndexView } from '../lib/pageUrl';
 import { RunToolbar } from './RunToolbar';
 import { TopBar } from './TopBar';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
 import { openProgramEditor } from '../state/actions/editorActions';
 
-export function MainPage(): ReactNode {
+export function MainPage({ topBar }: { readonly topBar?: ReactNode }): ReactNode {
   const app = useApp();
   const comparison = useComparison();
   const loadError = useStore(pageStore, (state) => state.loadError);
@@ -64,7 +65,7 @@ export function MainPage(): ReactNode {
       <AppContext value={isCompared ? comparison.combinedApp : app}>
         <div className="app">
           <SectionBoundary name="title">
-            <TopBar showsTitle={index === null && !isCompared} />
+            {topBar ?? <TopBar showsTitle={index === null && !isCompared} />}
           </SectionBoundary>
           {index !== null ? (
             <IndexPage view={index} />
@@ -228,7 +229,7 @@ function EditCodeButton(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   useStore(app.stores.player, (state) => state.opened);
-  if (app.session.scenario.program === undefined) return null;
+  if (app.session.scenario.program === undefined || isScormPackage) return null;
   return (
     <Button variant="outlined" className="page__edit-code" onPress={() => openProgramEditor(app)}>
       {t('editor.showCode')}

@@ -7,6 +7,7 @@ import { Button } from '../components/Button';
 import { ActionButton } from '../features/actions/ActionButton';
 import { MenuButton } from '../features/menus/MenuButton';
 import { AlgorithmPicker, NodeCountPicker } from '../features/settings/RunSetupPickers';
+import { isScormPackage } from '../lib/detectHosting';
 import { useApp } from '../state/context/appContext';
 import { useLessonLayout } from '../state/context/lessonLayout';
 import { pageStore } from '../state/stores/globalUiStore';
@@ -23,6 +24,12 @@ export function RunToolbar(): ReactNode {
       {...(dialog === action && { onPress: () => pageStore.setState({ dialog: null }) })}
     />
   );
+  if (isScormPackage)
+    return (
+      <div className="title-row">
+        <BackToLessonButton />
+      </div>
+    );
   return (
     <section className="title-row" aria-label={t('title.toolbar')}>
       <AlgorithmPicker />

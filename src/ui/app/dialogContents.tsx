@@ -45,6 +45,11 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   about: createLazyDialog(otherDialogs, 'AboutScenarioDialog'),
   scenarios: createLazyDialog(loaders.scenarios, 'ScenarioLibrary'),
   receipt: createLazyDialog(() => import('../features/homework/ReceiptDialog'), 'ReceiptDialog'),
+  scorm: createLazyDialog(
+    () => import('../features/scorm-export/ScormExportDialog'),
+    'ScormExportDialog',
+  ),
+  submit: createLazyDialog(() => import('../features/scorm/SubmitDialog'), 'SubmitDialog'),
   exercise: ExerciseDialog,
   editExercise: ExerciseDialog,
   share: createLazyDialog(loaders.share, 'ShareDialog'),

@@ -31,6 +31,7 @@ import { legendTexts } from '../../i18n/en/legend';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { learnTexts } from '../../i18n/en/learn';
 import { gradingTexts } from '../../i18n/en/grading';
+import { scormTexts } from '../../i18n/en/scorm';
 import { teachTexts } from '../../i18n/en/teach';
 import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
@@ -67,6 +68,7 @@ const catalog: { readonly [key: string]: string } = {
   ...logGridTexts,
   ...learnTexts,
   ...teachTexts,
+  ...scormTexts,
   ...gradingTexts,
   ...menuTexts,
   ...noticeTexts,

@@ -2,6 +2,7 @@
  * All access to browser storage. Any access can throw (private windows, blocked sites, embedded
  * frames), which callers see as empty or full storage.
  */
+import { isScormPackage } from './detectHosting';
 
 /** Local storage is shared by all tabs. */
 export type StorageKey =
@@ -37,10 +38,32 @@ type SessionKey =
 
 const PREFIX = 'conclave.';
 
+/** Like a `Storage`, it has the items as its own properties. */
+class MemoryStorage {
+  getItem(key: string): string | null {
+    return (Reflect.get(this, key) as string | undefined) ?? null;
+  }
+  setItem(key: string, value: string): void {
+    Reflect.set(this, key, value);
+  }
+  removeItem(key: string): void {
+    Reflect.deleteProperty(this, key);
+  }
+}
+
+/** Called after this tab has written or removed an item of local storage. */
+export const localWriteListeners = new Set<(key: StorageKey) => void>();
+
 function accessStorage<Key extends string>(area: 'localStorage' | 'sessionStorage') {
-  function attempt<T>(access: (storage: Storage) => T, fallback: T): T {
+  // Students of one LMS may share a browser, so a package leaves nothing in it.
+  const memory = isScormPackage ? new MemoryStorage() : null;
+  const notify = (key: string): void => {
+    if (area === 'localStorage')
+      for (const listener of localWriteListeners) listener(key as StorageKey);
+  };
+  function attempt<T>(access: (storage: MemoryStorage) => T, fallback: T): T {
     try {
-      return access(window[area]);
+      return access(memory ?? window[area]);
     } catch {
       return fallback;
     }
@@ -52,9 +75,14 @@ function accessStorage<Key extends string>(area: 'localStorage' | 'sessionStorag
     write: (key: Key, value: string): boolean =>
       attempt((storage) => {
         storage.setItem(PREFIX + key, value);
+        notify(key);
         return true;
       }, false),
-    remove: (key: Key): void => attempt((storage) => storage.removeItem(PREFIX + key), undefined),
+    remove: (key: Key): void =>
+      attempt((storage) => {
+        storage.removeItem(PREFIX + key);
+        notify(key);
+      }, undefined),
     /** Returns what follows `start` in each key that begins with it. */
     list: (start: string): readonly string[] =>
       attempt((storage) => Object.keys(storage), [])

@@ -8,3 +8,10 @@ export const isSingleFileBuild: boolean = import.meta.env.CONCLAVE_ONE_FILE === 
 /** True if the page's URL works only on this machine. */
 export const isLocalhost = (): boolean =>
   /^(localhost|127\.[\d.]+|\[::1\])$/.test(window.location.hostname);
+
+/** A SCORM package plays one activity in the frame of a learning management system, which keeps the work. */
+export const isScormPackage: boolean =
+  globalThis.document?.documentElement?.dataset?.['scorm'] !== undefined;
+
+/** True if the site or the single file was uploaded to Moodle, whose origin it then shares. */
+export const isMoodleFile = (): boolean => window.location.pathname.includes('/pluginfile.php');

@@ -1,4 +1,5 @@
 /** Reads and writes the page's URL, and tells the user's navigation from the page's own writes. */
+import { isScormPackage } from './detectHosting';
 
 const LESSON_PARAMETER = /^lesson=/;
 
@@ -54,6 +55,8 @@ export const readRunHistoryState = (): Partial<RunHistoryState> =>
 
 /** Changes the URL without opening anything. `push` adds a history entry. */
 export function writePageUrl(how: 'push' | 'replace', url: string, state: unknown = null): void {
+  // A frame shares the browser's Back button with the LMS.
+  if (isScormPackage) return;
   try {
     if (how === 'push') window.history.pushState(state, '', url);
     else window.history.replaceState(state, '', url);

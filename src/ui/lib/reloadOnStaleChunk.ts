@@ -3,6 +3,7 @@
  * page reloads once and keeps the run's position. If that does not help, it only shows an error.
  */
 import { readSessionStorage, removeSessionStorage, writeSessionStorage } from './browserStorage';
+import { isScormPackage } from './detectHosting';
 
 let isPrefetching = false;
 
@@ -15,9 +16,9 @@ export async function prefetchChunks(loaders: readonly (() => Promise<unknown>)[
   if (results.every(({ status }) => status === 'fulfilled')) removeSessionStorage('reloaded');
 }
 
-/** Reloads the page at most once. Does nothing offline, where the reload would fail. */
+/** Reloads the page at most once. Does nothing offline, where the reload would fail, or in a SCORM package, whose session it would end. */
 export function reloadPageOnce(): void {
-  if (!navigator.onLine || readSessionStorage('reloaded') !== null) return;
+  if (isScormPackage || !navigator.onLine || readSessionStorage('reloaded') !== null) return;
   // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
   if (writeSessionStorage('reloaded', 'yes')) window.location.reload();
 }

@@ -7,6 +7,7 @@ import { useStore } from 'zustand';
 import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { findSavedWork, homeworkStore, saveWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -113,9 +114,11 @@ function StudentStatus({
   return (
     <p className="lesson__status">
       <span>{t('student.current', { id: activeLesson.instance?.key })}</span>
-      <Button variant="link" onPress={onChange}>
-        {t('student.change')}
-      </Button>
+      {!isScormPackage && (
+        <Button variant="link" onPress={onChange}>
+          {t('student.change')}
+        </Button>
+      )}
     </p>
   );
 }
@@ -154,7 +157,7 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
         value={response}
         onChange={(value) => saveWork(scene, { response: value ?? undefined })}
       />
-      <p className="note">{isSaved && t('student.saved')}</p>
+      <p className="note">{isSaved && !isScormPackage && t('student.saved')}</p>
     </form>
   );
 }

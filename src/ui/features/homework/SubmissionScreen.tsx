@@ -6,61 +6,24 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { LoadedLesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
 import { finishSceneDryRun } from '../../../lessons';
-import type { HomeworkSubmission } from '../../../lessons/homework/submission';
-import {
-  encodeSubmissionLink,
-  formatSubmissionFile,
-  getSubmissionFileName,
-} from '../../../lessons/homework/submission';
+import { encodeSubmissionLink } from '../../../lessons/homework/submission';
 import { Button } from '../../components/Button';
 import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';
 import { copyFieldToClipboard } from '../../lib/clipboard';
-import { downloadText } from '../../lib/download';
+import { isScormPackage } from '../../lib/detectHosting';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import {
   findSavedWork,
   homeworkStore,
-  hasFirstReleaseWork,
   markSubmissionExported,
 } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { goToLessonScene } from '../lesson/lessonController';
 import { LessonText } from '../lesson/LessonText';
+import { buildSubmission, downloadSubmission, isAnswered, isGraded } from './buildSubmission';
 import { describeResponse } from './describeResponse';
-
-const isGraded = ({ scene }: LoadedLessonScene): boolean =>
-  scene.ask !== undefined || scene.task !== undefined;
-
-function isAnswered(loadedScene: LoadedLessonScene): boolean {
-  const { ask, task } = loadedScene.scene;
-  const { response, attempt } = findSavedWork(loadedScene);
-  return (!ask || response !== undefined) && (!task || attempt !== undefined);
-}
-
-function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmission {
-  const { id, name } = homeworkStore.getState().student;
-  const answers = scenes.filter(isGraded).map((scene) => {
-    const { response, attempt } = findSavedWork(scene);
-    return {
-      questionId: scene.questionId,
-      instanceHash: scene.instanceHash,
-      ...(response && { response }),
-      ...(attempt && { commands: attempt.commands }),
-    };
-  });
-  // The link and the file are then the same submission, whenever each was made.
-  const createdAtMs = Math.max(0, ...scenes.map((scene) => findSavedWork(scene).changedAtMs ?? 0));
-  return {
-    v: 1,
-    lesson: lesson.title,
-    studentId: id,
-    ...(name && { name }),
-    ...(createdAtMs > 0 && { createdAtMs }),
-    answers,
-    ...(hasFirstReleaseWork(scenes) && { isFromFirstRelease: true }),
-  };
-}
 
 export function SubmissionScreen({
   activeLesson,
@@ -94,8 +57,15 @@ export function SubmissionScreen({
             <LessonText text={text} />
           </p>
         ))}
-        <p>{t('student.howToSubmit')}</p>
-        <SubmissionButtons loaded={loaded} />
+        {isScormPackage ? (
+          <div className="row">
+            <Button variant="primary" onPress={() => pageStore.setState({ dialog: 'submit' })}>
+              {t('student.submitToLms')}
+            </Button>
+          </div>
+        ) : (
+          <SubmissionButtons loaded={loaded} />
+        )}
       </div>
     </div>
   );
@@ -154,15 +124,11 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
     if (isCopied) markSubmissionExported();
     setStatus(t(isCopied ? 'student.copied' : 'student.copyByHand'));
   };
-  const download = (): void => {
-    const submission = buildSubmission(loaded);
-    const file = getSubmissionFileName(submission);
-    downloadText(file, formatSubmissionFile(submission), 'text/plain');
-    markSubmissionExported();
-    setStatus(t('student.downloaded', { file }));
-  };
+  const download = (): void =>
+    setStatus(t('student.downloaded', { file: downloadSubmission(loaded) }));
   return (
     <>
+      <p>{t('student.howToSubmit')}</p>
       <div className="row">
         <Button variant="primary" icon={Copy} onPress={() => void copy()}>
           {t('student.copy')}

@@ -4,6 +4,7 @@ import { getUserCommands } from '../../../lessons/homework/submission';
 import type { Command, Scenario } from '../../../scenario/types';
 import { watchOtherTabs } from '../../lib/browserStorage';
 import type { App } from '../../state/context/appContext';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import {
@@ -64,7 +65,7 @@ export function useIdOnReturn(): void {
   useEffect(() => {
     const askForId = ({ persisted }: PageTransitionEvent): void => {
       const { id = '', instance } = app.stores.lesson.getState().active ?? {};
-      if (persisted && instance?.purpose === 'homework')
+      if (persisted && !isScormPackage && instance?.purpose === 'homework')
         void startLesson(app, instance.template, { id, at: 0 });
     };
     window.addEventListener('pageshow', askForId);

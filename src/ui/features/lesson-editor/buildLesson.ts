@@ -27,7 +27,3 @@ export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
 export async function buildPlayableLesson(draft: LessonDraft): Promise<Result<LoadedLesson>> {
   return readLesson(await buildLessonDocument(draft), 'link');
 }
-
-export function omitTeacherNotes({ scenes, ...lesson }: Lesson): Lesson {
-  return { ...lesson, scenes: scenes.map(({ notes: _, ...scene }) => scene) };
-}

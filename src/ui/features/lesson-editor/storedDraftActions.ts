@@ -7,6 +7,7 @@ import type { App } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { markOwnHomework } from '../../state/stores/ownHomework';
 import { openGradingPage } from '../../state/actions/openGradingPage';
+import { openScormExport } from '../../state/actions/openScormExport';
 import { previewLesson } from '../lesson/openLessonInstance';
 import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLauncher';
 import { browserDraftStorage } from './browserDraftStorage';
@@ -64,6 +65,7 @@ export const STORED_DRAFT_ACTIONS = {
   grade: withLesson((lesson, _progressId, app) => openGradingPage(app, { lesson })),
   print: withLesson(({ lesson }) => openWorksheetDialog(lesson)),
   export: withLesson(({ lesson }) => openQuizExport(lesson)),
+  scorm: withLesson(openScormExport),
   delete: (_app, id) => deleteStoredDraft(id),
 } satisfies Record<string, DraftAction>;
 

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useCurrentPage } from '../../state/context/currentMode';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { openGradingPage } from '../../state/actions/openGradingPage';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { restartLesson, goToLessonScene } from './lessonController';
@@ -26,7 +27,8 @@ export function LessonEndScreen({
     <>
       <div className="lesson__body" data-scrolls>
         <Recap activeLesson={activeLesson} />
-        {activeLesson.instance === null &&
+        {!isScormPackage &&
+          activeLesson.instance === null &&
           !isBuiltInLesson(id) &&
           activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
             <Button variant="outlined" onPress={() => openGradingPage(app)}>
@@ -48,7 +50,7 @@ export function LessonEndScreen({
         <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
           {t('lesson.back')}
         </Button>
-        {page === 'learn' && (
+        {page === 'learn' && !isScormPackage && (
           <span className="lesson__on">
             <Button onPress={() => exitLesson(app)}>{t('lesson.more')}</Button>
           </span>

@@ -7,6 +7,7 @@ import { groupBy } from '../../../lib/groupBy';
 import { Button } from '../../components/Button';
 import { DropdownButton, MenuChoices } from '../../components/Menu';
 import { listStepStates, StepProgress } from '../../components/StepProgress';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { goToLessonScene } from './lessonController';
@@ -39,7 +40,14 @@ export function LessonHeader({
       <div className="lesson__bar">
         <StepProgress steps={listStepStates(at, scenes.length)} />
         {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
-        <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => exitLesson(app)} />
+        {!isScormPackage && (
+          <Button
+            label={t('lesson.close')}
+            icon={X}
+            iconSize={18}
+            onPress={() => exitLesson(app)}
+          />
+        )}
       </div>
       <h2 dir="auto" className="lesson__title" id="lesson-title">
         {scenes[at]?.title ?? endTitle}

@@ -9,6 +9,7 @@ import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ActionButton } from '../actions/ActionButton';
@@ -88,7 +89,9 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
         ) : (
           !scene?.textOnly && <ExploreButton />
         )}
-        <ActionButton action="present" className="lesson__present" iconSize={18} />
+        {!isScormPackage && (
+          <ActionButton action="present" className="lesson__present" iconSize={18} />
+        )}
       </LessonHeader>
       {scene === undefined ? (
         <LessonEndScreen activeLesson={activeLesson} />

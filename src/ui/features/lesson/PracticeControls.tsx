@@ -3,6 +3,7 @@ import { Dices } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { listPracticeResults, openAnotherInstance } from './openLessonInstance';
@@ -38,9 +39,11 @@ export function PracticeStatus({
           ? t('lesson.practice')
           : t('lesson.tally', { right: results.filter(Boolean).length, all: results.length })}
       </span>
-      <Button variant="link" onPress={() => void modes.followLink('#practice')}>
-        {t('lesson.topics')}
-      </Button>
+      {!isScormPackage && (
+        <Button variant="link" onPress={() => void modes.followLink('#practice')}>
+          {t('lesson.topics')}
+        </Button>
+      )}
     </p>
   );
 }

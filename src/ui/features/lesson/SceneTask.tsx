@@ -8,6 +8,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, LessonTask } from '../../../lessons';
 import { openGradingPage } from '../../state/actions/openGradingPage';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { useLessonLayout } from '../../state/context/lessonLayout';
@@ -44,7 +45,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   // Treat a teacher's own lesson as an assignment that expects a submitted answer. Built-in lessons
   // are mostly for self-study.
   // Homework and the tasks of a drawn instance cannot be graded from a single run's link.
-  const canSubmit = !isHomework(activeLesson) && !isVaryingScene(activeLesson);
+  const canSubmit = !isScormPackage && !isHomework(activeLesson) && !isVaryingScene(activeLesson);
   const isAssigned = canSubmit && !isBuiltInLesson(activeLesson.id);
   const showsSubmission = isSubmitting || (isDone && isAssigned);
   const submitLabel = t(isDone ? 'answer.submit' : 'answer.unfinished');

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { Segmented } from '../../components/Segmented';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { AssignmentMenu } from './AssignmentMenu';
@@ -51,10 +52,10 @@ export function CodeToolbar(): ReactNode {
   const status = program === draft.source ? 'current' : isOwnRun ? 'changed' : 'other';
   return (
     <section className="code-toolbar" aria-label={t('title.toolbar')}>
-      <AssignmentMenu />
+      {!isScormPackage && <AssignmentMenu />}
       <FileMenu />
       <p className="code-toolbar__status">
-        <span>{t(isSaved ? 'editor.saved' : 'editor.unsaved')}</span>{' '}
+        <span>{!isScormPackage && t(isSaved ? 'editor.saved' : 'editor.unsaved')}</span>{' '}
         <span className={status === 'current' && !isStarting ? 'visually-hidden' : undefined}>
           {t(isStarting ? 'editor.running' : `editor.status.${status}`)}
         </span>
@@ -62,7 +63,9 @@ export function CodeToolbar(): ReactNode {
       <PaneSwitch panes={['instructions', 'run']} />
       <PaneSwitch panes={['instructions', 'code', 'run']} />
       <div className="code-toolbar__actions">
-        <ActionButton action="share" showLabel className="code-toolbar__share" />
+        {!isScormPackage && (
+          <ActionButton action="share" showLabel className="code-toolbar__share" />
+        )}
         <Button
           variant={hasTests ? 'outlined' : 'primary'}
           label={t('editor.runTip')}

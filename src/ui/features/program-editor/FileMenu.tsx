@@ -11,6 +11,7 @@ import { TextField } from '../../components/TextField';
 import { FileInput } from '../../components/FileInput';
 import { DropdownButton, MenuChoices, MenuItem, MenuSection } from '../../components/Menu';
 import { downloadText } from '../../lib/download';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { assignmentStore } from './assignmentStore';
 import {
@@ -78,7 +79,7 @@ function FileMenuItems({ onOpenFile, onRename }: ItemsProps): ReactNode {
       </MenuSection>
       {drafts.length > 0 && (
         <MenuChoices
-          label={t('editor.drafts')}
+          label={t(isScormPackage ? 'editor.draftsInLms' : 'editor.drafts')}
           choices={drafts.map(({ id, name, editedAt }) => ({
             id,
             label: t('editor.draft', { name, time: dates.format(editedAt) }),

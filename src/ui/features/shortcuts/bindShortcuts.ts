@@ -8,7 +8,7 @@ import { isSidePanelOpen } from '../../state/context/sidePanel';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
 /** Returns a function that unbinds the shortcuts. */
-export function bindShortcuts(app: App): () => void {
+export function bindShortcuts(app: App, actions = pageActionList): () => void {
   const shouldIgnore = (event: KeyboardEvent): boolean => {
     // Ignore shortcuts once a dialog is requested, because the user may start typing before it has
     // loaded.
@@ -27,7 +27,7 @@ export function bindShortcuts(app: App): () => void {
   return tinykeys(
     window,
     createKeyBindingMap(
-      pageActionList,
+      actions,
       (action, binding) => {
         // The error page hides the run, and says that the run has not been changed.
         const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';

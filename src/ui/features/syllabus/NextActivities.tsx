@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { Material } from '../../../scenario/shortLinks';
 import { PageLink } from '../../components/PageLink';
 import { listNextActivities } from '../../state/catalog/syllabusProgress';
+import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { MaterialLink } from './MaterialLink';
 import './nextActivities.css';
@@ -18,6 +19,7 @@ interface Props {
 export function NextActivities({ after, isPrimary = false }: Props): ReactNode {
   const { t } = useTranslation();
   const { modes } = useApp();
+  if (isScormPackage) return null;
   const activities = listNextActivities(after);
   const getClass = (at: number): string =>
     `button button--${isPrimary && at === 0 ? 'primary' : 'outlined'}`;

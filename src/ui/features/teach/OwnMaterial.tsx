@@ -4,6 +4,7 @@ import {
   ClipboardCheck,
   Ellipsis,
   FilePenLine,
+  Package,
   Plus,
   Presentation,
   Printer,
@@ -79,6 +80,11 @@ function CreateItems(): ReactNode {
     <>
       <MenuItem label={t('button.write')} icon={Presentation} onAction={create('lesson')} />
       <MenuItem label={t('button.homework')} icon={FilePenLine} onAction={create('homework')} />
+      <MenuItem
+        label={t('button.scorm')}
+        icon={Package}
+        onAction={() => pageStore.setState({ dialog: 'scorm' })}
+      />
       <MenuSection label={t('teach.fromFile')}>
         <MenuItem
           label={t('button.worksheet')}
@@ -117,7 +123,12 @@ function DraftRow({ draft }: { readonly draft: DraftSummary }): ReactNode {
     'print',
     'export',
   ];
-  const others: readonly DraftAction[] = ['edit', isHomework ? 'present' : 'grade', 'delete'];
+  const others: readonly DraftAction[] = [
+    'edit',
+    isHomework ? 'present' : 'grade',
+    'scorm',
+    'delete',
+  ];
   return (
     <li className="material__row">
       <button

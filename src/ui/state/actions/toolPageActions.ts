@@ -178,6 +178,13 @@ export const TOOL_PAGE_ACTIONS = {
     go: createDialogOpener('quiz'),
     needsNoRun: true,
   },
+  scorm: {
+    group: 'page',
+    words: 'Export a SCORM package',
+    keys: [],
+    go: createDialogOpener('scorm'),
+    needsNoRun: true,
+  },
   plainLabels: {
     group: 'page',
     words: 'Switch between real message names and plain labels',

@@ -8,6 +8,8 @@ import type { IndexView } from '../../lib/pageUrl';
 export type Theme = 'paper' | 'night' | 'system';
 export type DialogId =
   | 'about'
+  | 'scorm'
+  | 'submit'
   | 'receipt'
   | 'scenarios'
   | 'exercise'

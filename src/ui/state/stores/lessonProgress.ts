@@ -114,7 +114,9 @@ function readProgress(): readonly LessonProgress[] {
 
 /** Keeps the store up to date, so that a lesson resumes where another tab left it. */
 export function followLessonProgress(): void {
-  watchOtherTabs('lessons', () => lessonProgressStore.setState({ places: readProgress() }));
+  const reload = (): void => lessonProgressStore.setState({ places: readProgress() });
+  reload();
+  watchOtherTabs('lessons', reload);
 }
 
 /** Saves this tab's position and answers. Answers that another tab gave first are kept. */

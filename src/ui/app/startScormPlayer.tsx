@@ -1,0 +1,51 @@
+/** Starts the page of a SCORM package, which has one activity and no way to the rest of the site. */
+import { createRoot } from 'react-dom/client';
+import { ScormBar } from '../features/scorm/ScormBar';
+import { startScormSession } from '../features/scorm/scormSession';
+import { bindShortcuts } from '../features/shortcuts/bindShortcuts';
+import { pageActionList } from '../state/actions/pageActions';
+import type { App } from '../state/context/appContext';
+import { AppContext } from '../state/context/appContext';
+import type { DialogId } from '../state/stores/globalUiStore';
+import { pageStore } from '../state/stores/globalUiStore';
+import { showNotice } from '../state/stores/noticeStore';
+import { MainPage } from './MainPage';
+
+/** The other actions of the group `page` lead away from the activity. */
+const PAGE_ACTIONS = new Set(['undo', 'redo', 'done', 'glossary', 'escape']);
+const DIALOGS: readonly DialogId[] = ['submit', 'glossary', 'legend', 'rules', 'solution'];
+
+/** The inspector has a few links to features whose code the package lacks. */
+function refuseOtherFeatures({ modes }: App): void {
+  const refuse = async (): Promise<void> =>
+    showNotice({ key: 'scorm.notIncluded', values: {}, tone: 'info', way: null });
+  for (const name of Object.keys(modes)) Reflect.set(modes, name, refuse);
+  pageStore.subscribe(({ dialog }) => {
+    if (dialog === null || DIALOGS.includes(dialog)) return;
+    pageStore.setState({ dialog: null });
+    void refuse();
+  });
+}
+
+export async function startScormPlayer(app: App, root: HTMLElement): Promise<void> {
+  refuseOtherFeatures(app);
+  const problem = await startScormSession(app).then(
+    () => null,
+    ({ message }: Error) => message,
+  );
+  if (problem !== null)
+    return createRoot(root).render(
+      <p className="trouble" role="alert">
+        {problem}
+      </p>,
+    );
+  bindShortcuts(
+    app,
+    pageActionList.filter(({ id, group }) => group !== 'page' || PAGE_ACTIONS.has(id)),
+  );
+  return createRoot(root).render(
+    <AppContext value={app}>
+      <MainPage topBar={<ScormBar />} />
+    </AppContext>,
+  );
+}
