@@ -113,7 +113,9 @@ function readTiers(nodes: readonly RenderedNodeSnapshot[]): string {
 function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { pills, small, nodes } = snapshot;
-  const some = snapshot.messages === 'focus';
+  // A heartbeat that has no room for its label is drawn as a heart, also if all messages are shown.
+  const some =
+    snapshot.messages === 'focus' || small.some(({ look }) => look.includes('heartbeat'));
   // Messages drawn as dots have no labels.
   if (small.some(({ look }) => look.startsWith('dot'))) return [];
   const words = pills.map(({ text }) => text);
