@@ -148,6 +148,8 @@ test(
       await page.keyboard.insertText(source);
     };
     expect(await lms.submit()).toBe('0');
+    await lms.button('Run').click();
+    await expect(lms.button(/^(Play|Pause|Replay)$/)).toBeInViewport({ ratio: 1, timeout: 20_000 });
     const solution = await readFile('examples/programs/bully.py', 'utf8');
     await type(solution);
     await lms.visitAgain();

@@ -75,6 +75,7 @@ export const gradingTexts = {
   'grading.grades': 'Grades',
   'grading.student': 'Student',
   'grading.nobody': 'No name',
+  'grading.max': 'max {{max}}',
   'grading.outOf': 'of {{max}}',
   'grading.total': 'Total',
   'grading.result': 'Result',

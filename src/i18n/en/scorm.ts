@@ -51,7 +51,7 @@ export const scormTexts = {
   'submit.lesson':
     'Points for first answers and solved tasks: {{total}} of {{max}}. Questions and tasks still open: {{open}}.',
   'submit.practice':
-    'Correct on the first try: {{right}} of {{all}}. The score is out of at least {{least}}.',
+    'Correct on the first try: {{right}} of {{all}}. Until you have answered {{least}}, unanswered questions count as incorrect.',
   'submit.program':
     '{{name}} passes {{passed}} of {{all}} tests. Points: {{total}} of {{max}}. {{note}}',
   'submit.once': 'You can submit only once.',

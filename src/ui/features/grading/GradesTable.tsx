@@ -120,14 +120,14 @@ export function GradesTable({ grades, shown, hasMarks, renderDetails }: Props): 
               className="grading__part"
               data-tip={isNumbered ? title : undefined}
             >
-              {isNumbered && `${x + 1}. `}
+              {isNumbered && `#${x + 1} `}
               <bdi className={isNumbered ? 'visually-hidden' : undefined}>{title}</bdi>
-              <div>{t('grading.outOf', { max: maxPoints })}</div>
+              <div>{t('grading.max', { max: maxPoints })}</div>
             </th>
           ))}
           <th scope="col" className="grading__total">
             {t(hasMarks ? 'grading.total' : 'grading.result')}
-            {hasMarks && <div>{t('grading.outOf', { max: grades.maxTotal })}</div>}
+            {hasMarks && <div>{t('grading.max', { max: grades.maxTotal })}</div>}
           </th>
           <th scope="col">{t('grading.status')}</th>
         </tr>

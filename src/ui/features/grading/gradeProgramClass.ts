@@ -24,8 +24,8 @@ const listClassFiles = ({ names, files }: Upload): readonly InputFile[] =>
 function describeWork(tested: TestedProgram): StudentWork {
   if (!('program' in tested)) return { items: [] };
   const items = tested.report.tests.map((test) => {
-    const { actual = '', cause, scenario = null } = test.passed ? {} : test;
-    const lines = [actual, cause?.conclusions[0]?.text ?? '', ...(test.notes ?? [])];
+    const { actual = '', scenario = null } = test.passed ? {} : test;
+    const lines = [actual, ...(test.notes ?? [])];
     return { title: test.name, lines, run: scenario && JSON.stringify(scenario) };
   });
   return { items, program: tested.program };

@@ -9,6 +9,7 @@ import { Button } from '../../components/Button';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { TabList, TabPanel, Tabs } from '../../components/Tabs';
+import { isScormPackage } from '../../lib/detectHosting';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { closeProgramEditor } from '../../state/actions/editorActions';
 import { useApp } from '../../state/context/appContext';
@@ -88,13 +89,15 @@ export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps)
       <Tabs selected={selected} onSelect={showRunTab}>
         <div className="code-pane__head">
           <TabList label={label} tabs={tabs} />
-          <Button
-            label={t('editor.openInSimulate')}
-            icon={Maximize2}
-            iconSize={16}
-            disabledReason={hasRun ? null : t('editor.runFirst')}
-            onPress={openInSimulate}
-          />
+          {!isScormPackage && (
+            <Button
+              label={t('editor.openInSimulate')}
+              icon={Maximize2}
+              iconSize={16}
+              disabledReason={hasRun ? null : t('editor.runFirst')}
+              onPress={openInSimulate}
+            />
+          )}
         </div>
         <TabPanel id={selected} className={Panel === null ? 'run-pane__run' : 'panel__body'}>
           <SectionBoundary name="panel">{content}</SectionBoundary>
