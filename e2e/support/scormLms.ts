@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { unzipSync } from 'fflate';
+import { DomUtils, parseDocument } from 'htmlparser2';
 import type { FrameLocator, Locator, Page } from 'playwright/test';
 import { expect } from './playwrightFixtures';
 
@@ -49,12 +50,11 @@ export class ScormLms {
   /** Serves only the files that the manifest lists. */
   async upload(zip: Uint8Array): Promise<void> {
     const entries = unzipSync(zip);
-    const listed = await this.page.evaluate(
-      (xml) =>
-        [...new DOMParser().parseFromString(xml, 'text/xml').querySelectorAll('file')].map((one) =>
-          one.getAttribute('href')!,
-        ),
-      Buffer.from(entries['imsmanifest.xml']!).toString(),
+    const manifest = parseDocument(Buffer.from(entries['imsmanifest.xml']!).toString(), {
+      xmlMode: true,
+    });
+    const listed = DomUtils.getElementsByTagName('file', manifest).map(
+      ({ attribs }) => attribs['href']!,
     );
     const files = new Map<string, Buffer | string>(
       listed.map((path) => [path, Buffer.from(entries[path]!)]),

@@ -3,8 +3,12 @@
 /** @typedef {import('../../src/scorm/siteFiles.ts').SiteFiles} SiteFiles */
 
 /** The lazily loaded modules that a package offers no way to open. */
-const NEVER =
-  /\/(lesson[^/]*|practice[^/]*|course\/[^/]+)\.json$|\/features\/(learn|teach|grading|lesson-editor|worksheet|library|palette|share|settings|exercise|present|scorm-export)\/|\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog|openExampleScenario|printingAndOfflineSetup|keepStorageInMoodle)\./;
+const NEVER = [
+  /\/(lesson[^/]*|practice[^/]*|course\/[^/]+)\.json$/,
+  /\/features\/(learn|teach|grading|lesson-editor|worksheet|library|palette|share|settings|exercise|present|scorm-export)\//,
+  /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog)\./,
+  /\/(openExampleScenario|printingAndOfflineSetup|keepStorageInMoodle)\./,
+];
 
 /**
  * Returns what an activity must use for this lazily loaded module to be needed.
@@ -13,7 +17,7 @@ const NEVER =
  */
 function findCondition(path, isInWorker) {
   const [, algorithm] = /\/src\/algorithms\/([^/]+)\//.exec(path) ?? [];
-  if (NEVER.test(path) || (algorithm && isInWorker)) return 'never';
+  if (NEVER.some((pattern) => pattern.test(path)) || (algorithm && isInWorker)) return 'never';
   if (/\/(CodePage|assignmentPlayer)\./.test(path)) return 'assignment';
   if (/\/(workers\/worker|loadProgram|tryProgram)\./.test(path)) return 'program';
   return algorithm ?? /\/programs\/(python|javascript)\//.exec(path)?.[1] ?? 'always';

@@ -86,4 +86,7 @@ export function areNamesCompatible(a: string, b: string): boolean {
 }
 
 /** The name's words in sorted order. Unlike their letters, they tell "Amy Lee" from "May Lee". */
-export const getNameWords = (name: string): string => splitName(name).toSorted().join(' ');
+export const getNameWords = (name: string): string =>
+  splitName(name)
+    .toSorted((a, b) => Number(a > b) - Number(a < b))
+    .join(' ');

@@ -41,8 +41,8 @@ interface Props {
 export function StudentDetails({ result, student, at, children }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { items = [], program } =
-    useAsyncValue(useCallback(() => result.loadWork(at), [result, at])) ?? {};
+  const work = useAsyncValue(useCallback(() => result.loadWork(at), [result, at]));
+  const { items = [], program } = work ?? {};
   const { flags, notes, scores, source } = student;
   const renderItem = ({ title, lines, run }: WorkItem, x: number): ReactNode => {
     const { points, reason } = scores[x] ?? {};

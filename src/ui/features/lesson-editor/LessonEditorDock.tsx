@@ -14,12 +14,7 @@ import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { addCurrentRunToLesson } from './addScenes';
-import {
-  draftStore,
-  getDraftProgressId,
-  getLessonDisplayTitle,
-  updateDraftTitle,
-} from './draftStoreInstance';
+import { draftStore, updateDraftTitle } from './draftStoreInstance';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
 import { LessonExportPanel } from './LessonExportPanel';
 import { DraftSceneList } from './DraftSceneList';
