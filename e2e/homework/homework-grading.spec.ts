@@ -184,9 +184,12 @@ test('grades 120 programs like the CLI, and keeps a changed mark', FULL, async (
   );
   expect((await grading.saveDetailedCsv()).text).toBe(fromCli.toString());
 
-  await grading.openRun('s2@example.org');
+  await grading.showDetails('s2@example.org');
+  await grading.main.getByLabel('Note').fill('Unsaved');
+  await conclave.button('Open run: First election').click();
   await conclave.expectPage('Code');
   await grading.allAnswers.click();
+  await expect(grading.main.getByLabel('Note')).toHaveValue('Unsaved');
   await grading.changeMark('2', '');
   await expect(grading.main).toContainText('Enter a number from 0 to 1.');
   await grading.changeMark('0,5', 'Shown in the lab.');

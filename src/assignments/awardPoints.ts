@@ -3,6 +3,8 @@ import { sumPoints } from '../lessons/sumPoints';
 import { listSteps } from './testSteps';
 import type { Assignment, AssignmentPoints, AssignmentTest, TestResult } from './types';
 
+export const STARTER_NOTE = 'The unchanged starter earns no points.';
+
 export const getMaxPoints = ({ points = 1 }: AssignmentTest): number => points;
 
 export const getMaxTotal = ({ tests }: Assignment): number => sumPoints(tests.map(getMaxPoints));
@@ -30,7 +32,7 @@ function findReasonForNoPoints(
   passed: readonly AssignmentTest[],
   program: string,
 ): string | null {
-  if (isUntouchedStarter(assignment, program)) return 'The unchanged starter earns no points.';
+  if (isUntouchedStarter(assignment, program)) return STARTER_NOTE;
   if (passed.length > 0 && assignment.tests.some(requiresLeader) && !passed.some(requiresLeader))
     return 'A program earns points only if it passes at least one test that requires a leader.';
   return null;

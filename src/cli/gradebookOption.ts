@@ -30,7 +30,7 @@ export function listGradebookFindings(grades: ClassGrades, gradebook?: Gradebook
   const leftOut = grades.students.length - listGradebookStudents(grades, gradebook).length;
   return [
     leftOut > 0 &&
-      `The gradebook file omits ${formatCountWithNoun(leftOut, 'row')} with no grade or no match in the roster.`,
+      `The gradebook file omits ${formatCountWithNoun(leftOut, 'row')} with no grade, a shared ID or no match in the roster.`,
     gradebook === 'moodle-worksheet' &&
       findExportedColumns(grades) === null &&
       'The worksheet is in English, with grades out of 100. Otherwise, give the worksheet from Moodle as --roster.',

@@ -171,3 +171,20 @@ it.each([
     'same assignment',
   );
 });
+
+it('takes a program from the download that was added last', () => {
+  const files = [
+    {
+      path: 'b.zip',
+      content: zip({
+        'A_1_assignsubmission_file/a.js': 'old',
+        'B_2_assignsubmission_file/b.js': 'only',
+      }),
+    },
+    { path: 'a.zip', content: zip({ 'A_1_assignsubmission_file/c.js': 'new' }) },
+  ];
+  expect(collectPrograms(files, null, { assignment: ring }).programs).toMatchObject([
+    { program: 'new' },
+    { program: 'only' },
+  ]);
+});

@@ -40,10 +40,31 @@ function getEntryName({ path }: UnpackedFile): string {
   return names.slice(0, Math.max(0, at) + 1).join('/');
 }
 
+/** If a later download has a program from the same account, it replaces the account's earlier files. */
+function keepLatest(downloads: readonly (readonly UnpackedFile[])[]): UnpackedFile[] {
+  const getAccount = ({ path }: UnpackedFile): string | undefined =>
+    findLmsSender(path)?.lmsId?.value;
+  return downloads.reduce<UnpackedFile[]>((earlier, files) => {
+    const replaced = new Set(
+      files
+        .filter(({ path }) => isProgramFile(path))
+        .map(getAccount)
+        .filter(Boolean),
+    );
+    return [...earlier.filter((file) => !replaced.has(getAccount(file))), ...files];
+  }, []);
+}
+
 /** The paths of `input` start with the name of the folder or ZIP file. */
 export function splitIntoEntries(input: readonly InputFile[]): SubmittedEntry[] {
   const roots = groupBy([...unpackFiles(input, mayHoldProgram)], ({ path }) => getTopName(path));
-  const groups = [...groupBy([...roots.values()].flatMap(removeRoot), getEntryName)]
+  const names = new Set(input.map(({ path }) => getTopName(path).normalize('NFC')));
+  const groups = [
+    ...groupBy(
+      keepLatest([...names].map((name) => removeRoot(roots.get(name) ?? []))),
+      getEntryName,
+    ),
+  ]
     // A hidden file or folder is a tool's, unless it holds a program.
     .filter(
       ([name, files]) =>

@@ -3,7 +3,7 @@ import type { ClassGrades, Flag, StudentGrade } from '../../lessons/homework/gra
 import type { Roster } from '../../lessons/homework/roster';
 import { NAMESAKE_HINT } from '../../lessons/homework/rosterIndex';
 import { warnOfStaff } from '../../lessons/homework/rosterNotes';
-import { getMaxPoints, getMaxTotal } from '../awardPoints';
+import { STARTER_NOTE, getMaxPoints, getMaxTotal } from '../awardPoints';
 import type { Assignment } from '../types';
 import type { TestedProgram } from './testSubmission';
 
@@ -42,7 +42,8 @@ function toStudentGrade(tested: TestedProgram, flags: readonly Flag[]): StudentG
     total: points?.total ?? null,
     scores: (points?.byTest ?? []).map((earned, at) => {
       const test = report.tests[at];
-      const reason = test?.passed === false ? test.actual : points?.note;
+      const reason =
+        test?.passed === false && points?.note !== STARTER_NOTE ? test.actual : points?.note;
       return { points: earned, ...(reason !== undefined && { reason }) };
     }),
     flags,

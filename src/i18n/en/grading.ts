@@ -3,7 +3,8 @@ export const gradingTexts = {
   'grading.intro': 'Homework, programs and answers to tasks. Nothing leaves this device.',
   'grading.toTeach': 'Back to Teach',
   'grading.activity': '1. What you handed out',
-  'grading.activityHelp': 'Use the version that your students got.',
+  'grading.activityHelp':
+    'Use the version that your students got. Choosing it again brings back your grading.',
   'grading.needsActivity':
     'To grade these submissions, choose the material or open the file that you handed out.',
   'grading.submissions': '2. Submissions',
@@ -62,7 +63,8 @@ export const gradingTexts = {
   'grading.contains_other': '{{count}} grades, maximum {{max}}.',
   'grading.defaultWorksheet':
     '100, in English. For other settings, open Moodle’s worksheet as the roster',
-  'grading.leftOut': '{{count}} left out, with no matching student.',
+  'grading.leftOut': '{{count}} left out, with no unique match: {{names}}',
+  'grading.secondUpload': 'For a second upload, open a fresh worksheet as the roster.',
   'grading.needsRoster': 'Needs a roster with these students.',
   'grading.detailsHelp': 'All rows, with reasons.',
   'grading.copy': 'Copy as CSV',
@@ -85,8 +87,8 @@ export const gradingTexts = {
   'grading.missing': 'No submission',
   'grading.excused': 'Not expected',
   'grading.changed': 'Changed',
-  'grading.accepted': 'Accepted',
-  'grading.flag.otherStudent': 'Another student’s variant',
+  'grading.accepted': 'Reviewed',
+  'grading.flag.otherStudent': 'Shared ID or variant',
   'grading.flag.identical': 'Identical submission',
   'grading.flag.duplicate': 'Received more than once',
   'grading.flag.matchingAnswers': 'Answers fit another student',

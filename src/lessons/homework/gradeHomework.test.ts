@@ -16,7 +16,7 @@ import {
 import { findCopiedAnswers } from './findCopiedAnswers';
 import type { ClassGrades } from './gradeTypes';
 import { formatGradesCsv } from './gradesCsv';
-import { applyChange, identifyStudent, matchChanges } from './markChanges';
+import { applyChange, matchChanges, recordChange } from './markChanges';
 import type { InstanceScene } from './studentInstance';
 import type { HomeworkSubmission } from './submission';
 import { formatSubmissionFile } from './submission';
@@ -276,7 +276,7 @@ describe('Moodle', () => {
     const files = fromAccounts('Ada Lovelace', 'Bob Kahn', ada);
     const grades = await gradeZip(files, ROSTER);
     const row = grades.students[1]!;
-    const change = { note: 'A typo.', student: identifyStudent(row), name: 'Bob', submission: 1 };
+    const change = recordChange(row, { note: 'A typo' }, { submission: 1, maxTotal: 6 });
     const accepted = applyChange(row, change, { submission: 1, maxTotal: 6 });
     expect([row.total, accepted.total]).toEqual([0, 6]);
     expect(formatGradesCsv({ ...grades, students: [accepted] }, 'moodle')).toContain(
@@ -285,7 +285,11 @@ describe('Moodle', () => {
     expect(applyChange(row, change, { submission: 2, maxTotal: 6 }).flags.at(-1)?.kind).toBe(
       'outdatedChange',
     );
-    const { students } = await gradeZip(files);
+    const scaled = applyChange(row, { ...change, total: 4.5 }, { submission: 1, maxTotal: 10 });
+    expect([scaled.total, scaled.flags.at(-1)?.kind]).toEqual([7.5, 'outdatedChange']);
+    const withoutRoster = await gradeZip(files);
+    const { students } = withoutRoster;
+    expect(formatGradesCsv(withoutRoster, 'moodle')).not.toContain('s1001');
     expect([...matchChanges(students, [change]).keys()]).toEqual([1]);
     expect(matchChanges(students.slice(0, 1), [change]).size).toBe(0);
   });

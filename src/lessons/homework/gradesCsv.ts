@@ -1,9 +1,11 @@
 /** Writes grades as CSV: in detail, or for the gradebook import of Moodle or Canvas. */
 import type { CsvValue } from '../../lib/csvWriter';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
+import { groupBy } from '../../lib/groupBy';
+import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { ClassGrades, StudentGrade } from './gradeTypes';
 import { describeChange } from './markChanges';
-import { listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
+import { escapeComment, listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
 import type { IdentifierKind } from './rosterColumns';
 import { getIdentifierKind, isEmailAddress } from './rosterColumns';
 
@@ -22,7 +24,11 @@ export const listReasons = ({ columns }: ClassGrades, { scores }: StudentGrade):
 function listFeedback(grades: ClassGrades, student: StudentGrade): string[] {
   const { change } = student;
   const decision = change?.total === undefined ? [change?.note ?? ''] : describeChange(student);
-  return [...decision.filter(Boolean), ...listReasons(grades, student)];
+  const sentences = decision.filter(Boolean).map((text) => text.replace(/[\p{L}\p{N}]$/u, '$&.'));
+  const [first, ...others] = student.scores.map(({ reason }) => reason);
+  const isOneReason =
+    first !== undefined && others.length > 0 && others.every((one) => one === first);
+  return [...sentences, ...(isOneReason ? [first] : listReasons(grades, student))];
 }
 
 /**
@@ -31,10 +37,11 @@ function listFeedback(grades: ClassGrades, student: StudentGrade): string[] {
  */
 export function listGradebookStudents(grades: ClassGrades, gradebook?: Gradebook): StudentGrade[] {
   if (gradebook === 'moodle-worksheet') return listWorksheetStudents(grades);
-  return grades.students.filter(
-    ({ id, status, roster }) =>
-      status === 'graded' && (grades.hasRoster ? roster !== null : id !== ''),
-  );
+  const graded = grades.students.filter(({ status }) => status === 'graded');
+  if (grades.hasRoster) return graded.filter(({ roster }) => roster !== null);
+  // If two students entered one ID, its owner could get the other's grade.
+  const byId = groupBy(graded, ({ id }) => normalizeStudentId(id));
+  return [...byId].flatMap(([id, group]) => (id !== '' && group.length === 1 ? group : []));
 }
 
 function findRosterCell({ roster }: StudentGrade, kind: IdentifierKind): string | undefined {
@@ -86,7 +93,7 @@ function listMoodleRows(grades: ClassGrades): Rows {
       ...identifiers.map(([, getCell]) => getCell(student)),
       student.name,
       student.total,
-      listFeedback(grades, student).join(' '),
+      escapeComment(listFeedback(grades, student).join(' ')),
     ]),
   ];
 }

@@ -9,24 +9,39 @@ const IDENTIFIERS = ['account', 'email', 'id', 'file'] as const;
 
 type StudentIdentity = { readonly [kind in (typeof IDENTIFIERS)[number]]: string };
 
-export interface SavedChange extends MarkChange {
-  readonly student: StudentIdentity;
-  readonly name: string;
-  /** A hash of the submission that the lecturer saw. */
+/** What a decision is about, besides the student's row. */
+export interface MarkContext {
+  /** A hash of what the student submitted. */
   readonly submission: number;
+  readonly maxTotal: number;
 }
 
-export const identifyStudent = ({
-  lmsId,
-  roster,
-  email,
-  id,
-  source,
-}: StudentGrade): StudentIdentity => ({
+/** A decision, with what the lecturer saw when making it. */
+export interface SavedChange extends MarkChange, MarkContext {
+  readonly student: StudentIdentity;
+  readonly name: string;
+  readonly computedTotal: number | null;
+  readonly flags: readonly Flag['kind'][];
+}
+
+const identifyStudent = ({ lmsId, roster, email, id, source }: StudentGrade): StudentIdentity => ({
   account: lmsId?.value ?? findParticipantNumber(roster ?? {}) ?? '',
   email: email.toLowerCase(),
   id: normalizeStudentId(id),
   file: source,
+});
+
+export const recordChange = (
+  row: StudentGrade,
+  change: MarkChange,
+  context: MarkContext,
+): SavedChange => ({
+  ...change,
+  ...context,
+  student: identifyStudent(row),
+  name: row.name || row.id || row.source,
+  computedTotal: row.total,
+  flags: row.flags.map(({ kind }) => kind),
 });
 
 function isSameStudent(a: StudentIdentity, b: StudentIdentity): boolean {
@@ -52,22 +67,42 @@ export function matchChanges(
   return matches;
 }
 
-/** `now` has the hash of what the student has submitted, and the points that can be earned. */
+function findWhatChanged(
+  { total, flags }: StudentGrade,
+  saved: SavedChange,
+  now: MarkContext,
+): string | null {
+  if (saved.total !== undefined && saved.maxTotal !== now.maxTotal)
+    return `Your mark of ${saved.total} of ${saved.maxTotal} was scaled to the new maximum.`;
+  if (saved.submission !== now.submission) return 'The submission has changed since your decision.';
+  if (saved.total !== undefined && saved.computedTotal !== total)
+    return 'The computed points have changed since your decision.';
+  return flags.every(({ kind }) => saved.flags.includes(kind))
+    ? null
+    : 'There is a new flag since your decision.';
+}
+
 export function applyChange(
   student: StudentGrade,
-  { total: given, note, submission }: SavedChange,
-  now: { readonly submission: number; readonly maxTotal: number },
+  saved: SavedChange,
+  now: MarkContext,
 ): StudentGrade {
+  const { note } = saved;
+  const given = saved.total && Number(((saved.total * now.maxTotal) / saved.maxTotal).toFixed(2));
   const accepted = given === undefined ? student.scoresIfAccepted : undefined;
   const total = accepted
     ? sumPoints(accepted.map(({ points }) => points))
     : (given ?? student.total);
-  const flags = [
-    submission !== now.submission &&
-      'Your decision still applies, but the submission has changed since you made it.',
-    (given ?? 0) > now.maxTotal &&
-      `Your mark of ${given} exceeds the maximum, which is now ${now.maxTotal}.`,
-  ].flatMap((message): Flag[] => (message ? [{ kind: 'outdatedChange', message }] : []));
+  const news = findWhatChanged(student, saved, now);
+  const flags: Flag[] =
+    news === null
+      ? []
+      : [
+          {
+            kind: 'outdatedChange',
+            message: `${news} Your decision still applies: confirm it with Save, or remove it.`,
+          },
+        ];
   return {
     ...student,
     status: total === null ? student.status : 'graded',
@@ -82,10 +117,11 @@ export function applyChange(
 export function describeChange({ change }: StudentGrade): string[] {
   if (change === undefined) return [];
   const { total, computedTotal, note } = change;
-  const from = computedTotal === null ? '' : ` from ${computedTotal}`;
+  const verb =
+    computedTotal === null || computedTotal === total
+      ? 'set the points'
+      : `changed the points from ${computedTotal}`;
   const decision =
-    total === undefined
-      ? 'Accepted by the lecturer.'
-      : `The lecturer changed the points${from} to ${total}.`;
+    total === undefined ? 'Reviewed by the lecturer.' : `The lecturer ${verb} to ${total}.`;
   return [decision, note].filter(Boolean);
 }

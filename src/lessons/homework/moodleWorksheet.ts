@@ -2,7 +2,12 @@
 import { formatCsvRow } from '../../lib/csvWriter';
 import type { ClassGrades, StudentGrade } from './gradeTypes';
 import type { WorksheetColumns } from './worksheetColumns';
-import { ENGLISH_WORKSHEET, findParticipantNumber, findWorksheetColumns } from './worksheetColumns';
+import {
+  ENGLISH_WORKSHEET,
+  findParticipantNumber,
+  findWorksheetColumns,
+  readCell,
+} from './worksheetColumns';
 
 export const findExportedColumns = ({ students }: ClassGrades): WorksheetColumns | null =>
   findWorksheetColumns(students.find(({ roster }) => roster !== null)?.roster ?? {});
@@ -16,7 +21,7 @@ function findIdentifier(
   // A row with another number is a namesake's, or from another assignment.
   const isOwnRow =
     roster !== null && (number === undefined || number === findParticipantNumber(roster));
-  return isOwnRow ? roster[exported.identifier] : undefined;
+  return isOwnRow ? readCell(roster, exported.identifier) : undefined;
 }
 
 export function listWorksheetStudents(grades: ClassGrades): StudentGrade[] {
@@ -29,14 +34,18 @@ export function findWorksheetProblem(grades: ClassGrades): string | null {
   const exported = findExportedColumns(grades);
   if (exported !== null && !(exported.maxGrade > 0))
     return 'The worksheet has no maximum grade. In Moodle, set the grade type to Point, and download it again.';
-  if (listWorksheetStudents(grades).length > 0) return null;
+  // A late file matches by its name, even in another assignment's worksheet.
+  const isFromZip = grades.students.some(({ lmsId }) => lmsId);
+  const fits =
+    !isFromZip || grades.students.some((one) => one.lmsId && findIdentifier(one, exported));
+  if (fits && listWorksheetStudents(grades).length > 0) return null;
   return exported === null
     ? 'No submission has a Moodle participant number. Use the ZIP file from Moodle, or its grading worksheet as the roster.'
     : 'No submission matches a row of the worksheet. Download both from the same assignment.';
 }
 
 /** Moodle shows a comment as HTML. */
-const escapeComment = (text: string): string =>
+export const escapeComment = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
 /** Returns the lines of the file. Students without a grade are left out, so that Moodle keeps their comments. */
@@ -50,7 +59,7 @@ export function listWorksheetLines(
     findIdentifier(student, exported),
     Number((((student.total ?? 0) * maxGrade) / (grades.maxTotal || 1)).toFixed(2)),
     // With this time, Moodle protects a grade that was changed after the download.
-    student.roster?.[modified] || '-',
+    readCell(student.roster, modified) || '-',
     escapeComment(getComment(student)),
   ]);
   return [[identifier, grade, modified, feedback], ...rows].map((row) =>

@@ -27,7 +27,8 @@ const MAX_ZIP_DEPTH = 2;
 /** Office documents are ZIP archives too, even if renamed as a script, but their parts are not submissions. */
 const OFFICE_FILE = /\.(?:docx|xlsx|pptx|od[tsp]|pages|numbers|[cm]?js|ts|py)$/i;
 const TOO_LARGE = 'The file is too large.';
-const NOT_TEXT = 'This is not a text file. Save a spreadsheet as CSV, or paste the link instead.';
+const NOT_TEXT =
+  'This is not a text file. If it has a link, paste that instead. Save a spreadsheet as CSV.';
 
 const isZip = (bytes: Uint8Array): boolean =>
   bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5);

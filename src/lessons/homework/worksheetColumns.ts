@@ -35,10 +35,14 @@ function findTimeColumns(header: readonly string[]): readonly [number, number] |
 export const isWorksheetHeader = (header: readonly string[]): boolean =>
   findTimeColumns(header) !== null;
 
+/** Ignores case, which differs between versions of Moodle. */
+export const readCell = (row: Row | null, header: string): string | undefined =>
+  Object.entries(row ?? {}).find(([label]) => label.toLowerCase() === header.toLowerCase())?.[1];
+
 /** Returns 11 for "Participant 11". The same number is in the names of the student's files. */
 export function findParticipantNumber(row: Row): string | undefined {
   const cell =
-    row[ENGLISH_WORKSHEET.identifier] ??
+    readCell(row, ENGLISH_WORKSHEET.identifier) ??
     (isWorksheetHeader(Object.keys(row)) ? Object.values(row)[0] : '');
   return /\d+$/.exec(cell ?? '')?.[0];
 }

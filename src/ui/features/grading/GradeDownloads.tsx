@@ -9,11 +9,13 @@ import {
   findWorksheetProblem,
 } from '../../../lessons/homework/moodleWorksheet';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
+import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { Button } from '../../components/Button';
 import { CopyField, useCopyField } from '../../components/CopyField';
 import { downloadText } from '../../lib/download';
 import { ExportButton } from '../notices/ExportButton';
 import type { GradedClass } from './gradedClass';
+import { getStudentLabel } from './GradesTable';
 
 const GRADEBOOKS: readonly Gradebook[] = ['moodle-worksheet', 'moodle', 'canvas'];
 
@@ -25,8 +27,13 @@ function GradebookDownload({
   readonly gradebook: Gradebook;
 }): ReactNode {
   const { t } = useTranslation();
-  const count = listGradebookStudents(grades, gradebook).length;
-  const unmatched = grades.students.filter(({ total }) => total !== null).length - count;
+  const included = new Set(listGradebookStudents(grades, gradebook));
+  const count = included.size;
+  const unmatched = grades.students.filter((one) => one.total !== null && !included.has(one));
+  const names = truncateWithEllipsis(
+    unmatched.map((one) => getStudentLabel(t, one)).join(', '),
+    120,
+  );
   const isWorksheet = gradebook === 'moodle-worksheet';
   const problem = isWorksheet
     ? findWorksheetProblem(grades)
@@ -49,7 +56,10 @@ function GradebookDownload({
       />
       <p className="note">
         {problem ?? t('grading.contains', { count, max: max ?? t('grading.defaultWorksheet') })}{' '}
-        {problem === null && unmatched > 0 && <b>{t('grading.leftOut', { count: unmatched })}</b>}
+        {problem === null && isWorksheet && `${t('grading.secondUpload')} `}
+        {problem === null && unmatched.length > 0 && (
+          <b>{t('grading.leftOut', { count: unmatched.length, names })}</b>
+        )}
       </p>
     </div>
   );

@@ -1,6 +1,6 @@
 /** Accepts a submission, or changes its mark, with a note. */
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MarkChange, StudentGrade } from '../../../lessons/homework/gradeTypes';
 import { sumPoints } from '../../../lessons/sumPoints';
@@ -20,7 +20,9 @@ export function MarkForm({ student, maxTotal, onChange }: Props): ReactNode {
   const { change, status, flags, scoresIfAccepted } = student;
   const [typed, setTyped] = useState<{ readonly points?: string; readonly note?: string }>({});
   const [isInvalid, setInvalid] = useState(false);
-  const { points = String(student.total ?? ''), note = change?.note ?? '' } = typed;
+  const [current, savedNote] = [String(student.total ?? ''), change?.note ?? ''];
+  const { points = current, note = savedNote } = typed;
+  const isEdited = points !== current || note !== savedNote;
   const computed = change ? change.computedTotal : student.total;
   const accepted = scoresIfAccepted
     ? sumPoints(scoresIfAccepted.map((one) => one.points))
@@ -30,13 +32,26 @@ export function MarkForm({ student, maxTotal, onChange }: Props): ReactNode {
     setTyped({});
     setInvalid(false);
   };
-  const save = (): void => {
-    const total = points.trim() === '' ? null : Number(points.replace(',', '.'));
+  const parse = (text: string): Pick<MarkChange, 'total'> | null => {
+    const total = text.trim() === '' ? null : Number(text.replace(',', '.'));
     // A note alone must not keep the mark from following a corrected test.
-    if (total === accepted) decide({});
-    else if (total !== null && /^[\d.,\s]+$/.test(points) && total <= maxTotal) decide({ total });
-    else setInvalid(true);
+    if (total === accepted) return {};
+    return total !== null && /^[\d.,\s]+$/.test(text) && total <= maxTotal ? { total } : null;
   };
+  const save = (): void => (parse(points) ? decide(parse(points)) : setInvalid(true));
+  // The form closes when the lecturer opens a run or another student.
+  const saveOnLeaving = useEffectEvent(() => {
+    const decision = parse(points) ?? (typed.note === undefined ? null : parse(current));
+    if (isEdited && decision !== null) decide(decision);
+  });
+  useEffect(() => {
+    const leave = (): void => saveOnLeaving();
+    window.addEventListener('pagehide', leave);
+    return () => {
+      window.removeEventListener('pagehide', leave);
+      leave();
+    };
+  }, []);
   const isAcceptable = status === 'missing' || (flags.length > 0 && accepted !== null);
   const acceptLabel =
     accepted === null ? t('grading.excuse') : t('grading.accept', { count: accepted });
@@ -75,7 +90,7 @@ export function MarkForm({ student, maxTotal, onChange }: Props): ReactNode {
         )}
       </div>
       <p role="status" className="note">
-        {Object.keys(typed).length > 0
+        {isEdited
           ? t('grading.notSaved')
           : change && t('grading.saved', { computed: computed ?? '–' })}
       </p>

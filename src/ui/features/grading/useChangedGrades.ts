@@ -3,8 +3,8 @@ import { useEffect, useMemo, useReducer } from 'react';
 import type { Activity } from '../../../assignments/activity';
 import { getActivityId } from '../../../assignments/activity';
 import type { ClassGrades, MarkChange } from '../../../lessons/homework/gradeTypes';
-import type { SavedChange } from '../../../lessons/homework/markChanges';
-import { applyChange, identifyStudent, matchChanges } from '../../../lessons/homework/markChanges';
+import type { MarkContext, SavedChange } from '../../../lessons/homework/markChanges';
+import { applyChange, matchChanges, recordChange } from '../../../lessons/homework/markChanges';
 import { hashText } from '../../../lib/rollingHash';
 import type { StorageKey } from '../../lib/browserStorage';
 import { readLocalStorage, removeLocalStorage, watchOtherTabs } from '../../lib/browserStorage';
@@ -13,6 +13,11 @@ import type { GradedClass } from './gradedClass';
 
 const getKey = (activity: Activity): StorageKey => `marks.${getActivityId(activity)}`;
 const readText = (key: StorageKey): string => readUnsavedWork(key) ?? readLocalStorage(key) ?? '[]';
+
+const getContext = ({ grades, submissions }: GradedClass, at: number): MarkContext => ({
+  submission: hashText(submissions[at]!),
+  maxTotal: grades.maxTotal,
+});
 
 export function removeChanges(activity: Activity): void {
   removeLocalStorage(getKey(activity));
@@ -28,10 +33,8 @@ export interface ChangedGrades {
   readonly setChange: (student: number, change: MarkChange | null) => void;
 }
 
-export function useChangedGrades(
-  activity: Activity,
-  { grades, submissions }: GradedClass,
-): ChangedGrades {
+export function useChangedGrades(activity: Activity, result: GradedClass): ChangedGrades {
+  const { grades } = result;
   const [, render] = useReducer((count: number) => count + 1, 0);
   const key = getKey(activity);
   useEffect(() => watchOtherTabs(key, render), [key]);
@@ -41,29 +44,20 @@ export function useChangedGrades(
     const matches = matchChanges(grades.students, changes);
     const students = grades.students.map((student, at) => {
       const change = matches.get(at);
-      return change
-        ? applyChange(student, change, { ...grades, submission: hashText(submissions[at]!) })
-        : student;
+      return change ? applyChange(student, change, getContext(result, at)) : student;
     });
     const matched = new Set(matches.values());
     return {
       grades: { ...grades, students },
       unmatched: changes.filter((one) => !matched.has(one)),
     };
-  }, [grades, submissions, text]);
+  }, [grades, result, text]);
   const setChange: ChangedGrades['setChange'] = (at, change) => {
     const row = grades.students[at]!;
     const changes = (JSON.parse(readText(key)) as SavedChange[]).filter(
       (one) => !matchChanges(grades.students, [one]).has(at),
     );
-    const name = row.name || row.id || row.source;
-    if (change !== null)
-      changes.push({
-        ...change,
-        student: identifyStudent(row),
-        name,
-        submission: hashText(submissions[at]!),
-      });
+    if (change !== null) changes.push(recordChange(row, change, getContext(result, at)));
     saveOrHoldWork(key, JSON.stringify(changes), true);
     render();
   };
