@@ -82,16 +82,20 @@ test('homework resumes, survives an outage and is submitted once', FULL, async (
     { id: 's1001', total: 2 },
   ]);
   await lms.button('Submit').click();
+  await expect(lms.button('Submit now')).toBeVisible();
+  Object.assign(lms, { isDown: false, isOffline: true });
   await lms.button('Submit now').click();
   await expect(lms.dialog).toContainText('did not confirm your score');
   await lms.button('Close').click();
-  lms.isDown = false;
-  await lms.button('Try again').click();
+  page.once('dialog', (prompt) => void prompt.accept());
+  await page.goto('about:blank');
+  lms.isOffline = false;
+  await lms.visit(true);
 
   await lms.visitAgain();
   await expect(answer).toHaveValue(correct);
   expect(await lms.submit()).toBe('33.33');
-  expect(await gradeText(lms.cmi.comments)).toMatchObject([{ total: 2 }]);
+  await expect.poll(() => gradeText(lms.cmi.comments)).toMatchObject([{ total: 2 }]);
   await lms.visit();
   await lms.button('Result').click();
   await expect(lms.dialog).toContainText('Your score is 33.33%');
@@ -153,6 +157,7 @@ test(
     const solution = await readFile('examples/programs/bully.py', 'utf8');
     await type(solution);
     await lms.visitAgain();
+    await expect(lms.button('Run tests')).toBeVisible();
     expect(await lms.submit()).toBe('100');
 
     const long = `# Long\n${solution}# ${createHash('shake256', { outputLength: 4000 }).digest('base64')}`;

@@ -40,6 +40,8 @@ export class ScormLms {
   };
   isStrict = true;
   isDown = false;
+  /** As in Moodle, a commit is then lost but reported as successful. */
+  isOffline = false;
 
   constructor(readonly page: Page) {
     this.frame = page.frameLocator('iframe');
@@ -63,19 +65,26 @@ export class ScormLms {
     await this.page.context().route('**/lms/**', (route, request) => {
       const path = request.url().replace(/.*?\/lms\//, '');
       if (path === 'commit') {
-        if (!this.isDown) this.cmi = JSON.parse(request.postData() ?? 'null')?.cmi ?? this.cmi;
+        if (!this.isDown && !this.isOffline)
+          this.cmi = JSON.parse(request.postData() ?? 'null')?.cmi ?? this.cmi;
         return route.fulfill({
           json: { result: String(!this.isDown), errorCode: this.isDown ? 101 : 0 },
         });
       }
+      if (this.isOffline) return route.abort('aborted');
       const body = path === 'player.html' ? formatPlayer(this.cmi, this.isStrict) : files.get(path);
       const contentType = TYPES[extname(path)] ?? 'application/octet-stream';
       return route.fulfill(body === undefined ? { status: 404 } : { body, contentType });
     });
   }
 
-  async visit(): Promise<void> {
-    await this.page.goto('about:blank');
+  /** Like a login to Moodle, even a visit from the same browser starts without local storage. */
+  async visit(isSameBrowser = false): Promise<void> {
+    await this.page.goto('./favicon.svg');
+    if (!isSameBrowser)
+      await this.page.evaluate(async () => {
+        for (const { name } of await indexedDB.databases()) indexedDB.deleteDatabase(name!);
+      });
     await this.page.goto('./lms/player.html');
     await expect(this.bar).toBeVisible();
   }
@@ -83,11 +92,6 @@ export class ScormLms {
   /** Waits until the work is saved, and returns to it with empty browser storage. */
   async visitAgain(): Promise<void> {
     await expect(this.bar).toContainText('Saved');
-    expect(
-      await this.page.evaluate(
-        async () => localStorage.length + (await indexedDB.databases()).length,
-      ),
-    ).toBe(0);
     await this.visit();
   }
 

@@ -32,6 +32,7 @@ export const scormTexts = {
   'scorm.saving': 'Saving…',
   'scorm.workSaved': 'Saved',
   'scorm.final': 'Changes no longer count.',
+  'scorm.preview': 'Preview',
   'scorm.score': 'Submitted: {{score}}%',
   'scorm.fullScreen': 'Full screen',
   'scorm.exitFullScreen': 'Exit full screen',

@@ -55,7 +55,7 @@ class MemoryStorage {
 export const localWriteListeners = new Set<(key: StorageKey) => void>();
 
 function accessStorage<Key extends string>(area: 'localStorage' | 'sessionStorage') {
-  // Students of one LMS may share a browser, so a package leaves nothing in it.
+  // Students of one LMS may share a browser, so a package keeps these items in memory.
   const memory = isScormPackage ? new MemoryStorage() : null;
   const notify = (key: string): void => {
     if (area === 'localStorage')

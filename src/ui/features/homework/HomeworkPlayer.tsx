@@ -167,7 +167,9 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
   const { t } = useTranslation();
   const scene = loaded.scenes[at];
   const end = loaded.scenes.length;
-  const nextLabel = t(at === end - 1 ? 'student.review' : 'lesson.next');
+  // A task's narrow panel also has Retry.
+  const reviewKey = scene?.scene.task ? 'student.reviewShort' : 'student.review';
+  const nextLabel = t(at === end - 1 ? reviewKey : 'lesson.next');
   return (
     <footer className="lesson__ways">
       {at > 0 && (

@@ -6,6 +6,7 @@ import { useCurrentPage } from '../../state/context/currentMode';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { openGradingPage } from '../../state/actions/openGradingPage';
 import { isScormPackage } from '../../lib/detectHosting';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { restartLesson, goToLessonScene } from './lessonController';
@@ -39,7 +40,11 @@ export function LessonEndScreen({
           {t('lesson.restart')}
         </Button>
       </div>
-      {page === 'learn' ? (
+      {isScormPackage ? (
+        <Button variant="primary" onPress={() => pageStore.setState({ dialog: 'submit' })}>
+          {t('student.submitToLms')}
+        </Button>
+      ) : page === 'learn' ? (
         <NextActivities after={{ kind: 'lesson', id }} isPrimary />
       ) : (
         <Button variant="primary" onPress={() => exitLesson(app)}>

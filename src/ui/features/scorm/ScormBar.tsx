@@ -51,6 +51,7 @@ export function ScormBar(): ReactNode {
         <CrownIcon />
         <h1 dir="auto">{player.title}</h1>
         <p className="note">{statusKey && t(statusKey)}</p>
+        {session.isPreview && <Chip>{t('scorm.preview')}</Chip>}
         {score !== null && <Chip tone="good">{t('scorm.score', { score })}</Chip>}
         {document.fullscreenEnabled && <FullScreenButton />}
         <Button

@@ -36,6 +36,12 @@ export function SubmitDialog(): ReactNode {
   const { t } = useTranslation();
   const { player, score, allowsResubmission, isPreview, submit } = useStore(scormSessionStore)!;
   const [result, setResult] = useState<SubmitResult | null>(null);
+  const [isSending, setSending] = useState(false);
+  const send = async (work: Assessment): Promise<void> => {
+    setSending(true);
+    setResult(await submit(work));
+    setSending(false);
+  };
   const isDone =
     score !== null && (!allowsResubmission || (result !== null && result !== 'refused'));
   const { progress, assessment, error } = useScoring(isDone ? null : player);
@@ -59,7 +65,11 @@ export function SubmitDialog(): ReactNode {
       )}
       <div className="row">
         {assessment && !isPreview && (
-          <Button variant="primary" onPress={() => setResult(submit(assessment))}>
+          <Button
+            variant="primary"
+            disabledReason={isSending ? t('scorm.saving') : null}
+            onPress={() => void send(assessment)}
+          >
             {t('submit.confirm')}
           </Button>
         )}

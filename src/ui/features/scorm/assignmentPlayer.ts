@@ -1,7 +1,13 @@
 /** Plays a programming assignment in a SCORM package. The program in the editor is the one that is submitted. */
 import i18next from 'i18next';
 import { testInWorker } from '../../lib/workers/testInWorker';
-import { isStarter, openAssignment, resolveAssignment } from '../program-editor/assignmentStore';
+import {
+  assignmentStore,
+  isStarter,
+  openAssignment,
+  resolveAssignment,
+  selectAssignment,
+} from '../program-editor/assignmentStore';
 import type { Draft } from '../program-editor/draftStorage';
 import {
   createDraft,
@@ -29,6 +35,11 @@ export async function createPlayer({
     updateDraft({ assignment: text });
   }
   if (listDrafts().length === 0) openAssignment(choice);
+  selectAssignment(choice);
+  // The tutorial's examples would select another assignment.
+  assignmentStore.subscribe((state) => {
+    if (state.choice?.key !== choice.key) selectAssignment(choice);
+  });
   draftStore.subscribe(onChange);
   // The draft in the editor comes first. Space is scarce, so starters are left out.
   const getWork = (): SavedDraft[] => {

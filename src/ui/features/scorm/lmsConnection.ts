@@ -10,7 +10,8 @@ export interface LmsConnection {
   read(element: string): string;
   /** These return false if the LMS refuses, or cannot be reached. */
   write(element: string, value: string): boolean;
-  commit(): boolean;
+  /** Sends at once, so that it also works while the page unloads. */
+  commit(): Promise<boolean>;
   finish(): boolean;
 }
 
@@ -23,6 +24,17 @@ function findApi(view: Window | null): ScormApi | null {
     // This frame is another site's, but one above it may be the LMS's.
   }
   return findApi(view.parent === view ? (view.opener as Window | null) : view.parent);
+}
+
+const REACH_TIMEOUT_MS = 20_000;
+
+/** Offline, Moodle reports a commit as successful. Any answer from the package's host will do. */
+function isHostReachable(): Promise<boolean> {
+  const signal = AbortSignal.timeout(REACH_TIMEOUT_MS);
+  return fetch('favicon.svg', { cache: 'no-store', redirect: 'manual', signal }).then(
+    () => true,
+    () => false,
+  );
 }
 
 /** Returns null if no LMS has launched the page. */
@@ -40,7 +52,7 @@ export function connectToLms(): LmsConnection | null {
   return {
     read: (element) => `${(api.LMSGetValue(`cmi.${element}`) as string | number | null) ?? ''}`,
     write: (element, value) => call('LMSSetValue', `cmi.${element}`, value),
-    commit: () => call('LMSCommit', ''),
+    commit: async () => call('LMSCommit', '') && isHostReachable(),
     finish: () => call('LMSFinish', ''),
   };
 }

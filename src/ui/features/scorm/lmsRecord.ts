@@ -2,6 +2,12 @@
 import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragmentCodec';
 import type { LmsConnection } from './lmsConnection';
 
+export interface SavedWork {
+  readonly work: unknown;
+  /** By the clock of the student's device. */
+  readonly atMs: number;
+}
+
 export type SaveResult = 'saved' | 'tooLarge' | 'refused';
 
 /** SCORM 1.2 guarantees this many characters for the work. */
@@ -21,25 +27,27 @@ export class LmsRecord {
       lms.write('core.lesson_status', 'incomplete');
     // Otherwise the LMS may discard the work when the student leaves.
     lms.write('core.exit', 'suspend');
+    // If it were sent later, the status could undo a submission from another device. Each save checks the connection.
+    void lms.commit();
   }
 
   /** Returns undefined if there is no work, and null if it cannot be read. */
-  readWork(): unknown {
+  readWork(): SavedWork | null | undefined {
     const data = this.lms.read('suspend_data');
     if (data === '') return undefined;
     const text = decompressUrlFragment(WORK_FORMAT, data, MAX_WORK_BYTES);
     if (!data.startsWith(WORK_FORMAT.prefix) || !text.ok) return null;
-    const [kind, work] = JSON.parse(text.value) as readonly unknown[];
-    return kind === this.kind ? work : null;
+    const [kind, work, atMs] = JSON.parse(text.value) as readonly [string, unknown, number];
+    return kind === this.kind ? { work, atMs } : null;
   }
 
-  saveWork(work: unknown): SaveResult {
+  async saveWork({ work, atMs }: SavedWork): Promise<SaveResult> {
     const { lms } = this;
     const before = lms.read('suspend_data');
     // Moodle never sends a value twice, even after a failed commit, so the time makes each one new.
-    const data = compressToUrlFragment(WORK_FORMAT, JSON.stringify([this.kind, work, Date.now()]));
+    const data = compressToUrlFragment(WORK_FORMAT, JSON.stringify([this.kind, work, atMs]));
     if (lms.write('suspend_data', data) && lms.read('suspend_data') === data)
-      return lms.commit() ? 'saved' : 'refused';
+      return (await lms.commit()) ? 'saved' : 'refused';
     // An LMS may have cut the value off instead of refusing it.
     lms.write('suspend_data', before);
     return data.length > GUARANTEED_LENGTH ? 'tooLarge' : 'refused';
@@ -52,7 +60,7 @@ export class LmsRecord {
     return isDone && score !== '' ? Number(score) : null;
   }
 
-  private commitScore(percent: number, status: string): boolean {
+  private async commitScore(percent: number, status: string): Promise<boolean> {
     const values = {
       'score.min': 0,
       'score.max': 100,
@@ -67,16 +75,16 @@ export class LmsRecord {
   }
 
   /** Returns false unless the LMS has confirmed the score. */
-  submitScore(percent: number): boolean {
+  async submitScore(percent: number): Promise<boolean> {
     // This tests the connection. After a failure, it also makes Moodle send the score again.
-    if (!(this.hasUnconfirmedScore ? this.commitScore(0, 'incomplete') : this.lms.commit()))
+    if (!(await (this.hasUnconfirmedScore ? this.commitScore(0, 'incomplete') : this.lms.commit())))
       return false;
-    this.hasUnconfirmedScore = !this.commitScore(percent, 'completed');
+    this.hasUnconfirmedScore = !(await this.commitScore(percent, 'completed'));
     return !this.hasUnconfirmedScore;
   }
 
   /** Returns false if the LMS keeps no comments, or has no room for more. */
-  addComment(text: string): boolean {
+  async addComment(text: string): Promise<boolean> {
     return this.lms.write('comments', `${text} `) && this.lms.commit();
   }
 }

@@ -9,14 +9,12 @@ import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { ActivityPlayer, Assessment } from './activityPlayer';
 import { connectToLms } from './lmsConnection';
-import type { SaveResult } from './lmsRecord';
+import type { SaveStatus } from './lmsAutosave';
+import { createLmsAutosave } from './lmsAutosave';
 import { LmsRecord } from './lmsRecord';
+import { accessRescuedWork } from './rescuedWork';
 
 registerUiTranslations(scormTexts);
-
-/** A commit is a synchronous request, so it waits for a pause in typing, but not forever. */
-const SAVE_DELAY_MS = 800;
-const MAX_SAVE_DELAY_MS = 10_000;
 
 const PLAYERS = {
   lesson: () => import('./lessonPlayer'),
@@ -27,52 +25,21 @@ const PLAYERS = {
 
 export type SubmitResult = 'submitted' | 'submittedWithoutCopy' | 'refused';
 
-interface ScormSession {
+interface ScormSession extends SaveStatus {
   readonly player: ActivityPlayer;
   readonly allowsResubmission: boolean;
   /** True if the LMS has opened the activity without credit, as Moodle's Preview button does. */
   readonly isPreview: boolean;
-  /** The result of the latest save. Null before the first. */
-  readonly saveResult: SaveResult | null;
-  readonly isSavePending: boolean;
   /** The submitted percentage. */
   readonly score: number | null;
   readonly save: () => void;
-  readonly submit: (assessment: Assessment) => SubmitResult;
+  readonly submit: (assessment: Assessment) => Promise<SubmitResult>;
 }
 
 export const scormSessionStore = createStore<ScormSession | null>(() => null);
 
 export const hasSaveFailed = ({ saveResult }: ScormSession): boolean =>
   saveResult !== null && saveResult !== 'saved';
-
-/** Saves only changed work, so that a page that was left open does not overwrite another device's. */
-function createAutosave(
-  record: LmsRecord,
-  { getWork }: ActivityPlayer,
-): { save: () => void; schedule: () => void } {
-  let savedText: string | null = JSON.stringify(getWork());
-  let timer: number | undefined;
-  let dueAtMs = Infinity;
-  const isChanged = (): boolean => JSON.stringify(getWork()) !== savedText;
-  const save = (): void => {
-    window.clearTimeout(timer);
-    dueAtMs = Infinity;
-    scormSessionStore.setState({ isSavePending: false });
-    if (!isChanged()) return;
-    const saveResult = record.saveWork(getWork());
-    savedText = saveResult === 'saved' ? JSON.stringify(getWork()) : null;
-    scormSessionStore.setState({ saveResult });
-  };
-  const schedule = (): void => {
-    if (!isChanged()) return;
-    window.clearTimeout(timer);
-    dueAtMs = Math.min(dueAtMs, performance.now() + MAX_SAVE_DELAY_MS);
-    timer = window.setTimeout(save, Math.min(SAVE_DELAY_MS, dueAtMs - performance.now()));
-    scormSessionStore.setState({ isSavePending: true });
-  };
-  return { save, schedule };
-}
 
 function saveWhenLeaving(save: () => void, finish: () => void): void {
   // The LMS's own links are outside the frame, and browsers restrict requests once a page is unloading.
@@ -98,22 +65,32 @@ export async function startScormSession(app: App): Promise<void> {
     await fetch(ACTIVITY_FILE, { cache: 'no-cache' })
   ).json()) as PackagedActivity;
   const record = new LmsRecord(lms, activity.kind);
-  const saved = record.readWork();
+  const rescued = accessRescuedWork(student.id, activity.kind);
+  const [inLms, inBrowser] = [record.readWork(), await rescued.read()];
+  const saved = inBrowser && inBrowser.atMs > (inLms?.atMs ?? 0) ? inBrowser : inLms;
   const { createPlayer } = await PLAYERS[activity.kind]();
   const player = await createPlayer({
     ...activity,
     app,
     student,
-    saved: saved ?? undefined,
+    saved: saved?.work,
     onChange: () => schedule(),
   });
-  const { save, schedule } = createAutosave(record, player);
-  const submit = ({ share, link }: Assessment): SubmitResult => {
+  const { save, schedule } = createLmsAutosave({
+    record,
+    rescued,
+    isSaved: saved === inLms,
+    getWork: player.getWork,
+    onStatus: (status) => scormSessionStore.setState(status),
+  });
+  const submit = async ({ share, link }: Assessment): Promise<SubmitResult> => {
     const score = Number((100 * share).toFixed(2));
     save();
-    if (!record.submitScore(score)) return 'refused';
+    if (!(await record.submitScore(score))) return 'refused';
     scormSessionStore.setState({ score });
-    return link === undefined || record.addComment(link) ? 'submitted' : 'submittedWithoutCopy';
+    return link === undefined || (await record.addComment(link))
+      ? 'submitted'
+      : 'submittedWithoutCopy';
   };
   scormSessionStore.setState(
     {
@@ -129,6 +106,8 @@ export async function startScormSession(app: App): Promise<void> {
     true,
   );
   saveWhenLeaving(save, () => lms.finish());
+  window.addEventListener('online', save);
+  schedule();
   document.title = player.title;
   await player.open();
   const { kind } = app.mode.getState();
