@@ -192,6 +192,7 @@ test(
     await later.evaluate(() => localStorage.clear());
     await later.goto('./pluginfile.php/#code');
     await expect(new ProgramEditorPage(later).code).toHaveText('// Mine');
+    await later.close();
     await context.unrouteAll({ behavior: 'ignoreErrors' });
   },
 );
