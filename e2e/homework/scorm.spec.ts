@@ -109,7 +109,7 @@ test('a lesson counts first answers, also after starting again', FULL, async ({ 
   ];
   const scenes = [1, 3].map((points) => ({
     title: `For ${points}`,
-    scenario: { v: 2, algorithm: 'paxos', nodes: 3, untilMs: 5 },
+    scenario: { v: 2, algorithm: 'zookeeper', nodes: 3, untilMs: 5 },
     ask: { text: 'Which?', points, options },
   }));
   const lms = await launch(page, await exportWithCli({ v: 1, title: 'Q & <A>', scenes }));

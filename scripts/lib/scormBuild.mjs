@@ -16,7 +16,8 @@ const NEVER = [
  * @param {boolean} isInWorker
  */
 function findCondition(path, isInWorker) {
-  const [, algorithm] = /\/src\/algorithms\/([^/]+)\//.exec(path) ?? [];
+  // A presentation's own lazy imports are also needed by the algorithms that embed it.
+  const [, algorithm] = /\/src\/algorithms\/([^/]+)\/(?!presentation)/.exec(path) ?? [];
   if (NEVER.some((pattern) => pattern.test(path)) || (algorithm && isInWorker)) return 'never';
   if (/\/(CodePage|assignmentPlayer)\./.test(path)) return 'assignment';
   if (/\/(workers\/worker|loadProgram|tryProgram)\./.test(path)) return 'program';
