@@ -185,11 +185,11 @@ test('grades 120 programs like the CLI, and keeps a changed mark', FULL, async (
   expect((await grading.saveDetailedCsv()).text).toBe(fromCli.toString());
 
   await grading.showDetails('s2@example.org');
-  await grading.main.getByLabel('Note').fill('Unsaved');
+  await grading.main.getByLabel('Note').fill('A draft');
   await conclave.button('Open run: First election').click();
   await conclave.expectPage('Code');
   await grading.allAnswers.click();
-  await expect(grading.main.getByLabel('Note')).toHaveValue('Unsaved');
+  await expect(grading.main.getByLabel('Note')).toHaveValue('A draft');
   await grading.changeMark('2', '');
   await expect(grading.main).toContainText('Enter a number from 0 to 1.');
   await grading.changeMark('0,5', 'Shown in the lab.');

@@ -99,9 +99,8 @@ export class GradingPage {
   }
 
   async changeMark(points: string, note: string): Promise<void> {
-    await this.main.getByLabel(/^Points/).fill(points);
+    await this.main.getByLabel(/^Your mark/).fill(points);
     await this.main.getByLabel('Note').fill(note);
-    await this.conclave.button('Save').click();
   }
 
   saveWorksheet(): Promise<DownloadedFile> {

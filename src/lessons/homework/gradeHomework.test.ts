@@ -276,7 +276,11 @@ describe('Moodle', () => {
     const files = fromAccounts('Ada Lovelace', 'Bob Kahn', ada);
     const grades = await gradeZip(files, ROSTER);
     const row = grades.students[1]!;
-    const change = recordChange(row, { note: 'A typo' }, { submission: 1, maxTotal: 6 });
+    const change = recordChange(
+      row,
+      { note: 'A typo', isAccepted: true },
+      { submission: 1, maxTotal: 6 },
+    );
     const accepted = applyChange(row, change, { submission: 1, maxTotal: 6 });
     expect([row.total, accepted.total]).toEqual([0, 6]);
     expect(formatGradesCsv({ ...grades, students: [accepted] }, 'moodle')).toContain(
@@ -285,6 +289,7 @@ describe('Moodle', () => {
     expect(applyChange(row, change, { submission: 2, maxTotal: 6 }).flags.at(-1)?.kind).toBe(
       'outdatedChange',
     );
+    expect(applyChange(row, { ...change, isAccepted: false }, change).total).toBe(0);
     const scaled = applyChange(row, { ...change, total: 4.5 }, { submission: 1, maxTotal: 10 });
     expect([scaled.total, scaled.flags.at(-1)?.kind]).toEqual([7.5, 'outdatedChange']);
     const withoutRoster = await gradeZip(files);

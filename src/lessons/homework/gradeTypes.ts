@@ -33,8 +33,10 @@ export interface Flag {
 
 /** A lecturer's decision about one student. */
 export interface MarkChange {
-  /** Replaces the computed total. Without it, the submission is accepted as it is. */
-  readonly total?: number;
+  /** Replaces the computed total. */
+  readonly total?: number | undefined;
+  /** For a missing student, it means that no submission is expected. */
+  readonly isAccepted: boolean;
   /** It reaches the student as feedback. */
   readonly note: string;
 }

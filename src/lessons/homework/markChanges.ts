@@ -67,6 +67,10 @@ export function matchChanges(
   return matches;
 }
 
+/** A note alone settles nothing. */
+export const isDecision = (change?: MarkChange): boolean =>
+  change !== undefined && (change.isAccepted || change.total !== undefined);
+
 function findWhatChanged(
   { total, flags }: StudentGrade,
   saved: SavedChange,
@@ -87,20 +91,20 @@ export function applyChange(
   saved: SavedChange,
   now: MarkContext,
 ): StudentGrade {
-  const { note } = saved;
+  const { note, isAccepted } = saved;
   const given = saved.total && Number(((saved.total * now.maxTotal) / saved.maxTotal).toFixed(2));
-  const accepted = given === undefined ? student.scoresIfAccepted : undefined;
+  const accepted = isAccepted ? student.scoresIfAccepted : undefined;
   const total = accepted
     ? sumPoints(accepted.map(({ points }) => points))
     : (given ?? student.total);
-  const news = findWhatChanged(student, saved, now);
+  const news = isDecision(saved) ? findWhatChanged(student, saved, now) : null;
   const flags: Flag[] =
     news === null
       ? []
       : [
           {
             kind: 'outdatedChange',
-            message: `${news} Your decision still applies: confirm it with Save, or remove it.`,
+            message: `${news} Your decision still applies: accept it again, or remove it.`,
           },
         ];
   return {
@@ -109,7 +113,7 @@ export function applyChange(
     total,
     scores: accepted ?? student.scores,
     flags: [...student.flags, ...flags],
-    change: { ...(given !== undefined && { total: given }), note, computedTotal: student.total },
+    change: { total: given, isAccepted, note, computedTotal: student.total },
   };
 }
 
@@ -122,6 +126,6 @@ export function describeChange({ change }: StudentGrade): string[] {
       ? 'set the points'
       : `changed the points from ${computedTotal}`;
   const decision =
-    total === undefined ? 'Reviewed by the lecturer.' : `The lecturer ${verb} to ${total}.`;
-  return [decision, note].filter(Boolean);
+    total === undefined ? 'Accepted by the lecturer.' : `The lecturer ${verb} to ${total}.`;
+  return [isDecision(change) ? decision : '', note].filter(Boolean);
 }

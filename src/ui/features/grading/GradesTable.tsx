@@ -6,6 +6,7 @@ import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ClassGrades, StudentGrade } from '../../../lessons/homework/gradeTypes';
+import { isDecision } from '../../../lessons/homework/markChanges';
 import { Button } from '../../components/Button';
 import { Chip } from '../../components/Chip';
 import { gradingStore } from './gradingStore';
@@ -19,7 +20,7 @@ const MAX_COLUMNS = 20;
 /** A decision settles the flags that the lecturer saw. */
 function listOpenFlags({ flags, status, change }: StudentGrade): string[] {
   const kinds = new Set(flags.map(({ kind }) => kind));
-  if (change && !kinds.has('outdatedChange')) return [];
+  if (isDecision(change) && !kinds.has('outdatedChange')) return [];
   return status === 'unreadable' ? [status, ...kinds] : [...kinds];
 }
 
@@ -35,14 +36,15 @@ function StatusChips({ student }: { readonly student: StudentGrade }): ReactNode
   return (
     <div className="row row--tight">
       {status === 'missing' ? (
-        <Chip>{t(change ? 'grading.excused' : 'grading.missing')}</Chip>
+        <Chip>{t(change?.isAccepted ? 'grading.excused' : 'grading.missing')}</Chip>
       ) : (
-        change && (
+        isDecision(change) && (
           <Chip tone="good" icon={isChanged ? Pencil : Check}>
             {t(isChanged ? 'grading.changed' : 'grading.accepted')}
           </Chip>
         )
       )}
+      {change?.note && <Chip>{t('grading.note')}</Chip>}
       {listOpenFlags(student).map((kind) => (
         <Chip key={kind} tone="highlight" icon={TriangleAlert}>
           {t(`grading.flag.${kind}`)}

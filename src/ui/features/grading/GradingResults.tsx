@@ -21,7 +21,9 @@ function formatSummary(
 ): string {
   const totals = students.flatMap(({ total }) => total ?? []);
   const sum = totals.reduce((a, b) => a + b, 0);
-  const missing = students.filter(({ status, change }) => status === 'missing' && !change).length;
+  const missing = students.filter(
+    ({ status, change }) => status === 'missing' && !change?.isAccepted,
+  ).length;
   const review = students.filter(needsReview).length;
   const average = Number((sum / totals.length).toFixed(1));
   const graded = hasMarks

@@ -1,75 +1,78 @@
-/** Accepts a submission, or changes its mark, with a note. */
+/** Accepts a submission, or changes its mark, with a note. Every valid edit is saved at once. */
 import type { ReactNode } from 'react';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MarkChange, StudentGrade } from '../../../lessons/homework/gradeTypes';
+import { isDecision } from '../../../lessons/homework/markChanges';
 import { sumPoints } from '../../../lessons/sumPoints';
 import { Button } from '../../components/Button';
 import { TextField } from '../../components/TextField';
+import { showNotice } from '../../state/stores/noticeStore';
+import { getStudentLabel, needsReview } from './GradesTable';
 
 const MAX_NOTE_LENGTH = 1000;
 
 interface Props {
   readonly student: StudentGrade;
   readonly maxTotal: number;
-  readonly onChange: (change: MarkChange | null) => void;
+  readonly onChange: (edit: MarkChange | Pick<MarkChange, 'note'>) => void;
 }
 
-export function MarkForm({ student, maxTotal, onChange }: Props): ReactNode {
+/** Returns undefined for an empty field, and null for an invalid one. */
+function parsePoints(text: string, max: number): number | null | undefined {
+  if (text.trim() === '') return undefined;
+  const points = Number(text.replace(',', '.'));
+  return /^[\d.,\s]+$/.test(text) && points <= max ? points : null;
+}
+
+export function MarkForm({ student, maxTotal: max, onChange }: Props): ReactNode {
   const { t } = useTranslation();
-  const { change, status, flags, scoresIfAccepted } = student;
-  const [typed, setTyped] = useState<{ readonly points?: string; readonly note?: string }>({});
-  const [isInvalid, setInvalid] = useState(false);
-  const [current, savedNote] = [String(student.total ?? ''), change?.note ?? ''];
-  const { points = current, note = savedNote } = typed;
-  const isEdited = points !== current || note !== savedNote;
+  const { change, status, scoresIfAccepted } = student;
+  const { total, note = '', isAccepted = false } = change ?? {};
+  // An invalid "15" must bring back the earlier mark, and not leave the "1".
+  const [typed, setTyped] = useState<{
+    readonly text: string;
+    readonly before: typeof total;
+  } | null>(null);
+  const isInvalid = typed !== null && parsePoints(typed.text, max) === null;
   const computed = change ? change.computedTotal : student.total;
-  const accepted = scoresIfAccepted
-    ? sumPoints(scoresIfAccepted.map((one) => one.points))
-    : computed;
-  const decide = (decision: Pick<MarkChange, 'total'> | null): void => {
-    onChange(decision && { ...decision, note: note.trim() });
-    setTyped({});
-    setInvalid(false);
+  const accepted =
+    total ?? (scoresIfAccepted ? sumPoints(scoresIfAccepted.map((one) => one.points)) : computed);
+  const typePoints = (text: string): void => {
+    const [before, points] = [typed ? typed.before : total, parsePoints(text, max)];
+    setTyped({ text, before });
+    onChange({ total: points === null ? before : points, note, isAccepted });
   };
-  const parse = (text: string): Pick<MarkChange, 'total'> | null => {
-    const total = text.trim() === '' ? null : Number(text.replace(',', '.'));
-    // A note alone must not keep the mark from following a corrected test.
-    if (total === accepted) return {};
-    return total !== null && /^[\d.,\s]+$/.test(text) && total <= maxTotal ? { total } : null;
+  const leavePoints = (): void => {
+    if (!isInvalid) return setTyped(null);
+    return showNotice({
+      key: 'grading.notSaved',
+      values: { name: getStudentLabel(t, student), max },
+      tone: 'watch',
+      way: null,
+    });
   };
-  const save = (): void => (parse(points) ? decide(parse(points)) : setInvalid(true));
-  // The form closes when the lecturer opens a run or another student.
-  const saveOnLeaving = useEffectEvent(() => {
-    const decision = parse(points) ?? (typed.note === undefined ? null : parse(current));
-    if (isEdited && decision !== null) decide(decision);
-  });
-  useEffect(() => {
-    const leave = (): void => saveOnLeaving();
-    window.addEventListener('pagehide', leave);
-    return () => {
-      window.removeEventListener('pagehide', leave);
-      leave();
-    };
-  }, []);
-  const isAcceptable = status === 'missing' || (flags.length > 0 && accepted !== null);
+  const decide = (decision: Omit<MarkChange, 'note'>): void => {
+    setTyped(null);
+    onChange({ ...decision, note });
+  };
   const acceptLabel =
-    accepted === null ? t('grading.excuse') : t('grading.accept', { count: accepted });
+    status === 'missing'
+      ? t('grading.excuse')
+      : accepted === null
+        ? t('grading.leaveUngraded')
+        : t('grading.accept', { count: accepted });
   return (
-    <form
-      className="stack grading__mark"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save();
-      }}
-    >
+    <div className="stack grading__mark">
       <TextField
-        label={t('grading.points', { max: maxTotal })}
+        label={t('grading.points', { max })}
+        hint={t('grading.computed', { computed: computed ?? '–' })}
         inputMode="decimal"
         autoComplete="off"
-        error={isInvalid ? t('grading.invalidPoints', { max: maxTotal }) : null}
-        value={points}
-        onChange={(text) => setTyped({ ...typed, points: text })}
+        error={isInvalid ? t('grading.invalidPoints', { max }) : null}
+        value={typed?.text ?? String(total ?? '')}
+        onChange={typePoints}
+        onBlur={leavePoints}
       />
       <TextField
         label={t('grading.note')}
@@ -77,23 +80,24 @@ export function MarkForm({ student, maxTotal, onChange }: Props): ReactNode {
         multiline
         maxLength={MAX_NOTE_LENGTH}
         value={note}
-        onChange={(text) => setTyped({ ...typed, note: text })}
+        onChange={(text) => onChange({ note: text })}
       />
       <div className="row">
-        <Button submits variant="primary">
-          {t('grading.save')}
-        </Button>
-        {(change !== undefined || isAcceptable) && (
-          <Button variant="outlined" onPress={() => decide(change ? null : {})}>
-            {change ? t('grading.revert') : acceptLabel}
+        {(needsReview(student) || (status === 'missing' && !isAccepted)) && (
+          <Button
+            variant="outlined"
+            onPress={() => decide({ total, isAccepted: isAccepted || total === undefined })}
+          >
+            {acceptLabel}
+          </Button>
+        )}
+        {isDecision(change) && (
+          <Button variant="outlined" onPress={() => decide({ isAccepted: false })}>
+            {t('grading.revert')}
           </Button>
         )}
       </div>
-      <p role="status" className="note">
-        {isEdited
-          ? t('grading.notSaved')
-          : change && t('grading.saved', { computed: computed ?? '–' })}
-      </p>
-    </form>
+      <p className="note">{t('grading.autosaved')}</p>
+    </div>
   );
 }

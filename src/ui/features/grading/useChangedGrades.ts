@@ -4,7 +4,12 @@ import type { Activity } from '../../../assignments/activity';
 import { getActivityId } from '../../../assignments/activity';
 import type { ClassGrades, MarkChange } from '../../../lessons/homework/gradeTypes';
 import type { MarkContext, SavedChange } from '../../../lessons/homework/markChanges';
-import { applyChange, matchChanges, recordChange } from '../../../lessons/homework/markChanges';
+import {
+  applyChange,
+  isDecision,
+  matchChanges,
+  recordChange,
+} from '../../../lessons/homework/markChanges';
 import { hashText } from '../../../lib/rollingHash';
 import type { StorageKey } from '../../lib/browserStorage';
 import { readLocalStorage, removeLocalStorage, watchOtherTabs } from '../../lib/browserStorage';
@@ -29,8 +34,7 @@ export interface ChangedGrades {
   /** The changes that belong to no row. They apply again if the student returns. */
   readonly unmatched: readonly SavedChange[];
   readonly isUnsaved: boolean;
-  /** Null restores the computed mark. */
-  readonly setChange: (student: number, change: MarkChange | null) => void;
+  readonly setChange: (student: number, edit: MarkChange | Pick<MarkChange, 'note'>) => void;
 }
 
 export function useChangedGrades(activity: Activity, result: GradedClass): ChangedGrades {
@@ -52,12 +56,15 @@ export function useChangedGrades(activity: Activity, result: GradedClass): Chang
       unmatched: changes.filter((one) => !matched.has(one)),
     };
   }, [grades, result, text]);
-  const setChange: ChangedGrades['setChange'] = (at, change) => {
-    const row = grades.students[at]!;
-    const changes = (JSON.parse(readText(key)) as SavedChange[]).filter(
-      (one) => !matchChanges(grades.students, [one]).has(at),
-    );
-    if (change !== null) changes.push(recordChange(row, change, getContext(result, at)));
+  const setChange: ChangedGrades['setChange'] = (at, edit) => {
+    const all = JSON.parse(readText(key)) as SavedChange[];
+    const changes = all.filter((one) => !matchChanges(grades.students, [one]).has(at));
+    // Editing the note does not confirm the decision.
+    const kept = 'isAccepted' in edit ? undefined : all.findLast((one) => !changes.includes(one));
+    const change = kept
+      ? { ...kept, ...edit }
+      : recordChange(grades.students[at]!, { isAccepted: false, ...edit }, getContext(result, at));
+    if (isDecision(change) || change.note !== '') changes.push(change);
     saveOrHoldWork(key, JSON.stringify(changes), true);
     render();
   };
