@@ -81,9 +81,8 @@ test('homework resumes, survives an outage and is submitted once', FULL, async (
   expect(await gradeText((await downloadFile(lms.button('Download my work'))).text)).toMatchObject([
     { id: 's1001', total: 2 },
   ]);
-  await lms.button('Submit').click();
-  await expect(lms.button('Submit now')).toBeVisible();
   Object.assign(lms, { isDown: false, isOffline: true });
+  await lms.button('Submit').click();
   await lms.button('Submit now').click();
   await expect(lms.dialog).toContainText('did not confirm your score');
   await lms.button('Close').click();

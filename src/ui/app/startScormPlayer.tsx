@@ -29,7 +29,9 @@ function refuseOtherFeatures({ modes }: App): void {
 
 export async function startScormPlayer(app: App, root: HTMLElement): Promise<void> {
   refuseOtherFeatures(app);
-  const problem = await startScormSession(app).then(
+  // Submit must be able to say that the connection is lost.
+  const preloads = [import('./DialogHost'), import('../features/scorm/SubmitDialog')];
+  const problem = await Promise.all([startScormSession(app), ...preloads]).then(
     () => null,
     ({ message }: Error) => message,
   );

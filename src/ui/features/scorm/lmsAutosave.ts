@@ -31,17 +31,21 @@ export function createLmsAutosave({
   /** Null after a failure. */
   let sentText = isSaved ? JSON.stringify(getWork()) : null;
   let latest: Promise<SaveResult> | null = null;
+  /** After a failure, only the next visit can tell that the LMS really has the work. */
+  let hasFailed = false;
   let timer: number | undefined;
   let dueAtMs = Infinity;
   const isChanged = (): boolean => JSON.stringify(getWork()) !== sentText;
   const send = async (): Promise<void> => {
     const saved = { work: getWork(), atMs: Date.now() };
     sentText = JSON.stringify(saved.work);
+    if (hasFailed) rescued.write(saved);
     const own = (latest = record.saveWork(saved));
     const saveResult = await own;
     if (own !== latest) return;
     latest = null;
-    rescued.write(saveResult === 'saved' ? null : saved);
+    hasFailed ||= saveResult !== 'saved';
+    if (hasFailed) rescued.write(saved);
     if (saveResult !== 'saved') sentText = null;
     onStatus({ saveResult, isSavePending: dueAtMs < Infinity });
   };

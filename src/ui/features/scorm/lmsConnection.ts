@@ -28,12 +28,12 @@ function findApi(view: Window | null): ScormApi | null {
 
 const REACH_TIMEOUT_MS = 20_000;
 
-/** Offline, Moodle reports a commit as successful. Any answer from the package's host will do. */
-function isHostReachable(): Promise<boolean> {
+/** Returns the HTTP status for a file of the package: 0 for a redirect, as to a login page, and null without an answer. */
+function probeHost(): Promise<number | null> {
   const signal = AbortSignal.timeout(REACH_TIMEOUT_MS);
   return fetch('favicon.svg', { cache: 'no-store', redirect: 'manual', signal }).then(
-    () => true,
-    () => false,
+    ({ status }) => status,
+    () => null,
   );
 }
 
@@ -49,10 +49,16 @@ export function connectToLms(): LmsConnection | null {
     }
   };
   if (!call('LMSInitialize', '')) return null;
+  // Moodle can report a lost commit as successful. Other hosts may redirect every file.
+  const firstStatus = probeHost();
+  const isConnected = async (): Promise<boolean> => {
+    const status = await probeHost();
+    return status === 200 || (status !== null && status === (await firstStatus));
+  };
   return {
     read: (element) => `${(api.LMSGetValue(`cmi.${element}`) as string | number | null) ?? ''}`,
     write: (element, value) => call('LMSSetValue', `cmi.${element}`, value),
-    commit: async () => call('LMSCommit', '') && isHostReachable(),
+    commit: async () => call('LMSCommit', '') && isConnected(),
     finish: () => call('LMSFinish', ''),
   };
 }

@@ -68,6 +68,7 @@ export async function startScormSession(app: App): Promise<void> {
   const rescued = accessRescuedWork(student.id, activity.kind);
   const [inLms, inBrowser] = [record.readWork(), await rescued.read()];
   const saved = inBrowser && inBrowser.atMs > (inLms?.atMs ?? 0) ? inBrowser : inLms;
+  if (inBrowser && saved === inLms) rescued.write(null);
   const { createPlayer } = await PLAYERS[activity.kind]();
   const player = await createPlayer({
     ...activity,
