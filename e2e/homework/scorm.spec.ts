@@ -81,14 +81,20 @@ test('homework resumes, survives an outage and is submitted once', FULL, async (
   expect(await gradeText((await downloadFile(lms.button('Download my work'))).text)).toMatchObject([
     { id: 's1001', total: 2 },
   ]);
-  Object.assign(lms, { isDown: false, isOffline: true });
+  Object.assign(lms, { isDown: false, isOffline: true, losesCommits: true });
   await lms.button('Submit').click();
   await lms.button('Submit now').click();
   await expect(lms.dialog).toContainText('did not confirm your score');
   await lms.button('Close').click();
+  // After a canceled attempt to leave, Moodle calls every commit successful.
+  await lms.bar.evaluate(() => window.dispatchEvent(new Event('beforeunload')));
+  lms.isOffline = false;
+  await lms.button('Submit').click();
+  await lms.button('Submit now').click();
+  await expect(lms.dialog).toContainText('reopen the activity');
   page.once('dialog', (prompt) => void prompt.accept());
   await page.goto('about:blank');
-  lms.isOffline = false;
+  lms.losesCommits = false;
   await lms.visit(true);
 
   await lms.visitAgain();

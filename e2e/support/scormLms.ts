@@ -40,8 +40,9 @@ export class ScormLms {
   };
   isStrict = true;
   isDown = false;
-  /** As in Moodle, a commit is then lost but reported as successful. */
   isOffline = false;
+  /** Like Moodle, it still reports them as successful. */
+  losesCommits = false;
 
   constructor(readonly page: Page) {
     this.frame = page.frameLocator('iframe');
@@ -65,7 +66,7 @@ export class ScormLms {
     await this.page.context().route('**/lms/**', (route, request) => {
       const path = request.url().replace(/.*?\/lms\//, '');
       if (path === 'commit') {
-        if (!this.isDown && !this.isOffline)
+        if (!this.isDown && !this.losesCommits)
           this.cmi = JSON.parse(request.postData() ?? 'null')?.cmi ?? this.cmi;
         return route.fulfill({
           json: { result: String(!this.isDown), errorCode: this.isDown ? 101 : 0 },

@@ -14,6 +14,8 @@ export interface GradedSubmission extends AssignmentReport {
   readonly status?: StudentGrade['status'];
   /** Says which other program this one equals. */
   readonly flag?: string | undefined;
+  /** The lecturer's decision and note. */
+  readonly remarks?: readonly string[];
 }
 
 export const countPassed = ({ tests }: AssignmentReport): number =>
@@ -37,7 +39,6 @@ export function listGradedSubmissions(
   return tested.map(({ name: submission, file, report: { points, ...report } }, at) => {
     const grade = grades.students[at]!;
     const { id, name, email, status, total, scores, flags } = grade;
-    const note = [points?.note ?? [], describeChange(grade)].flat().join(' ');
     const byTest = scores.map((score) => score.points);
     return {
       submission,
@@ -45,10 +46,11 @@ export function listGradedSubmissions(
       student: { id, name, email },
       status,
       flag: flags.find(({ kind }) => kind === 'equalProgram')?.message,
+      ...(grade.change && { remarks: describeChange(grade) }),
       ...report,
       ...(submission === '' && { graded: false }),
       ...(total !== null && {
-        points: { total, max: grades.maxTotal, byTest, ...(note !== '' && { note }) },
+        points: { ...points, total, max: grades.maxTotal, byTest },
       }),
     };
   });
@@ -78,7 +80,7 @@ export function formatGradesCsv(
       actual,
       link,
       cause?.conclusions.map(({ text }) => text).join(' '),
-      listNotes(one).join(' '),
+      [...listNotes(one), ...(one.remarks ?? [])].join(' '),
       one.points?.total,
       one.points?.max,
       one.flag,

@@ -112,7 +112,7 @@ export const gradingTexts = {
   'grading.points': 'Your mark (0 to {{max}})',
   'grading.invalidPoints': 'Enter a number from 0 to {{max}}.',
   'grading.note': 'Note',
-  'grading.noteHelp': 'In Moodle, the student reads it as feedback.',
+  'grading.noteHelp': 'In Moodle, a student with a grade reads it as feedback.',
   'grading.leaveUngraded': 'Leave without a grade',
   'grading.accept_one': 'Accept with {{count}} point',
   'grading.accept_other': 'Accept with {{count}} points',

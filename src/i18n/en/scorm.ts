@@ -40,7 +40,7 @@ export const scormTexts = {
   'scorm.submit': 'Submit',
   'scorm.result': 'Result',
   'scorm.unsaved.refused':
-    'The course site did not save your latest work. You may be offline or logged out. Download it before you leave.',
+    'The course site did not save your latest work. If trying again does not help, download it, log in and reopen the activity in this browser.',
   'scorm.unsaved.tooLarge':
     'Your work is too large for the course site to save. You can still submit. Download it before you leave, or delete drafts that you do not need.',
   'scorm.downloadWork': 'Download my work',
@@ -63,7 +63,7 @@ export const scormTexts = {
   'submit.confirm': 'Submit now',
   'submit.done': 'Submitted. Your score is {{score}}%.',
   'submit.refused':
-    'The course site did not confirm your score. Try again, or download your work and send it to your lecturer.',
+    'The course site did not confirm your score. If trying again does not help, download your work, log in and reopen the activity in this browser.',
   'submit.submittedWithoutCopy':
     'The course site has your score, but kept no copy of these answers for your lecturer. Download them for your records.',
 } as const;

@@ -55,10 +55,18 @@ export function connectToLms(): LmsConnection | null {
     const status = await probeHost();
     return status === 200 || (status !== null && status === (await firstStatus));
   };
+  // Once the student has tried to leave, Moodle no longer reads its server's replies, so a recovery cannot be confirmed.
+  let isFailing = false;
+  let isLost = false;
+  window.addEventListener('beforeunload', () => void (isLost ||= isFailing));
+  const commit = async (): Promise<boolean> => {
+    isFailing = !call('LMSCommit', '') || isLost || !(await isConnected());
+    return !isFailing;
+  };
   return {
     read: (element) => `${(api.LMSGetValue(`cmi.${element}`) as string | number | null) ?? ''}`,
     write: (element, value) => call('LMSSetValue', `cmi.${element}`, value),
-    commit: async () => call('LMSCommit', '') && isConnected(),
+    commit,
     finish: () => call('LMSFinish', ''),
   };
 }
