@@ -63,7 +63,7 @@ export const scormTexts = {
   'submit.confirm': 'Submit now',
   'submit.done': 'Submitted. Your score is {{score}}%.',
   'submit.refused':
-    'The course site did not confirm your score. If trying again does not help, download your work, log in and reopen the activity in this browser.',
+    'The course site did not confirm your score. If trying again does not help, download your work, log in, reopen the activity in this browser and submit again.',
   'submit.submittedWithoutCopy':
     'The course site has your score, but kept no copy of these answers for your lecturer. Download them for your records.',
 } as const;

@@ -2,8 +2,9 @@
 
 /**
  * The single-file build has no companion files, so embedding and offline caching are unavailable.
+ * Browser tests import this file without Vite, which provides `env`.
  */
-export const isSingleFileBuild: boolean = import.meta.env.CONCLAVE_ONE_FILE === true;
+export const isSingleFileBuild: boolean = import.meta.env?.CONCLAVE_ONE_FILE === true;
 
 /** True if the page's URL works only on this machine. */
 export const isLocalhost = (): boolean =>
