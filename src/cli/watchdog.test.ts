@@ -110,6 +110,6 @@ it('exits with 15 if the thread of a test fails, also for a folder', async () =>
   expect(await test(folder, '--format=gradescope')).toMatchObject({ code: 15, stdout: '' });
   expect(await test(folder)).toMatchObject({
     code: 15,
-    stderr: expect.stringMatching(/Not graded.*ada.js/) as unknown,
+    stderr: expect.stringMatching(/ada.js: Not graded/) as unknown,
   });
 });
