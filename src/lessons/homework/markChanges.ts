@@ -94,9 +94,8 @@ export function applyChange(
   const { note, isAccepted } = saved;
   const given = saved.total && Number(((saved.total * now.maxTotal) / saved.maxTotal).toFixed(2));
   const accepted = isAccepted ? student.scoresIfAccepted : undefined;
-  const total = accepted
-    ? sumPoints(accepted.map(({ points }) => points))
-    : (given ?? student.total);
+  const total =
+    given ?? (accepted ? sumPoints(accepted.map(({ points }) => points)) : student.total);
   const news = isDecision(saved) ? findWhatChanged(student, saved, now) : null;
   const flags: Flag[] =
     news === null
