@@ -77,7 +77,7 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
       return actualUnless(claim.count >= least && claim.count <= same.length, same.length);
     }
     case 'messages':
-      return checkMessageLabels(claim.words, claim.some, expected.flights);
+      return checkMessageLabels(claim.words, claim.some, expected.flights, claim.hearts);
     case 'flight': {
       const same = expected.flights.filter((one) => hasLabel(one, claim.word));
       const isNear = same.some(({ from, to }) => claim.ways.includes(`${from}>${to}`));
@@ -240,6 +240,7 @@ function checkMessageLabels(
   words: readonly string[],
   some: boolean,
   flights: readonly ExpectedInFlightMessage[],
+  hearts = 0,
 ): string | null {
   // Match non-routine messages first, so that only optional ones are left over.
   const unmatched = [...flights].sort((a, b) => Number(a.routine) - Number(b.routine));
@@ -251,7 +252,8 @@ function checkMessageLabels(
   // Match full labels first, because many messages can share a short form.
   const shorts = words.filter((word) => !take(({ written }) => written === word));
   if (!shorts.every((word) => take(({ short }) => short === word))) return formatFlights(flights);
-  return unmatched.every(({ routine }) => some && routine) ? null : formatFlights(flights);
+  const isCounted = some || unmatched.length === hearts;
+  return isCounted && unmatched.every(({ routine }) => routine) ? null : formatFlights(flights);
 }
 
 function formatFlights(flights: readonly ExpectedInFlightMessage[]): string {

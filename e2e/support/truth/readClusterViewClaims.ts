@@ -114,13 +114,15 @@ function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { pills, small, nodes } = snapshot;
   // A heartbeat that has no room for its label is drawn as a heart, also if all messages are shown.
-  const some =
-    snapshot.messages === 'focus' || small.some(({ look }) => look.includes('heartbeat'));
+  const hearts = small
+    .filter(({ look }) => look.includes('heartbeat'))
+    .flatMap(({ d }) => d.match(/M/g) ?? []).length;
+  const some = snapshot.messages === 'focus';
   // Messages drawn as dots have no labels.
   if (small.some(({ look }) => look.startsWith('dot'))) return [];
   const words = pills.map(({ text }) => text);
   return [
-    { by, on: 'messages', words, some },
+    { by, on: 'messages', words, some, hearts },
     ...pills.map((pill): UiClaim => ({
       by,
       on: 'flight',

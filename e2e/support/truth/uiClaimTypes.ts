@@ -69,9 +69,14 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
   /**
    * The labels of all messages in flight. If `some` is true, routine messages such as heartbeats
-   * may be missing.
+   * may be missing. Otherwise exactly `hearts` of them are drawn without a label.
    */
-  | { readonly on: 'messages'; readonly words: readonly string[]; readonly some: boolean }
+  | {
+      readonly on: 'messages';
+      readonly words: readonly string[];
+      readonly some: boolean;
+      readonly hearts?: number;
+    }
   /** The number of messages with this label in flight from one node to another. */
   | {
       readonly on: 'sending';
