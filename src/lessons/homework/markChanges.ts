@@ -94,8 +94,8 @@ export function applyChange(
   const { note, isAccepted } = saved;
   const given = saved.total && Number(((saved.total * now.maxTotal) / saved.maxTotal).toFixed(2));
   const accepted = isAccepted ? student.scoresIfAccepted : undefined;
-  const total =
-    given ?? (accepted ? sumPoints(accepted.map(({ points }) => points)) : student.total);
+  const computedTotal = accepted ? sumPoints(accepted.map(({ points }) => points)) : student.total;
+  const total = given ?? computedTotal;
   const news = isDecision(saved) ? findWhatChanged(student, saved, now) : null;
   const flags: Flag[] =
     news === null
@@ -112,7 +112,7 @@ export function applyChange(
     total,
     scores: accepted ?? student.scores,
     flags: [...student.flags, ...flags],
-    change: { total: given, isAccepted, note, computedTotal: student.total },
+    change: { total: given, isAccepted, note, computedTotal },
   };
 }
 
