@@ -113,7 +113,7 @@ function describeLastingDisagreement(
   if (found === null || found.believedLeader === null) return '';
   const leaders = run.candidates.filter((id) => isLeader(world, id));
   if (leaders.length === 2) {
-    return `${formatClaimants(leaders)} remain coordinators, and ${leaders.length > 2 ? 'none is aware of the others' : 'neither is aware of the other'}`;
+    return `${formatClaimants(leaders)} remain coordinators, and neither is aware of the other`;
   }
   return formatClause`${found.node} ${describeLeaderBelief(found.node, found.believedLeader)}, even though ${found.highest} is the highest live node`;
 }
