@@ -124,6 +124,23 @@ export const ECHO_BUGS: readonly (readonly [
     edit(ECHO, ['if (wave !== state.wave) return;', '']),
   ],
   [
+    'adds the senders of lower echoes to a set, and floods the result',
+    'A grid',
+    'acted on an outdated message',
+    edit(
+      ECHO,
+      ['heard: 0', 'heard: new Set()'],
+      ['function count(state, node)', 'function count(state, node, from)'],
+      ['state.heard += 1', 'state.heard.add(from)'],
+      ['state.heard <', 'state.heard.size <'],
+      ['state.wave) count(state, node)', 'state.wave) count(state, node, from)'],
+      ['count(state, node);', 'count(state, node, from);'],
+      ['if (wave !== state.wave) return;', ''],
+      ['state.leader = leader;', 'if (state.leader !== null) return;\n  state.leader = leader;'],
+      [TO_CHILDREN, "node.broadcast('LEADER', { leader });"],
+    ),
+  ],
+  [
     'waits for an echo from a neighbor that is not a child',
     'A ring',
     'has no leader',
