@@ -74,7 +74,11 @@ function findLostAssignments(source: PythonSource): ProgramWarning[] {
       );
     return names.filter(isAssigned).flatMap((node): ProgramWarning[] => {
       const name = source.getText(node);
-      if (!variables.includes(name) || isRead(name)) return [];
+      // In `leader = self.leader = sender`, the attribute has the value too.
+      const isKept = node.parent
+        ?.getChildren('MemberExpression')
+        .some((one) => source.getText(one) === `self.${name}`);
+      if (!variables.includes(name) || isRead(name) || isKept) return [];
       const message = `\`${name}\` is a local variable here, so this value is lost when the method returns.`;
       return [
         { kind: 'lostChange', message, hint: `Write self.${name}.`, line: source.getLine(node) },
@@ -98,7 +102,15 @@ const BUILT_INS = [
   'list',
 ];
 
-/** A member's name without `self.`, which nothing in the file defines. */
+/** True if the name is called, or is passed as the function of `map`, `filter` or a sort. */
+const isUsedAsFunction = ({ text }: PythonSource, { parent, from }: SyntaxNode): boolean =>
+  parent?.name === 'CallExpression' ||
+  (parent?.name === 'ArgList' &&
+    /^(map|filter)\(\s*$|(^sorted|^min|^max|\.sort)\(.*\bkey\s*=\s*$/s.test(
+      text.slice(parent.parent?.from, from),
+    ));
+
+/** A member's name without `self.`, which neither its method nor the top level defines. */
 function findMissingSelf(source: PythonSource): ProgramWarning[] {
   const members = source.listMemberNames();
   const names = source.list('VariableName');
@@ -116,16 +128,26 @@ function findMissingSelf(source: PythonSource): ProgramWarning[] {
     (node.prevSibling?.name === 'AssignOp' && !isAssigned(node)) ||
     (node.parent?.name === 'ArgList' && node.parent.getChild('for') === null);
   const uses = names.filter((node) => !isOwnName(node) && !isKeyword(node));
-  const defined = new Set(
-    uses.filter((one) => !isPlainRead(one)).map((one) => source.getText(one)),
-  );
+  const findMethod = (node: SyntaxNode): Method | undefined =>
+    source.methods.find((one) => isInside(node, one.node));
+  // The names that each method defines. The top level and `global` have the key `undefined`.
+  const defined = new Map<Method | undefined, Set<string>>();
+  for (const node of uses.filter((one) => !isPlainRead(one))) {
+    const scope = node.parent?.firstChild?.name === 'global' ? undefined : findMethod(node);
+    defined.set(scope, (defined.get(scope) ?? new Set<string>()).add(source.getText(node)));
+  }
+  const importsAll = source
+    .list('ImportStatement')
+    .some((one) => /^from\s+(?!conclave\b)\S.*\*$/.test(source.getText(one).trim()));
   return uses.flatMap((node): ProgramWarning[] => {
     const name = source.getText(node);
-    const isInBody = source.methods.some((one) => isInside(node, one.node.lastChild ?? one.node));
-    if (!members.includes(name) || defined.has(name) || !isInBody) return [];
+    const method = members.includes(name) ? findMethod(node) : undefined;
+    if (method === undefined || !isInside(node, method.node.lastChild ?? method.node)) return [];
+    if (defined.get(method)?.has(name) || defined.get(undefined)?.has(name)) return [];
+    // `random.randint` lacks an import, which its NameError says.
+    if (name === 'random' && node.parent?.name === 'MemberExpression') return [];
     const isBuiltIn = BUILT_INS.includes(name);
-    // `id`, `next` and `all` are of no use unless they are called.
-    if (isBuiltIn && (!API_NAMES.includes(name) || node.parent?.name === 'CallExpression'))
+    if (isBuiltIn ? !API_NAMES.includes(name) || isUsedAsFunction(source, node) : importsAll)
       return [];
     const message = `\`${name}\` is ${isBuiltIn ? "Python's built-in function" : 'not defined'} here.`;
     return [

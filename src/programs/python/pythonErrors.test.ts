@@ -177,6 +177,7 @@ describe('the check while typing', () => {
     ['self.votes = []\nprint(len(votes))', '', /Line 6.*Write self\.votes\./],
     ['print(all([1 == id]))', '', /Line 5.*built-in.*Write self\.id\./],
     ['self.leader = id', '', /Line 5.*Write self\.id\./],
+    ['self.broadcast("A", id=id)', 'def greet(self, id): pass', /Line 5.*Write self\.id\./],
     ['for one in all: pass', '', /Line 5.*Write self\.all\./],
     ['self.leeder = self.id', '', /Line 5.*Did you mean `self.leader`/],
     ['self.leader == self.id', '', /Line 5.*one equals sign/],
@@ -186,6 +187,18 @@ describe('the check while typing', () => {
   ])('warns about %s %s', async (body, members, text) => {
     const { warnings } = await checkPython(withPythonStart(body, '', members));
     expect(warnings.map(formatProgramWarning)).toEqual([expect.stringMatching(text)]);
+  });
+
+  it.each([
+    ['leader = self.leader = self.id', '', ''],
+    ['print(log(2))', 'from math import *', ''],
+    ['print(sorted(self.all, key=id), map(all, []))', '', ''],
+    ['print(random.randint(1, 2))', '', ''],
+    ['print(peers)', 'peers = []', ''],
+    ['print(peers)', '', 'def reset(self): global peers; peers = []'],
+  ])('does not ask for self in %s %s %s', async (body, top, members) => {
+    const checked = await checkPython(withPythonStart(body, top, members));
+    expect(checked).toEqual({ error: null, warnings: [] });
   });
 
   it('finds nothing in correct code, and runs none of it', async () => {
