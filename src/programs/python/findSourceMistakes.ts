@@ -78,7 +78,9 @@ function findLostAssignments(source: PythonSource): ProgramWarning[] {
       const isKept = node.parent
         ?.getChildren('MemberExpression')
         .some((one) => source.getText(one) === `self.${name}`);
-      if (!variables.includes(name) || isRead(name) || isKept) return [];
+      if (!variables.includes(name) || isKept || source.classAttributes.includes(node)) return [];
+      const assignsItself = source.getText(node.parent).replaceAll(' ', '') === `${name}=${name}`;
+      if (isRead(name) && !assignsItself) return [];
       const message = `\`${name}\` is a local variable here, so this value is lost when the method returns.`;
       return [
         { kind: 'lostChange', message, hint: `Write self.${name}.`, line: source.getLine(node) },
