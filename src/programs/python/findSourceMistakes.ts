@@ -61,6 +61,12 @@ export function findSourceError(source: PythonSource): ProgramErrorDetails | nul
   return source.methods.map((method) => checkHandler(source, method)).find(Boolean) ?? null;
 }
 
+/** True if the innermost scope is a function, and not a class. */
+function isLocal({ parent }: SyntaxNode): boolean {
+  if (parent === null || parent.name === 'ClassDefinition') return false;
+  return parent.name === 'FunctionDefinition' || isLocal(parent);
+}
+
 /** `leader = sender` in a method makes a local variable, and loses the change. */
 function findLostAssignments(source: PythonSource): ProgramWarning[] {
   const variables = [...STATUS_NAMES, ...source.attributes.map(({ name }) => name)];
@@ -78,10 +84,12 @@ function findLostAssignments(source: PythonSource): ProgramWarning[] {
       const isKept = node.parent
         ?.getChildren('MemberExpression')
         .some((one) => source.getText(one) === `self.${name}`);
-      if (!variables.includes(name) || isKept || source.classAttributes.includes(node)) return [];
+      if (!variables.includes(name) || isKept || !isLocal(node)) return [];
       const assignsItself = source.getText(node.parent).replaceAll(' ', '') === `${name}=${name}`;
       if (isRead(name) && !assignsItself) return [];
-      const message = `\`${name}\` is a local variable here, so this value is lost when the method returns.`;
+      const message = assignsItself
+        ? `\`${name} = ${name}\` changes nothing.`
+        : `\`${name}\` is a local variable here, so this value is lost when the method returns.`;
       return [
         { kind: 'lostChange', message, hint: `Write self.${name}.`, line: source.getLine(node) },
       ];

@@ -173,7 +173,7 @@ describe('the check while typing', () => {
 
   it.each([
     ['leader = self.id', '', /Line 5.*Write self\.leader/],
-    ['pass', 'def adopt(self, term): term = term  # Newer', /Line 12.*Write self\.term/],
+    ['pass', 'def adopt(self, term): term = term  # Newer', /Line 12.*nothing.*self\.term/],
     ['tick()', '', /Line 5.*Write self\.tick\./],
     ['self.votes = []\nprint(len(votes))', '', /Line 6.*Write self\.votes\./],
     ['print(all([1 == id]))', '', /Line 5.*built-in.*Write self\.id\./],
@@ -192,7 +192,7 @@ describe('the check while typing', () => {
 
   it.each([
     ['leader = self.leader = self.id', '', ''],
-    ['class Best:\n    leader = 1', '', ''],
+    ['class Best:\n    if self.id: leader = 1', '', ''],
     ['print(log(2))', 'from math import *', ''],
     ['print(sorted(self.all, key=id), map(all, []))', '', ''],
     ['print(random.randint(1, 2))', '', ''],
