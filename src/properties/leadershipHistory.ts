@@ -77,6 +77,8 @@ export class LeadershipHistory {
   private readonly openSelfBeliefs = new Map<NodeId, SelfDeclaredLeaderPeriod>();
   private cuts: ReadonlySet<LinkName> = new Set();
   private readonly rounds = new Set<Attempt>();
+  /** The last finished election's rounds as of the event that ended it. */
+  private roundsAtEnd = 0;
   /** Each node's attempt under way: until it has a leader or crashes. */
   private readonly openAttempts = new Map<NodeId, Attempt>();
   private losses: LeaderLoss[] = [];
@@ -141,6 +143,7 @@ export class LeadershipHistory {
       this.factsProcessed++;
     }
     this.closeIfReturned(event, us);
+    if (this.elections.at(-1)?.endEvent === event) this.roundsAtEnd = this.rounds.size;
     if (this.startup?.isDisturbed === true && this.startup.starting.size === 0) {
       this.startup = null;
       this.openAfter(facts, null);
@@ -176,12 +179,16 @@ export class LeadershipHistory {
   /** Starts an election at the event whose facts were just processed. */
   private openAfter(facts: readonly Fact[], opener: NodeId | null): void {
     const { event, us } = facts[this.factsProcessed - 1] as Fact;
+    // If the previous election ended in this instant, its last event divides the attempts between the two.
+    const previous = this.elections.at(-1);
+    if (previous?.endUs === us) previous.rounds = this.roundsAtEnd;
+    const previousEnd = previous?.endEvent ?? -1;
     this.open(event, us, opener);
     // If the node began a new term or ballot as it abandoned its leader, count that as part of this
     // election.
     for (let i = this.factsProcessed - 1; facts[i]?.us === us; i--) {
       const fact = facts[i];
-      if (fact?.fact === 'attempt') this.countRound(fact.key);
+      if (fact?.fact === 'attempt' && fact.event > previousEnd) this.countRound(fact.key);
     }
   }
 

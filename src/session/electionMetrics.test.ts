@@ -36,6 +36,21 @@ it('counts the update that takes a lease from a leader', async () => {
   expect(elections[1]).toMatchObject({ winner: 'n3', rounds: 1, messages: { UpdateReply: 1 } });
 });
 
+it('counts an attempt once if an election starts in the instant in which another ends', async () => {
+  // n1 and n2 trust themselves at 400 ms. At 600 ms, n1 returns to n4 just before n3 leaves it.
+  const elections = await listElections({
+    algorithm: 'omega',
+    nodes: 4,
+    params: { growTimeout: false },
+    network: { delayMs: [60, 260] },
+    untilMs: 900,
+  });
+  expect(elections.slice(1)).toMatchObject([
+    { startMs: 400, endMs: 600, rounds: 2 },
+    { startMs: 600, rounds: 1 },
+  ]);
+});
+
 it('marks a brief loss of contact as uncontested', async () => {
   const commands = [
     { atMs: 500, do: 'cut', from: 'n1', to: 'n3' },
