@@ -1,4 +1,4 @@
-/** How long a leader's crash can go undetected. */
+/** Estimates from the configured timeouts how long it takes to detect a leader's crash. */
 import type { Algorithm, Micros, WorldView } from '../engine/protocol';
 import { listParamSets } from '../properties/paramHistory';
 

@@ -58,7 +58,7 @@ export const batchRunTexts = {
   'batch.figure.rounds': 'Election rounds',
   'batch.figure.leaderlessMs': 'Total time without a leader',
   'batch.figure.splitBrainMs': 'Split-brain time',
-  'batch.figure.detectionMs': 'Worst-case detection time',
+  'batch.figure.detectionMs': 'Estimated detection time',
   'batch.figure.splitAuthorityMs': 'Time with two active leaders',
   'batch.figure.allMessages': 'Messages of all types',
   'batch.figure.answer.total': 'Messages in total',

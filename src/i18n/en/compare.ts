@@ -64,9 +64,9 @@ export const compareTexts = {
   'compare.since': 'This run, after every cluster had a leader ({{since}}):',
   'compare.best': 'Best (lower is better)',
   'compare.chart': '{{about}}. Click for a chart over many runs.',
-  'compare.figure.noticed': 'Worst-case detection time',
+  'compare.figure.noticed': 'Estimated detection time',
   'compare.tip.noticed':
-    'The longest a leader crash can go undetected with the slowest node’s timeouts',
+    'Based on the slowest node’s configured timeouts. Detecting a crash can take longer.',
   'compare.figure.leaderlessMs': 'Time without a leader',
   'compare.figure.splitBrainMs': 'Split-brain time',
   'compare.figure.splitAuthorityMs': 'Two active leaders',
