@@ -64,8 +64,6 @@ export interface TextbookTiming {
   readonly backgroundTimers: readonly string[];
   /** The parameters that matter only if background timers run, by name. */
   readonly timerParams?: { readonly [name: string]: TextbookTimerParam };
-  /** Only for the first release, in which a message that is never handled took until the scene's end. */
-  readonly timesWaitingMessages?: boolean;
 }
 
 /** What it means under textbook timing if a scenario gives a value for a timeout or an interval. */
@@ -240,6 +238,8 @@ export interface Algorithm {
   readonly textbookTiming?: TextbookTiming;
   /** Set only to repeat a run of an earlier release. */
   readonly runLimits?: RunLimitOverrides;
+  /** Set only to repeat the answers of the first release. See `scenario/firstRelease.ts`. */
+  readonly countsAsFirstRelease?: true;
   /** Omitted if the algorithm needs a full mesh. */
   readonly topology?: TopologySupport;
 }

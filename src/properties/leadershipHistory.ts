@@ -93,6 +93,7 @@ export class LeadershipHistory {
     private readonly candidates: readonly NodeId[],
     private readonly hasInitialLeader = false,
     private readonly topology?: Topology | null,
+    private readonly recordsHandovers = true,
   ) {
     this.reset();
   }
@@ -150,10 +151,23 @@ export class LeadershipHistory {
     }
     if (this.losses.length === 0) return;
     if (this.getOpenElection() === null) this.openAfterLosses(facts);
+    if (this.recordsHandovers) this.recordHandover(facts, event, us);
     if (this.getOpenElection() === null || this.losses.every(({ isCutOff }) => isCutOff)) return;
     // A restarted node has no leader to abandon, so its campaign starts before the election.
     for (const [node, key] of this.openAttempts)
       if ((this.known.get(node)?.leader ?? node) === node) this.countRound(key);
+  }
+
+  /** If one leader replaced another within this event and outside any election, records an election that takes no time. */
+  private recordHandover(facts: readonly Fact[], event: number, us: Micros): void {
+    const period = this.leadershipPeriods.at(-1);
+    const lastEnd = this.elections.at(-1)?.endEvent;
+    if (period?.fromEvent !== event || lastEnd === null || lastEnd === event) return;
+    if (!this.losses.some(({ node, leader }) => node === null && leader !== period.leader)) return;
+    this.openAfter(facts, null);
+    if (this.rounds.size === 0) this.countRound(period.attempt);
+    this.roundsAtEnd = this.rounds.size;
+    this.close(this.elections.at(-1) as ElectionRecord, period.leader, event, us);
   }
 
   private openAfterLosses(facts: readonly Fact[]): void {

@@ -1,10 +1,11 @@
 /**
  * The simulator as it ran in version 0.2.0, the first release with homework. Grading recreates each
  * student's variant by playing and rejecting draws, so a lesson that may date from then is always
- * drawn with that behavior. Every later correction that changes a run must be undone here.
+ * drawn with that behavior. Every later correction that changes a run or an answer must be undone here.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import type { Algorithm } from '../engine/protocol';
+import { mapValues } from '../lib/mapValues';
 import type { Scenario, SimulatorVersions } from './types';
 
 /** The versions of that release, for the algorithms that have been corrected since. */
@@ -34,12 +35,18 @@ export function withFirstReleaseAlgorithm<
   const algorithm: Algorithm = {
     ...current,
     // Given timeouts started no background timers.
-    ...(textbookTiming && {
-      textbookTiming: { ...textbookTiming, timerParams: {}, timesWaitingMessages: true },
-    }),
+    ...(textbookTiming && { textbookTiming: { ...textbookTiming, timerParams: {} } }),
     // An embedded Raft reset its election timer as in the paper, and a store counted as empty until it had replayed its log.
     resolveParams: (given) =>
       resolveParams({ electionTimerReset: 'paper', waitsForReplay: false, ...given }),
+    // Random phases shortened every timer.
+    kinds: mapValues(current.kinds, (kind) => ({
+      ...kind,
+      parts: mapValues(kind.parts, (layer) => ({ ...layer, safetyTimers: [] })),
+    })),
+    // A message that is never handled took until the scene's end, a late vote counted for the
+    // candidate's next attempt, and a change of leader within one event was not an election.
+    countsAsFirstRelease: true,
     runLimits: { messagesInFlight: 50_000, countsEarlierMessages: true },
   };
   return { ...run, algorithm };

@@ -51,6 +51,19 @@ it('counts an attempt once if an election starts in the instant in which another
   ]);
 });
 
+it('records an election if one leader replaces another within one step', async () => {
+  const elections = await listElections({
+    algorithm: 'bully',
+    nodes: 2,
+    network: { delayMs: 10 },
+    initial: { leader: 'n1', down: ['n2'] },
+    commands: [{ atMs: 500, do: 'restart', node: 'n2' }],
+  });
+  expect(elections).toMatchObject([
+    { startMs: 510, endMs: 510, winner: 'n2', rounds: 1, protocolMessages: { COORDINATOR: 1 } },
+  ]);
+});
+
 it('marks a brief loss of contact as uncontested', async () => {
   const commands = [
     { atMs: 500, do: 'cut', from: 'n1', to: 'n3' },

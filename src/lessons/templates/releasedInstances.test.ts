@@ -94,6 +94,61 @@ it('judges a draw with a paused node by the time that the first release gave it'
   expect(computeCorrectResponse(withFirstReleaseAlgorithm(scene))?.value).toBe(9995);
 });
 
+// Version 0.2.0 computed the `released` answers. Never update them.
+it.each([
+  {
+    name: 'PaxosLease with timers at random phases',
+    scenario: {
+      algorithm: 'paxos',
+      params: { variant: 'lease' },
+      nodes: 3,
+      initial: { leader: 'n1', timers: 'random' },
+      commands: [{ atMs: 100, do: 'crash', node: 'n1' }],
+    },
+    answer: { type: 'number', of: 'messages' },
+    released: 115,
+    corrected: 116,
+  },
+  {
+    name: 'a change of leader within one step',
+    scenario: {
+      algorithm: 'bully',
+      nodes: 2,
+      initial: { leader: 'n1', down: ['n2'] },
+      commands: [{ atMs: 500, do: 'restart', node: 'n2' }],
+    },
+    answer: { type: 'number', of: 'elections' },
+    released: 0,
+    corrected: 1,
+  },
+  {
+    name: 'a vote that arrives in the next term',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 3,
+      timing: 'textbook',
+      network: { delayMs: 2 },
+      commands: [
+        { atMs: 0, do: 'timeout', node: 'n1' },
+        { atMs: 1, do: 'timeout', node: 'n1' },
+        { atMs: 2.5, do: 'crash', node: 'n3' },
+      ],
+    },
+    answer: { type: 'nodes', of: 'voters' },
+    released: ['n2', 'n3'],
+    corrected: ['n2'],
+  },
+])('repeats the first release’s answer for $name', async ({ scenario, answer, ...expected }) => {
+  const scene = await loadScene({
+    scenario: { v: 2, untilMs: 20_000, ...scenario },
+    ask: { text: 'What is the answer?', answer },
+  });
+  expect(computeCorrectResponse(withFirstReleaseAlgorithm(scene))?.value).toEqual(
+    expected.released,
+  );
+  expect(computeCorrectResponse(scene)?.value).toEqual(expected.corrected);
+});
+
 // Version 0.2.0 produced this fixture, for the students 1, 2, 3 and so on. Never update it.
 describe('homework that was handed out with the first release', () => {
   const FULL = { tags: ['full'], timeout: 120_000 };
