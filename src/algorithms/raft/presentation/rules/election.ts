@@ -299,7 +299,7 @@ const voteCountingRules = {
       leader:
         '{{node}} is already the leader of term {{term}}, so it ignores the reply from {{from}}.',
       other:
-        '{{node}} is no longer a candidate in term {{asked}}, so it ignores the reply from {{from}}.',
+        '{{node}} is not a candidate in term {{asked}}, so it ignores the reply from {{from}}.',
     },
   },
   RVR2: {
