@@ -60,6 +60,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     });
     await expect(batch.cells(/^150–300/)).toHaveText([/ms$/, /ms$/, /ms$/, '171 ms']);
     await expect(batch.dialog).toContainText('Figure 16 of the extended Raft paper');
+    await expect(batch.run).toBeVisible({ timeout: 60_000 });
     expect(await findAxeViolations(page)).toEqual([]);
     await batch.values.fill('[150,200], nonsense');
     await batch.run.click();
