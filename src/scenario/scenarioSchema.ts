@@ -197,6 +197,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
         messages: optionalKey(enumSchema(['focus', 'all'])),
         select: optionalKey(nodeIdSchema),
         explain: optionalKey(singleLineTextSchema()),
+        withoutBug: optionalKey(singleLineTextSchema()),
         windowMs: optionalKey(pairSchema(numberSchema(TIME_BOUNDS), 'times in ms')),
         seats: optionalKey(
           recordSchema(nodeIdSchema, pairSchema(ratioSchema, 'numbers from 0 to 1')),

@@ -346,6 +346,8 @@ export interface SavedViewSettings {
   readonly select?: NodeId;
   /** The ID of a property. The page opens the explanation of its violation. */
   readonly explain?: string;
+  /** The ID of a bug. The explanation presents the run as the correction of that bug. */
+  readonly withoutBug?: string;
   /** The timeline's visible time range. If absent, the timeline is closed. */
   readonly windowMs?: readonly [number, number];
   readonly seats?: { readonly [node: NodeId]: readonly [number, number] };

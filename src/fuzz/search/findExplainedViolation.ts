@@ -5,7 +5,7 @@ import type { FoundViolation } from './types';
 import type { Session } from '../../session/types';
 
 /** A link can open before its violation. The run is then simulated this much further, at most. */
-const MAX_EVENTS_AHEAD = 20_000;
+export const MAX_EVENTS_AHEAD = 20_000;
 const EVENTS_PER_LOOK = 200;
 
 /** The search's own checks are not among a run's properties, so they need a replay. */

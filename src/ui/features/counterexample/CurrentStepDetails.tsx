@@ -12,7 +12,6 @@ import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { LogGridTable } from '../inspector/LogGridTable';
 import { RuleChange } from '../inspector/RuleChange';
-import { getBuggyOriginal } from './correctedRun';
 import type { RunExplanation } from './useExplanation';
 import '../inspector/logGrid.css';
 import './explanation.css';
@@ -86,12 +85,12 @@ interface CurrentStepDetailsProps {
 export function CurrentStepDetails({ explanation, current }: CurrentStepDetailsProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { steps, violation, drifts, showsLogs } = explanation;
+  const { steps, violation, original, drifts, showsLogs } = explanation;
   const isOutcome = current === steps.length;
   const showsRule = isOutcome || steps[current]?.kind === 'bug';
   const bug = showsRule && violation?.verdict !== 'lesson' ? session.algorithm.bug : undefined;
-  const prevention = (bug ?? (isOutcome && !violation ? getBuggyOriginal(session)?.bug : undefined))
-    ?.prevention;
+  const isPrevented = isOutcome && !violation && original?.violation;
+  const prevention = (isPrevented ? original.bug : bug)?.prevention;
   return (
     <>
       {bug && isOutcome && <LabeledText label={t('violation.bug')} text={bug.explanation} />}

@@ -5,7 +5,6 @@ import type { FoundViolation } from '../../../fuzz/search/types';
 import { getLoadedProperties } from '../../../properties/registry';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { getBuggyOriginal } from './correctedRun';
 import { Conclusions } from './ProgramSteps';
 import type { RunExplanation } from './useExplanation';
 import './explanation.css';
@@ -30,16 +29,20 @@ function Verdict({ violation }: { readonly violation: FoundViolation }): ReactNo
   );
 }
 
-export function ExplanationSummary({ property, violation, cause }: RunExplanation): ReactNode {
+export function ExplanationSummary({
+  property,
+  violation,
+  cause,
+  original,
+}: RunExplanation): ReactNode {
   const { t } = useTranslation();
-  const isCorrected = getBuggyOriginal(useApp().session) !== undefined;
   const heading = violation?.explanation ?? t('violation.none', { property });
   return (
     <div className="violation__summary">
       <h3 data-long={heading.length > LONG_HEADING_LENGTH}>{heading}</h3>
       <p className="violation__aside">
         {violation && <GlossaryText text={t('violation.property', { ...violation })} />}{' '}
-        {isCorrected && t('violation.sameFaults')}
+        {original && t('violation.sameFaults')}
       </p>
       {violation && <Verdict violation={violation} />}
       {cause && <Conclusions cause={cause} />}

@@ -17,7 +17,7 @@ import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { ToastNotices } from '../notices/ToastNotices';
 import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
-import { getBuggyOriginal } from './correctedRun';
+import { useBuggyAlgorithm } from './correctedRun';
 import { ExplanationSteps } from './ExplanationSteps';
 import { ExplanationSummary } from './ExplanationSummary';
 import { StepControls } from './StepControls';
@@ -48,7 +48,8 @@ function TitleRow(): ReactNode {
   useEffect(() => {
     if (document.activeElement === document.body) heading.current?.focus();
   }, []);
-  const bug = session.algorithm.bug ?? getBuggyOriginal(session)?.bug;
+  const buggy = useBuggyAlgorithm();
+  const bug = buggy === 'loading' ? undefined : (buggy ?? session.algorithm).bug;
   const name = getAlgorithmName(algorithms, session.scenario.algorithm);
   return (
     <div className="story__title">
@@ -77,7 +78,7 @@ function StoryParts({ explanation }: { readonly explanation: RunExplanation }): 
   return (
     <>
       <div className="story__version">
-        <VersionSwitch violation={explanation.violation} />
+        <VersionSwitch {...explanation} />
       </div>
       <div className="story__bar card">
         <StepControls {...position}>

@@ -2,24 +2,36 @@
 import { Bug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { FoundViolation } from '../../../fuzz/search/types';
+import { switchBugOn } from '../../../scenario/bugSettings';
 import { Segmented } from '../../components/Segmented';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useApp } from '../../state/context/appContext';
-import { compareWithCorrectAlgorithm } from '../what-if/bugActions';
-import { getBuggyOriginal, openCorrectedRun, reopenBuggyOriginal } from './correctedRun';
+import { compareWithCorrectAlgorithm, getCorrectScenario } from '../what-if/bugActions';
+import { openVersion } from './correctedRun';
+import { toMicros } from './story';
+import type { RunExplanation } from './useExplanation';
 
 const VERSIONS = ['bug', 'correct', 'both'] as const;
 
-export function VersionSwitch(props: { readonly violation: FoundViolation | null }): ReactNode {
-  const { violation } = props;
+export function VersionSwitch({ property, outcome, bug, original }: RunExplanation): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const isCorrected = getBuggyOriginal(app.session) !== undefined;
-  if (!isCorrected && (violation === null || app.session.algorithm.bug === undefined)) return null;
+  if (bug === undefined) return null;
   const select = async (version: (typeof VERSIONS)[number]): Promise<void> => {
-    if (version !== 'correct') await reopenBuggyOriginal(app);
-    else if (violation !== null) await openCorrectedRun(app, violation);
+    const correct = getCorrectScenario(app);
+    if (version === 'correct' && original === null) {
+      const view = { explain: property, withoutBug: bug.id };
+      await openVersion(app, { ...correct, view }, outcome.us);
+    } else if (version !== 'correct' && original !== null) {
+      const { violation } = original;
+      const buggy = { ...switchBugOn(correct, bug), view: { explain: property } };
+      await openVersion(
+        app,
+        buggy,
+        violation ? toMicros(violation.atMs) : outcome.us,
+        violation?.event,
+      );
+    }
     if (version === 'both') await compareWithCorrectAlgorithm(app).then(closeDialogAndFocusCaption);
   };
   return (
@@ -30,7 +42,7 @@ export function VersionSwitch(props: { readonly violation: FoundViolation | null
         label: t(`story.version.${id}`),
         ...(id === 'bug' && { icon: Bug }),
       }))}
-      selected={isCorrected ? 'correct' : 'bug'}
+      selected={original ? 'correct' : 'bug'}
       onSelect={(version) => void select(version)}
     />
   );

@@ -1,43 +1,68 @@
-/** Opens a counterexample's faults with the correct algorithm, and remembers the way back to the bug. */
-import type { BugDescription } from '../../../engine/protocol';
+/**
+ * A corrected run has a counterexample's faults, but the correct algorithm. Its `view.withoutBug` names
+ * the bug, and the run with the bug is derived from it, so both have the same faults, also in a link.
+ */
+import { useCallback } from 'react';
+import type { Algorithm, BugDescription, Micros } from '../../../engine/protocol';
+import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
 import type { FoundViolation } from '../../../fuzz/search/types';
+import { findBugConflict, switchBugOn } from '../../../scenario/bugSettings';
+import { findBug } from '../../../scenario/loadBugs';
+import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { Scenario } from '../../../scenario/types';
-import type { RunView } from '../../../session/types';
+import { createSession } from '../../../session/createSession';
+import type { Session } from '../../../session/types';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 import type { App } from '../../state/context/appContext';
-import { getCorrectScenario } from '../what-if/bugActions';
-import { toMicros } from './story';
+import { useApp } from '../../state/context/appContext';
 
-interface BuggyOriginal {
-  readonly scenario: Scenario;
+export interface BuggyOriginal {
   readonly bug: BugDescription;
-  readonly violation: FoundViolation;
+  /** Null if the bug does no harm with the run's present faults. */
+  readonly violation: FoundViolation | null;
 }
 
-/** The keys are the scenarios of corrected runs, so an entry also applies after undo and redo. */
-const originals = new WeakMap<Scenario, BuggyOriginal>();
+/**
+ * Returns the algorithm with the bug that the open run corrects, or null if it corrects none. The
+ * algorithm also loads for the run with the bug, so that the steps stay on the page during a switch.
+ */
+export function useBuggyAlgorithm(): Algorithm | 'loading' | null {
+  const { scenario } = useApp().session;
+  const { algorithm: id, bug, program, view } = scenario;
+  const workload = scenario.workload?.kind;
+  const bugId = program === undefined ? (bug ?? view?.withoutBug) : undefined;
+  const loaded = useAsyncValue(
+    useCallback(async () => {
+      const exists = bugId !== undefined && (await findBug(id, bugId)).ok;
+      return { buggy: exists ? await loadAlgorithmWithWorkload(id, workload, bugId) : null };
+    }, [id, workload, bugId]),
+  );
+  if (bug !== undefined || bugId === undefined) return null;
+  if (loaded === null) return 'loading';
+  const { buggy } = loaded;
+  return buggy?.bug && findBugConflict(scenario, buggy, buggy.bug) === null ? buggy : null;
+}
 
-export const getBuggyOriginal = ({ scenario }: RunView): BuggyOriginal | undefined =>
-  originals.get(scenario);
+export function simulateBuggyOriginal(
+  session: Session,
+  buggy: Algorithm | null,
+  property: string,
+): BuggyOriginal | null {
+  if (buggy?.bug === undefined) return null;
+  const run = createSession(switchBugOn(session.toScenario(), buggy.bug), buggy);
+  return { bug: buggy.bug, violation: findExplainedViolation(run, property) };
+}
 
-/** Opens the run paused at the time of the violation. */
-export async function openCorrectedRun(app: App, violation: FoundViolation): Promise<void> {
-  const { session, runAccess, controls } = app;
-  const { bug } = session.algorithm;
-  if (bug === undefined) return;
-  const view = { explain: violation.property };
-  const scenario = { ...getCorrectScenario(app), view };
-  originals.set(scenario, { scenario: { ...session.toScenario(), view }, bug, violation });
-  if (!(await runAccess.openAtPosition(scenario, { event: 0, us: 0 }, 'push', [], 'revise')))
-    return;
-  session.seekUs(toMicros(violation.atMs));
+/** Opens the other version of the run, paused just after `event` if it is given, or else at `us`. */
+export async function openVersion(
+  { session, runAccess, controls }: App,
+  scenario: Scenario,
+  us: Micros,
+  event?: number,
+): Promise<void> {
+  const position = event === undefined ? { event: 0, us: 0 } : { event: event + 1, us };
+  const isOpen = await runAccess.openAtPosition(scenario, position, 'push', [], 'revise');
+  if (!isOpen || event !== undefined) return;
+  session.seekUs(us);
   controls.changed('moved');
-}
-
-/** Does nothing unless a corrected run is open. */
-export async function reopenBuggyOriginal({ session, runAccess }: App): Promise<void> {
-  const original = getBuggyOriginal(session);
-  if (original === undefined) return;
-  const { event, atMs } = original.violation;
-  const position = { event: event + 1, us: toMicros(atMs) };
-  await runAccess.openAtPosition(original.scenario, position, 'push', [], 'revise');
 }

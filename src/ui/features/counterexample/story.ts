@@ -67,7 +67,8 @@ export const getMoment = ({ steps, outcome }: Story, index: number): Moment =>
 
 /** Returns the index of the last step that the playhead has passed, or -1. */
 export function findPassedStep({ steps, outcome }: Story, { event, us }: Playhead): number {
-  if (event > outcome.event && us >= outcome.us) return steps.length;
+  // Only a violation can happen between two events.
+  if (event > outcome.event && (us >= outcome.us || !outcome.isViolation)) return steps.length;
   return steps.findLastIndex((step) => step.event < event);
 }
 

@@ -3,10 +3,13 @@ import type { TFunction } from 'i18next';
 import { useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { TranslatablePhrase } from '../../../engine/protocol';
+import type { BugDescription, TranslatablePhrase } from '../../../engine/protocol';
 import { explainViolation } from '../../../explanation/explainFailure';
 import type { Explanation } from '../../../explanation/types';
-import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
+import {
+  MAX_EVENTS_AHEAD,
+  findExplainedViolation,
+} from '../../../fuzz/search/findExplainedViolation';
 import type { FoundViolation } from '../../../fuzz/search/types';
 import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
 import { isAboutLogs } from '../../../narration/logChangeSteps';
@@ -15,7 +18,8 @@ import { listViolationSteps } from '../../../narration/violationSteps';
 import type { Session } from '../../../session/types';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { getBuggyOriginal } from './correctedRun';
+import type { BuggyOriginal } from './correctedRun';
+import { simulateBuggyOriginal, useBuggyAlgorithm } from './correctedRun';
 import type { Story, StoryOutcome } from './story';
 import { createStory, getViolatingOutcome, listProgramSteps, toMicros } from './story';
 
@@ -23,6 +27,10 @@ export interface RunExplanation extends Story {
   readonly property: string;
   /** Null if the run does not violate the property. */
   readonly violation: FoundViolation | null;
+  /** The bug that the run has or corrects. */
+  readonly bug: BugDescription | undefined;
+  /** Set for a corrected run. */
+  readonly original: BuggyOriginal | null;
   /** Set for a program, whose steps come from its handlers' calls instead of captions. */
   readonly cause: Explanation | null;
   readonly drifts: ReturnType<typeof listClockDrifts>;
@@ -30,15 +38,21 @@ export interface RunExplanation extends Story {
 }
 
 /** A corrected run is told up to the moment at which the bug violated the property. */
-function getSafeOutcome(session: Session, text: string): StoryOutcome {
-  const { atMs, nodes = session.world.candidates } = getBuggyOriginal(session)?.violation ?? {};
+function getSafeOutcome(
+  session: Session,
+  original: BuggyOriginal | null,
+  text: string,
+): StoryOutcome {
+  const { atMs, nodes = session.world.candidates } = original?.violation ?? {};
   const us = atMs === undefined ? session.frontier.us : toMicros(atMs);
+  if (us > session.frontier.us) session.computeTo(us, MAX_EVENTS_AHEAD);
   return { event: session.trace.countAt(us) - 1, us, text, nodes, isViolation: false };
 }
 
 function explainRun(
   session: Session,
   property: string,
+  original: BuggyOriginal | null,
   t: TFunction,
   format: (phrase: TranslatablePhrase) => string,
 ): RunExplanation {
@@ -46,8 +60,8 @@ function explainRun(
   const cause = violation && explainViolation(session.toScenario(), session.algorithm, violation);
   const outcome = violation
     ? getViolatingOutcome(violation)
-    : getSafeOutcome(session, t('violation.holds', { property }));
-  const why = (violation ?? getBuggyOriginal(session)?.violation)?.explanation ?? '';
+    : getSafeOutcome(session, original, t('violation.holds', { property }));
+  const why = (violation ?? original?.violation)?.explanation ?? '';
   const steps = cause
     ? listProgramSteps(cause)
     : listViolationSteps(session, { ...outcome, why }).map(({ phrase, note, ...step }) => ({
@@ -59,6 +73,8 @@ function explainRun(
     ...createStory(session, steps, outcome),
     property,
     violation,
+    bug: (original ?? session.algorithm).bug,
+    original,
     cause,
     drifts: violation ? listClockDrifts(session, outcome.event, outcome.us) : [],
     showsLogs: isAboutLogs(session, why),
@@ -76,10 +92,15 @@ export function useExplanation(): RunExplanation | null {
   const property = useStore(stores.view, (state) => state.explained);
   const [explanation, setExplanation] = useState<RunExplanation | null>(null);
   const { revision, scenario } = session;
+  const buggy = useBuggyAlgorithm();
   // This may simulate further, which a render must not do.
   useLayoutEffect(() => {
+    if (buggy === 'loading') return setExplanation(null);
+    const original = simulateBuggyOriginal(session, buggy, property);
     const translate = createPhraseTranslator(i18n, session.algorithm);
-    setExplanation(explainRun(session, property, t, (phrase) => formatPhrase(phrase, translate)));
-  }, [session, property, revision, scenario, t, i18n]);
+    setExplanation(
+      explainRun(session, property, original, t, (phrase) => formatPhrase(phrase, translate)),
+    );
+  }, [session, property, revision, scenario, buggy, t, i18n]);
   return explanation;
 }

@@ -250,12 +250,13 @@ function getLinkContent(
   withPosition = true,
 ): ShareLinkContent {
   const { at, scenario, made } = session.toLink();
-  const { view: saved, ...run } = restoreScenarioEndTime(stores.lesson, scenario);
-  // The scenario's own settings must not reopen an explanation that the user has left.
-  const view = getNonDefaultViewSettings(stores) ?? (saved?.explain === undefined ? saved : null);
+  const view = getNonDefaultViewSettings(stores, session.scenario.view);
   const beside = getModeComparison(mode.getState())?.runs(withPosition);
   return {
-    scenario: { ...run, ...(view && { view }) },
+    scenario: {
+      ...restoreScenarioEndTime(stores.lesson, scenario),
+      ...(view !== null && { view }),
+    },
     made,
     ...(withPosition && at !== undefined && { at }),
     ...(beside && { beside }),

@@ -32,8 +32,11 @@ export function revertScenarioViewSettings(
   if (view?.windowMs !== undefined) stores.view.setState({ timeline: false });
 }
 
-/** Returns the view settings that differ from the defaults, or null if none do. */
-export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings | null {
+/** Returns the view settings that differ from the defaults, or null if none do. `withoutBug` comes from the open scenario. */
+export function getNonDefaultViewSettings(
+  stores: RunStores,
+  { withoutBug }: SavedViewSettings = {},
+): SavedViewSettings | null {
   const { messages, positions, panel, explained } = stores.view.getState();
   const { pace } = stores.player.getState();
   const { node } = stores.selection.getState();
@@ -42,7 +45,7 @@ export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings 
     ...(pace !== 'auto' && { pace }),
     ...(messages !== 'focus' && { messages }),
     ...(node !== null && { select: node }),
-    ...(panel === 'violation' && { explain: explained }),
+    ...(panel === 'violation' && { explain: explained, ...(withoutBug && { withoutBug }) }),
     ...(windowMs !== null && { windowMs }),
     ...(Object.keys(positions).length > 0 && { seats: positions }),
   };
