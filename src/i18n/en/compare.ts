@@ -46,7 +46,7 @@ export const compareTexts = {
   'compare.why.outages_without': 'This is outage {{outages}}. It began {{last}} ago.',
   'compare.bug.violated': 'Property {{id}} is violated',
   'compare.bug.holds': 'Property {{id}} holds',
-  'compare.bug.holdsWhy': 'No violation with the same seed and faults.',
+  'compare.bug.holdsWhy': 'No violation with the same seed and commands.',
   'compare.bug.unconfirmed': 'Property {{id}} was not violated',
   'compare.bug.unconfirmedWhy': 'This run does not confirm it, because {{why}}.',
   'compare.why.split': 'Not ranked because there were two leaders at once.',

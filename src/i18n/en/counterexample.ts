@@ -52,7 +52,8 @@ export const counterexampleTexts = {
   'violation.unexpectedWhy': 'The run met all assumptions of the property.',
   'violation.property': 'This violates property {{property}}. {{claim}}',
   'violation.none': 'No violation of property {{property}} was found in this run',
-  'violation.sameFaults': 'The seed and the faults are the same as with the bug.',
+  'violation.sameCommands':
+    'The seed and the commands are the same as with the bug. A command aimed at the leader hits each run’s own leader, if it has one.',
   'violation.holds': 'Property {{property}} is not violated.',
 
   'story.title': '{{name}}: how did this happen?',

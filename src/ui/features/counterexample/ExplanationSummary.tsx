@@ -42,7 +42,7 @@ export function ExplanationSummary({
       <h3 data-long={heading.length > LONG_HEADING_LENGTH}>{heading}</h3>
       <p className="violation__aside">
         {violation && <GlossaryText text={t('violation.property', { ...violation })} />}{' '}
-        {original && t('violation.sameFaults')}
+        {original && t('violation.sameCommands')}
       </p>
       {violation && <Verdict violation={violation} />}
       {cause && <Conclusions cause={cause} />}

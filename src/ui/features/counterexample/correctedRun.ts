@@ -1,6 +1,6 @@
 /**
  * A corrected run has a counterexample's faults, but the correct algorithm. Its `view.withoutBug` names
- * the bug, and the run with the bug is derived from it, so both have the same faults, also in a link.
+ * the bug, and the run with the bug is derived from it, so both have the same commands, also in a link.
  */
 import { useCallback } from 'react';
 import type { Algorithm, BugDescription, Micros } from '../../../engine/protocol';
