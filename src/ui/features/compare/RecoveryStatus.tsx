@@ -156,11 +156,12 @@ function formatBugVerdicts(runs: readonly RunView[], t: TFunction): readonly Ver
   const violation = findViolationSoFar(buggy, id);
   if (violation === null || findViolationSoFar(correct, id) !== null) return null;
   const result = correct.findings().find((one) => one.id === id);
-  const outcome = result?.inconclusive ? 'unconfirmed' : 'holds';
+  // The result covers all that has been computed, which can reach beyond the playhead.
+  const outcome = result?.breach ? 'later' : result?.inconclusive ? 'unconfirmed' : 'holds';
   return [
     { how: 'unsafe', text: t('compare.bug.violated', { id }), why: `${violation.why}.` },
     {
-      how: 'again',
+      how: outcome === 'holds' ? 'again' : 'differs',
       text: t(`compare.bug.${outcome}`, { id }),
       why: t(`compare.bug.${outcome}Why`, { why: result?.why }),
     },
