@@ -1,3 +1,4 @@
+/** Tests the verdicts beside a run with a bug and its correct twin. */
 import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import { switchBugOff } from '../../../scenario/bugSettings';
