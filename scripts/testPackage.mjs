@@ -198,7 +198,7 @@ async function changeRun(page, url) {
   await page.getByRole('button', { name: /^Algorithm/ }).click();
   await page.getByRole('menuitemradio', { name: 'Bully' }).click();
   await leader.waitFor({ timeout });
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').fill('many runs');
   await dialog.getByRole('option', { name: /^Run many times/ }).click();

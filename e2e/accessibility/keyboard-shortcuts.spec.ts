@@ -251,7 +251,7 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
 const PAGE: Readonly<Record<string, ShortcutCheck>> = {
   undo: async (conclave, page) => {
     const old = await conclave.leader();
-    for (const key of ['u', 'Control+z']) {
+    for (const key of ['u', 'ControlOrMeta+z']) {
       await press(page, 'c');
       await conclave.expectCrashed(old);
       await press(page, key);
@@ -260,7 +260,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
   },
   redo: async (conclave, page) => {
     const old = await conclave.leader();
-    for (const key of ['Shift+U', 'Control+Shift+Z', 'Control+y']) {
+    for (const key of ['Shift+U', 'ControlOrMeta+Shift+Z', 'ControlOrMeta+y']) {
       await press(page, key);
       await conclave.expectCrashed(old);
       await press(page, 'u');
@@ -274,7 +274,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'd');
     await expect(title).toHaveCount(0);
   },
-  palette: checkOpensDialog('Control+k', 'Search'),
+  palette: checkOpensDialog('ControlOrMeta+k', 'Search'),
   share: checkOpensDialog('s', 'Share this run'),
   compare: checkOpensDialog('v', 'Compare'),
   present: async (_conclave, page) => {

@@ -27,7 +27,7 @@ test('the page stays responsive during 1,000 runs', async ({ page }) => {
   for (let round = 0; round < ROUNDS; round++) {
     await conclave.openWithFullLoad(link);
     await conclave.pause();
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await conclave.dialog.getByRole('combobox').fill('many runs');
     await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
     await conclave.button('Run').focus();

@@ -128,7 +128,7 @@ test('an error is linked to its field, and nothing typed is lost', FULL, async (
   await conclave.expectPlaying(false);
   await expect.poll(() => conclave.getLinkInUrl()?.document['timing']).toBe('textbook');
   const link = new URL(page.url()).hash;
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(conclave.node('n5')).toBeVisible();
   await expect.poll(() => conclave.getLinkInUrl()?.document['algorithm']).toBe('raft');
 

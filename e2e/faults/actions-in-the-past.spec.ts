@@ -39,7 +39,7 @@ test('acting in the past drops later actions with a notification, and undo resto
   await conclave.undo.click();
   await expectCrashesInUrl(2);
   await conclave.expectCrashed('n1', false);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expectCrashesInUrl(1);
   await expect.poll(() => conclave.getNodeLabels()).toEqual(beforeSecondCrash);
   await conclave.expectLeader(second);

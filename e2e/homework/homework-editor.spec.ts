@@ -56,7 +56,7 @@ test('own questions get variants, parts, a pool and a ticked answer', FULL, asyn
 
   await editor.fewestDown.fill('30');
   await expect(editor.error).toContainText('fewer than two are up');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(variantAnswer).toHaveText(first);
 
   await chooseOption(editor.alternativeOf, { index: 1 });

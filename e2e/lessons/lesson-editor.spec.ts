@@ -98,7 +98,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', FULL, as
   await lesson.exit.click();
   await editor.deleteScene.click();
   await expect(scenes).toHaveCount(1);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(scenes).toHaveCount(2);
 });
 

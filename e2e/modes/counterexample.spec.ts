@@ -176,7 +176,7 @@ test(
     await expect(explanation.markers).toHaveCount(0);
     await explanation.openFromChecks.click();
     await expect(explanation.steps).toBeVisible();
-    await page.keyboard.press('Control+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await expect(new ModesPage(conclave).overviewTab).toBeVisible();
 
     await expect.poll(() => conclave.getLinkInUrl()?.document['untilMs']).toBeUndefined();

@@ -19,7 +19,7 @@ export class CommandPalettePage {
   }
 
   async open(): Promise<void> {
-    await this.conclave.page.keyboard.press('Control+k');
+    await this.conclave.page.keyboard.press('ControlOrMeta+k');
     await expect(this.field).toBeFocused();
   }
 

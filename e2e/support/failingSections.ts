@@ -115,7 +115,7 @@ export const SECTIONS: readonly SectionCase[] = [
     message: /^The timeline stopped working/,
   },
   createDialogCase('Shortcuts', failOnClass('keys'), '?'),
-  createDialogCase('Search', failOnClass('palette'), 'Control+k'),
+  createDialogCase('Search', failOnClass('palette'), 'ControlOrMeta+k'),
   createDialogCase('Share this run', { name: 'class', value: /^share/ }, 's'),
   {
     name: 'the toolbar of a node',
