@@ -21,8 +21,8 @@ async function getCommitHash() {
 }
 
 async function runNodeBenchmarks() {
-  const { bundle } = await import('./lib/bundle.mjs');
-  await bundle('bench/main.ts', 'dist-bench/main.js');
+  const { bundleInChunks } = await import('./lib/bundle.mjs');
+  await bundleInChunks({ main: 'bench/main.ts' }, 'dist-bench');
   const file = join(ROOT, 'dist-bench/main.js');
   const env = { BENCH_COMMIT: await getCommitHash() };
   return (await runNode(['--expose-gc', file, ...filters], { env, inheritStdio: true })).code;

@@ -5,7 +5,7 @@
 import './lib/checkNodeVersion.mjs';
 import { existsSync } from 'node:fs';
 
-const { CLI_SOURCES, buildIfStale, isStale, exitWithError, resolveTool } =
+const { CLI_SOURCES, buildCliIfStale, buildIfStale, isStale, exitWithError, resolveTool } =
   await import('./lib/project.mjs');
 
 /**
@@ -24,15 +24,9 @@ if (isPacking) {
         'Install it without -g, or clone the project, run `npm ci && npm pack` there, and install the packed file with -g.',
     );
   }
-  const { bundle } = await import('./lib/bundle.mjs');
   const { writeDeclarations } = await import('./lib/declarations.mjs');
   await buildIfStale();
-  if (isStale('dist-cli/main.js', CLI_SOURCES)) {
-    await bundle('src/cli/main.ts', 'dist-cli/main.js');
-  }
-  if (isStale('dist-cli/library.js', CLI_SOURCES)) {
-    await bundle('src/cli/installed.ts', 'dist-cli/library.js');
-  }
+  await buildCliIfStale();
   if (isStale('dist-cli/types/cli/library.d.ts', CLI_SOURCES)) {
     await writeDeclarations('cli/library', 'dist-cli/types');
   }

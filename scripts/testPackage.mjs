@@ -249,12 +249,11 @@ try {
     '@fontsource-variable/figtree',
   ]);
   checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
-  checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), [
+  checkLicenses(join(installed, 'dist-cli/THIRD-PARTY-LICENSES.txt'), [
     'commander',
     TEXT_FONT,
     '@micropython/micropython-webassembly-pyscript',
   ]);
-  checkLicenses(join(installed, 'dist-cli/library.js.LICENSE.txt'), []);
   await checkLibraryAndCli(folder);
   await withServer(folder, [], (url) => checkWebApp(browser, url));
   // Classroom mode, bound to loopback so that the test exposes nothing to the network.

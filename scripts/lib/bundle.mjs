@@ -1,36 +1,78 @@
-/** Bundles an entry point for Node into a single file, with its license notices next to it. */
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+/** Bundles entry points for Node. */
+import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { build } from 'vite';
-import { createLicensesPlugin, getLicenseText } from './licenses.mjs';
+import { createLicensesPlugin } from './licenses.mjs';
 import { createMeteredWasmPlugin } from './meteredWasm.mjs';
 import { ROOT } from './project.mjs';
 
 /**
- * @param {string} entry absolute, or relative to the root
- * @param {string} output absolute, or relative to the root
+ * @param {import('vite').Rolldown.RolldownOptions} rolldownOptions
+ * @param {import('vite').Plugin[]} plugins
  */
-export async function bundle(entry, output) {
+async function buildInMemory(rolldownOptions, plugins = []) {
   const built = await build({
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createLicensesPlugin(), createMeteredWasmPlugin()],
+    plugins: [...plugins, createMeteredWasmPlugin()],
     ssr: { noExternal: true },
     build: {
-      ssr: entry,
+      ssr: true,
       write: false,
       target: 'node20',
       minify: false,
       copyPublicDir: false,
-      rolldownOptions: { output: { codeSplitting: false } },
+      rolldownOptions,
     },
   });
-  const { output: files } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);
-  const file = resolve(ROOT, output);
+  return /** @type {import('vite').Rolldown.RolldownOutput} */ (built).output;
+}
+
+/**
+ * Writes and renames, so that a concurrent command never reads a partial file.
+ * @param {string} file
+ * @param {string | Uint8Array} contents
+ */
+function writeAtomically(file, contents) {
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(`${file}.LICENSE.txt`, getLicenseText(files));
-  // Write and rename, so that a concurrent command never reads a partial file.
-  writeFileSync(`${file}.${process.pid}`, files[0].code);
+  writeFileSync(`${file}.${process.pid}`, contents);
   renameSync(`${file}.${process.pid}`, file);
+}
+
+/**
+ * Builds a single file.
+ * @param {string} entry absolute, or relative to the root
+ * @param {string} output absolute, or relative to the root
+ */
+export async function bundle(entry, output) {
+  const input = resolve(ROOT, entry);
+  const [{ code }] = await buildInMemory({ input, output: { codeSplitting: false } });
+  writeAtomically(resolve(ROOT, output), code);
+}
+
+/**
+ * Builds entry points, the chunks that they share or import lazily, and the license notices, all side by side.
+ * @param {Record<string, string>} input the source of each entry point by its name, relative to the root
+ * @param {string} output a folder, relative to the root; other scripts in it are removed
+ */
+export async function bundleInChunks(input, output) {
+  const files = await buildInMemory(
+    {
+      input,
+      preserveEntrySignatures: 'strict',
+      // V8 inlines a top-level `const`, but not a `var`.
+      output: { chunkFileNames: '[name]-[hash].js', topLevelVar: false },
+    },
+    [createLicensesPlugin()],
+  );
+  const folder = resolve(ROOT, output);
+  // Entry points come last, so that a concurrent command finds all their chunks.
+  const entries = files.filter((file) => file.type === 'chunk' && file.isEntry);
+  for (const file of [...files.filter((other) => !entries.includes(other)), ...entries])
+    writeAtomically(join(folder, file.fileName), file.type === 'chunk' ? file.code : file.source);
+  for (const name of readdirSync(folder)) {
+    if (/\.(js|txt)$/.test(name) && !files.some(({ fileName }) => fileName === name))
+      rmSync(join(folder, name), { force: true });
+  }
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { ROOT } from './project.mjs';
 
@@ -22,8 +22,10 @@ export function checkAutograder(command, root) {
   };
   for (const name of ['source', 'submission']) mkdirSync(join(root, name), { recursive: true });
   run(command, 'assignment', 'ring', '--gradescope', '--out=a.zip', '--base=https://example.org/');
-  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(join(root, 'a.zip')))))
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(join(root, 'a.zip'))))) {
+    mkdirSync(dirname(join(root, 'source', name)), { recursive: true });
     writeFileSync(join(root, 'source', name), bytes, { mode: 0o755 });
+  }
   cpSync(join(root, 'source/run_autograder'), join(root, 'run_autograder'));
   run('bash', 'source/setup.sh');
 

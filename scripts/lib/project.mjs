@@ -168,3 +168,19 @@ export async function buildIfStale() {
   ]);
   if (code !== 0) throw new Error(`Failed to build the web app.\n${output}`);
 }
+
+/**
+ * Builds the CLI and the library if `dist-cli/` is out of date. Throws with the build output on failure.
+ * @returns {Promise<string>} the path of the CLI
+ */
+export async function buildCliIfStale() {
+  const cli = 'dist-cli/main.js';
+  if (isStale(cli, CLI_SOURCES)) {
+    console.error('Building the CLI because dist-cli/ is missing or out of date...');
+    // The bundle is kept and may be packed. Built under a test runner's NODE_ENV, it would crash in production.
+    const env = { NODE_ENV: 'production' };
+    const { code, output } = await runNode([join(ROOT, 'scripts/lib/buildCli.mjs')], { env });
+    if (code !== 0) throw new Error(`Failed to build the CLI.\n${output}`);
+  }
+  return join(ROOT, cli);
+}

@@ -1,26 +1,14 @@
-/** The built-in assignments, easiest first. They are ordinary assignment files. */
-import bully from './builtIn/bully.json';
-import echoElection from './builtIn/echo-election.json';
-import raftElection from './builtIn/raft-election.json';
-import ring from './builtIn/ring.json';
+/** Looks up and validates the built-in assignments. */
+import { findAssignmentDocument } from './builtInDocuments';
 import { readAssignment } from './readAssignment';
 import type { Assignment } from './types';
 
-const DOCUMENTS = new Map<string, object>([
-  ['ring', ring],
-  ['echo-election', echoElection],
-  ['bully', bully],
-  ['raft-election', raftElection],
-]);
-
-export const ASSIGNMENT_IDS: readonly string[] = [...DOCUMENTS.keys()];
-
-/** Returns the assignment as its file has it, or undefined for an unknown ID. */
-export const findAssignmentDocument = (id: string): object | undefined => DOCUMENTS.get(id);
+export { ASSIGNMENT_IDS, findAssignmentDocument } from './builtInDocuments';
 
 export function findAssignment(id: string): Assignment | null {
-  if (!DOCUMENTS.has(id)) return null;
-  const read = readAssignment(DOCUMENTS.get(id));
+  const document = findAssignmentDocument(id);
+  if (document === undefined) return null;
+  const read = readAssignment(document);
   if (!read.ok) throw new Error(`Invalid assignment '${id}': ${JSON.stringify(read.problems)}`);
   return read.value;
 }

@@ -7,12 +7,11 @@
 import { execFile } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bundle } from '../../scripts/lib/bundle.mjs';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { findParallel } from '../../scripts/lib/gnuParallel.mjs';
-import { ROOT } from '../../scripts/lib/project.mjs';
+import { ROOT, buildCliIfStale } from '../../scripts/lib/project.mjs';
 import type { BatchStatisticsReport } from '../lab/statistics';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
@@ -284,10 +283,10 @@ wait $pid
 `;
 
 describe('lab on threads', () => {
-  const OUTPUT = 'test-results/lab-threads/main.js';
-  const file = join(ROOT, OUTPUT);
-  beforeAll(() => bundle('src/cli/main.ts', OUTPUT), 60_000);
-  afterAll(() => rmSync(dirname(file), { recursive: true }));
+  let file = '';
+  beforeAll(async () => {
+    file = await buildCliIfStale();
+  }, 60_000);
 
   async function labOnThreads(workers: number): Promise<string> {
     const argv = [file, 'lab', '-', '--runs', '90', '--jobs', String(workers)];

@@ -175,7 +175,8 @@ async function dispatch(
   const program = createProgram(io);
   for (const spec of SUBCOMMANDS) {
     addSubcommand(program, spec, async (args) => {
-      code = await spec.perform(args, io);
+      const perform = await spec.load();
+      code = await perform(args, io);
     });
   }
   program.helpCommand('help [subcommand]', 'show the options and examples for a subcommand');

@@ -35,7 +35,7 @@ import { parseIntegerOption, parseName } from './optionParsing';
 import { getProgramName, replaceProgramName } from './programName';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import { runJobsInWorkerPool } from './workerPool';
-import type { FuzzCoverageJob } from './worker';
+import type { FuzzCoverageJob } from './fuzzCheckJobs';
 
 const DEFAULT_RUNS = 200;
 const RUNS_MAX = 1_000_000;

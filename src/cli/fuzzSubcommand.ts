@@ -8,10 +8,10 @@ import { SEARCH_FAULTS, allowsDriftWithoutLoss } from '../fuzz/search/searchFaul
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import {
   ANY_PROPERTY,
-  DEFAULT_SEARCH_RUNS,
   MAX_SEARCH_RUNS,
   listSearchableProperties,
 } from '../fuzz/search/searchOptions';
+import { DEFAULT_SEARCH_RUNS } from '../fuzz/search/searchLimits';
 import { listSearchedNodeCounts } from '../fuzz/search/searchSpace';
 import { loadSearchTarget } from '../fuzz/search/searchTarget';
 import type { Counterexample, SearchResult, SearchTarget } from '../fuzz/search/types';

@@ -2,8 +2,6 @@
  * The public library API. `import { run } from 'conclave'` runs a scenario and returns its summary,
  * without the CLI.
  */
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { ASSIGNMENT_IDS, findAssignment } from '../assignments/assignmentCatalog';
 import { readAssignment, readAssignmentText } from '../assignments/readAssignment';
 import type { AssignmentReport, TestResult } from '../assignments/types';
@@ -164,12 +162,7 @@ export async function testProgram(
     );
   const read = isText ? readAssignmentText(source) : readAssignment(document);
   if (!read.ok) throw new Refused(read.problems, 'assignment');
-  // The package has the CLI's bundle next to the library's.
-  const bundle = join(dirname(fileURLToPath(import.meta.url)), 'main.js');
-  return testUnderWatchdog(
-    { assignment: read.value, program, language },
-    { bundle, ...(onResult && { onResult }) },
-  );
+  return testUnderWatchdog({ assignment: read.value, program, language }, onResult && { onResult });
 }
 
 /**

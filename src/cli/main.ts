@@ -1,5 +1,6 @@
 /** The entry point of the CLI (`npm run -s sim -- <subcommand>`) and of its worker threads. */
-import { fileURLToPath } from 'node:url';
+import { dirname } from 'node:path';
+import { BUNDLE_FOLDER } from './bundleFolder';
 import { isPoolWorkerThread, listenForWorkerJobs } from './worker';
 
 if (isPoolWorkerThread()) {
@@ -17,8 +18,7 @@ if (isPoolWorkerThread()) {
     import('./guardedCommandLine'),
     import('./stdioAndFileAccess'),
   ]);
-  // The bundle is built into a direct subdirectory of the project root.
-  const root = fileURLToPath(new URL('..', import.meta.url));
+  const root = dirname(BUNDLE_FOLDER);
   process.exitCode = await runGuardedCommandLine(
     process.argv.slice(2),
     createProcessIo(root),

@@ -1,7 +1,6 @@
 /** The `scorm` subcommand: writes an activity as a SCORM 1.2 package. */
 import { readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import type { Activity } from '../assignments/activity';
 import { getActivityDocument, readActivityText, toLessonActivity } from '../assignments/activity';
 import { ASSIGNMENT_IDS, findAssignment } from '../assignments/assignmentCatalog';
@@ -11,6 +10,7 @@ import {
   buildScormPackage,
   describePackageSize,
 } from '../scorm/buildScormPackage';
+import { BUNDLE_FOLDER } from './bundleFolder';
 import type { ExitCode } from './exitCodesAndErrors';
 import {
   EXIT_CODES,
@@ -61,13 +61,11 @@ async function loadActivity(source: string, io: CliIo): Promise<Activity> {
 
 /** The site is installed beside the CLI's bundle. */
 const readSiteFile = (path: string): Promise<Uint8Array> =>
-  readFile(join(dirname(fileURLToPath(import.meta.url)), '../dist', path)).catch(
-    ({ message }: Error) => {
-      throw createUsageError(
-        `Cannot read the built site: ${message}. Run 'npm run build', or install Conclave again.`,
-      );
-    },
-  );
+  readFile(join(BUNDLE_FOLDER, '../dist', path)).catch(({ message }: Error) => {
+    throw createUsageError(
+      `Cannot read the built site: ${message}. Run 'npm run build', or install Conclave again.`,
+    );
+  });
 
 /** `scorm SOURCE --out FILE [--resubmit]` */
 export async function runScormCommand(

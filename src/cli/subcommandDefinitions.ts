@@ -1,33 +1,12 @@
 /** Every subcommand with its arguments, options, help text and examples. */
 import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
-import { DEFAULT_SEARCH_RUNS } from '../fuzz/search/searchOptions';
+import { DEFAULT_SEARCH_RUNS } from '../fuzz/search/searchLimits';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import type { CliArgs } from './optionParsing';
-import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
-import { runAssignmentCommand } from './assignmentSubcommand';
-import { runTestCommand } from './testSubcommand';
-import { runFuzzCheckCommand } from './fuzzCheckSubcommand';
-import { runFuzzCommand } from './fuzzSubcommand';
-import { runCompareCommand } from './compareSubcommand';
-import { runListAlgorithmsCommand, runDescribeCommand } from './describeAlgorithmSubcommands';
+import { ASSIGNMENT_IDS } from '../assignments/builtInDocuments';
 import { MAX_QUIZ_VARIANTS, MAX_WORKSHEETS } from '../export/exam/examLimits';
-import { runScormCommand } from './scormSubcommand';
-import { runQuizCommand, runWorksheetCommand } from './examSubcommands';
 import type { ExitCode } from './exitCodesAndErrors';
-import { runGradeAnswersCommand } from './gradeSubcommand';
 import type { CliIo } from './stdioAndFileAccess';
-import { runBatchStatisticsCommand } from './batchStatisticsSubcommand';
-import { runLessonSubcommand } from './checkLessonSubcommand';
-import { runCreateLinkCommand, runDecodeLinkCommand } from './shareLinkSubcommands';
-import { runListBuiltInsCommand } from './listBuiltInsSubcommand';
-import { runMergeReportsCommand } from './mergeReportsSubcommand';
-import { runScenarioCommand } from './runSubcommand';
-import { runParameterSweepCommand } from './sweepSubcommand';
-import {
-  runEventLogExportCommand,
-  runSolutionCommand,
-  runSvgExportCommand,
-} from './exportSubcommands';
 
 /** An argument or option in commander's syntax, and its help text. */
 export type CliParameterSpec = readonly [syntax: string, help: string];
@@ -42,7 +21,8 @@ export interface Subcommand {
   readonly options: readonly CliParameterSpec[];
   /** Example command lines for the help text, without the program name. */
   readonly examples: readonly string[];
-  readonly perform: (args: CliArgs, io: CliIo) => Promise<ExitCode>;
+  /** Imports the implementation, so that the help and the other subcommands start without it. */
+  readonly load: () => Promise<(args: CliArgs, io: CliIo) => Promise<ExitCode>>;
 }
 
 const SCENARIO: CliParameterSpec = [
@@ -121,7 +101,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'run examples/bully.json --trace trace.ndjson',
       'run examples/programs/template.js --nodes 5 --format text',
     ],
-    perform: runScenarioCommand,
+    load: async () => (await import('./runSubcommand')).runScenarioCommand,
   },
   {
     name: 'events',
@@ -150,7 +130,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'events examples/leader-crash.json --out election.mmd',
       'events examples/bully.json --format ndjson --from 0 --to 500',
     ],
-    perform: runEventLogExportCommand,
+    load: async () => (await import('./exportSubcommands')).runEventLogExportCommand,
   },
   {
     name: 'picture',
@@ -181,7 +161,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'picture raft/split-vote --wide --out split-vote.svg',
       'picture examples/leader-crash.json --what timeline --out timeline.svg',
     ],
-    perform: runSvgExportCommand,
+    load: async () => (await import('./exportSubcommands')).runSvgExportCommand,
   },
   {
     name: 'solution',
@@ -192,7 +172,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [SCENARIO],
     options: [OUT],
     examples: ['solution bully/tanenbaum --out solution.html'],
-    perform: runSolutionCommand,
+    load: async () => (await import('./exportSubcommands')).runSolutionCommand,
   },
   {
     name: 'link',
@@ -212,7 +192,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'link raft/split-vote --base http://127.0.0.1:4173/ --format text',
       'link lesson:bully --format text',
     ],
-    perform: runCreateLinkCommand,
+    load: async () => (await import('./shareLinkSubcommands')).runCreateLinkCommand,
   },
   {
     name: 'open',
@@ -223,7 +203,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [SCENARIO],
     options: [NODES, TOPOLOGY, REPORT_FORMAT_OPTION],
     examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
-    perform: runDecodeLinkCommand,
+    load: async () => (await import('./shareLinkSubcommands')).runDecodeLinkCommand,
   },
   {
     name: 'lab',
@@ -250,7 +230,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'lab examples/leader-crash.json --runs 100 --format text',
       'lab examples/bully.json --runs 100 --vary --csv runs.csv',
     ],
-    perform: runBatchStatisticsCommand,
+    load: async () => (await import('./batchStatisticsSubcommand')).runBatchStatisticsCommand,
   },
   {
     name: 'compare',
@@ -266,7 +246,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     ],
     options: [NODES, TOPOLOGY, RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
     examples: ['compare examples/leader-crash.json examples/bully.json --runs 50 --format text'],
-    perform: runCompareCommand,
+    load: async () => (await import('./compareSubcommand')).runCompareCommand,
   },
   {
     name: 'sweep',
@@ -293,7 +273,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'sweep examples/leader-crash.json --over nodes=3,5,7 --runs 50 --format text',
       'sweep examples/leader-crash.json --over loss=0,0.1,0.2 --runs 50',
     ],
-    perform: runParameterSweepCommand,
+    load: async () => (await import('./sweepSubcommand')).runParameterSweepCommand,
   },
   {
     name: 'merge',
@@ -308,7 +288,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'lab raft/split-vote --runs 100 --shard 2/2 > shard-2.json',
       'merge shard-1.json shard-2.json --format text',
     ],
-    perform: runMergeReportsCommand,
+    load: async () => (await import('./mergeReportsSubcommand')).runMergeReportsCommand,
   },
   {
     name: 'fuzz',
@@ -337,7 +317,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'fuzz examples/bully.json --faults partition --runs 50 --format text',
       'fuzz examples/leader-crash.json --property R1 --faults crash,restart --runs 50',
     ],
-    perform: runFuzzCommand,
+    load: async () => (await import('./fuzzSubcommand')).runFuzzCommand,
   },
   {
     name: 'check',
@@ -358,7 +338,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'check --algorithm raft --runs 20 --format text',
       'check --algorithm bully --first-seed 17 --runs 1',
     ],
-    perform: runFuzzCheckCommand,
+    load: async () => (await import('./fuzzCheckSubcommand')).runFuzzCheckCommand,
   },
   {
     name: 'lesson',
@@ -377,7 +357,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'lesson course/1-start-here --format text',
       'lesson examples/homework.json --student 12345',
     ],
-    perform: runLessonSubcommand,
+    load: async () => (await import('./checkLessonSubcommand')).runLessonSubcommand,
   },
   {
     name: 'grade',
@@ -405,7 +385,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'grade examples/lesson.json examples/answers.csv --format text',
       'grade examples/lesson.json examples/answers.csv --out grades.csv',
     ],
-    perform: runGradeAnswersCommand,
+    load: async () => (await import('./gradeSubcommand')).runGradeAnswersCommand,
   },
   {
     name: 'worksheet',
@@ -423,7 +403,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       OUT,
     ],
     examples: ['worksheet examples/homework.json --count 30 --out exam.html'],
-    perform: runWorksheetCommand,
+    load: async () => (await import('./examSubcommands')).runWorksheetCommand,
   },
   {
     name: 'quiz',
@@ -444,7 +424,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'quiz examples/homework.json --count 20 --format moodle --out quiz.xml',
       'quiz examples/homework.json --count 20 --format qti --out quiz.zip',
     ],
-    perform: runQuizCommand,
+    load: async () => (await import('./examSubcommands')).runQuizCommand,
   },
   {
     name: 'scorm',
@@ -463,7 +443,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'scorm examples/homework.json --out homework.zip',
       'scorm assignment:bully --resubmit --out lab.zip',
     ],
-    perform: runScormCommand,
+    load: async () => (await import('./scormSubcommand')).runScormCommand,
   },
   {
     name: 'assignment',
@@ -486,7 +466,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'assignment bully --starter > bully.js',
       'assignment bully --starter --language python > bully.py',
     ],
-    perform: runAssignmentCommand,
+    load: async () => (await import('./assignmentSubcommand')).runAssignmentCommand,
   },
   {
     name: 'test',
@@ -508,7 +488,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--format <format>', "json, text, or gradescope for one student's results.json"],
     ],
     examples: ['test ring.js --assignment ring --format text'],
-    perform: runTestCommand,
+    load: async () => (await import('./testSubcommand')).runTestCommand,
   },
   {
     name: 'list',
@@ -519,7 +499,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [['[group]', "an algorithm, a workload, or 'course' (default: all)"]],
     options: [REPORT_FORMAT_OPTION],
     examples: ['list --format text', 'list raft'],
-    perform: runListBuiltInsCommand,
+    load: async () => (await import('./listBuiltInsSubcommand')).runListBuiltInsCommand,
   },
   {
     name: 'algorithms',
@@ -529,7 +509,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [],
     options: [REPORT_FORMAT_OPTION],
     examples: ['algorithms --format text'],
-    perform: runListAlgorithmsCommand,
+    load: async () => (await import('./describeAlgorithmSubcommands')).runListAlgorithmsCommand,
   },
   {
     name: 'describe',
@@ -539,6 +519,6 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [['<id>', 'an algorithm or a workload, such as raft or payments']],
     options: [REPORT_FORMAT_OPTION],
     examples: ['describe raft --format text', 'describe payments'],
-    perform: runDescribeCommand,
+    load: async () => (await import('./describeAlgorithmSubcommands')).runDescribeCommand,
   },
 ];

@@ -14,7 +14,7 @@ const HEAP_LIMIT_MIB = 1024;
 
 export interface GuardedTestOptions {
   readonly onResult?: (result: TestResult) => void;
-  /** The CLI bundle, if the caller is not part of it. */
+  /** The script that the thread runs, instead of the CLI. */
   readonly bundle?: string;
   readonly testLimitMs?: number;
 }

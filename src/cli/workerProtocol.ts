@@ -1,9 +1,10 @@
 /** How a worker thread is started, and the messages that it exchanges with its parent. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { WorkerOptions } from 'node:worker_threads';
 import { ProgramError } from '../lib/programError';
 import type { ProgramErrorDetails } from '../lib/programError';
+import { BUNDLE_FOLDER } from './bundleFolder';
 
 /** Passed as `workerData`, so that a thread can recognize that the pool started it. */
 export const POOL_WORKER_MARKER = 'conclave:jobs';
@@ -25,7 +26,7 @@ export type WorkerJobResponse =
 
 /** Starts a worker thread from the CLI bundle. It runs until it is terminated or the process exits. */
 export function startWorker(
-  bundle = fileURLToPath(import.meta.url),
+  bundle = join(BUNDLE_FOLDER, 'main.js'),
   options: WorkerOptions = {},
 ): Worker {
   return new Worker(bundle, { ...options, workerData: POOL_WORKER_MARKER });

@@ -1,9 +1,10 @@
 /** Builds the ZIP file that Gradescope takes as an autograder: two scripts, the assignment and this CLI. */
-import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
+import { readFile, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import type { ZippableFile } from 'fflate';
 import type { Assignment } from '../../assignments/types';
+import { BUNDLE_FOLDER } from '../bundleFolder';
 import runAutograder from './runAutograder.sh?raw';
 import setup from './setup.sh?raw';
 
@@ -15,16 +16,25 @@ const toScript = (text: string): ZippableFile => [
   UNIX_EXECUTABLE,
 ];
 
+async function readCliFiles(): Promise<Record<string, Uint8Array>> {
+  const files: Record<string, Uint8Array> = {
+    'cli/package.json': strToU8('{ "type": "module" }\n'),
+  };
+  for (const name of await readdir(BUNDLE_FOLDER)) {
+    if (/\.(js|txt)$/.test(name)) files[`cli/${name}`] = await readFile(join(BUNDLE_FOLDER, name));
+  }
+  return files;
+}
+
 /** Works only inside the CLI's bundle. `base` is the URL before each replay link, or empty. */
 export async function buildAutograder(assignment: Assignment, base: string): Promise<Uint8Array> {
-  const bundle = fileURLToPath(import.meta.url);
   const options = ['--assignment=source/assignment.json', ...(base ? [`--base=${base}`] : [])];
   return zipSync({
     'setup.sh': toScript(setup),
     run_autograder: toScript(runAutograder),
     'options.txt': strToU8(`${options.join('\n')}\n`),
     'assignment.json': strToU8(JSON.stringify(assignment, null, 2)),
-    'conclave.mjs': await readFile(bundle),
-    'conclave.mjs.LICENSE.txt': await readFile(`${bundle}.LICENSE.txt`),
+    'conclave.mjs': strToU8("import './cli/main.js';\n"),
+    ...(await readCliFiles()),
   });
 }

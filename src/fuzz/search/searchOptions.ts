@@ -8,10 +8,10 @@ import { DEFAULT_SEED } from '../../scenario/defaultSettings';
 import { buildCheckerRunInfo } from '../../session/runRecorder';
 import { RECOVERY_PROPERTY, isRecoveryRequired } from './recoveryCheck';
 import { SEARCH_FAULTS } from './searchFaults';
+import { DEFAULT_SEARCH_RUNS } from './searchLimits';
 import type { SearchOptions, SearchTarget } from './types';
 
 export const ANY_PROPERTY = 'any';
-export const DEFAULT_SEARCH_RUNS = 3000;
 export const MAX_SEARCH_RUNS = 1_000_000;
 
 export type SearchableProperty = Pick<Property, 'id' | 'claim' | 'liveness' | 'isInternal'>;
