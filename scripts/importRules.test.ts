@@ -1,6 +1,8 @@
 /**
  * Runs the project's dependency-cruiser rules on a generated tree of files with one import each. Allowed imports are
  * tested too, so a rule that rejects everything also fails.
+ *
+ * @module-tag full
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,8 @@
-/** Checks that each custom lint rule reports a violating snippet in the modules where it applies, and not elsewhere. */
+/**
+ * Checks that each custom lint rule reports a violating snippet in the modules where it applies, and not elsewhere.
+ *
+ * @module-tag full
+ */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -17,11 +17,35 @@ jobs:
         with:
           node-version: 20
           cache: npm
+      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - run: bash .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
           name: browser-tests
+          path: |
+            playwright-report
+            test-results
+
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm test
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: browser-tests-${{ matrix.os }}
           path: |
             playwright-report
             test-results

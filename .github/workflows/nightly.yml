@@ -18,6 +18,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
+      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm run test:deep
       - if: failure()

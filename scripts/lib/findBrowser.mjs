@@ -19,6 +19,7 @@ const SYSTEM_CHROMIUM = [
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
   'C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe',
+  'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe',
 ];
 
 const SYSTEM_FIREFOX = [
@@ -41,7 +42,7 @@ export const LAUNCH_ARGS = [
 ];
 
 export const CHROMIUM_MISSING_MESSAGE =
-  'No Chromium found for the browser tests: run `npx playwright install --with-deps chromium`, or set E2E_CHROMIUM to the path of a Chrome or Chromium.';
+  'No Chromium found for the browser tests: run `npx playwright install --with-deps chromium` (on Debian, `sudo apt-get install chromium`), or set E2E_CHROMIUM to the path of a Chrome or Chromium.';
 
 /** @returns {string | null} the path of Chromium, or null if it is not installed */
 export function findBrowser() {
@@ -53,21 +54,20 @@ export function findBrowser() {
 }
 
 /**
- * Returns the path of Chromium, and installs it first if necessary.
+ * Returns the path of Chromium, and installs it first if necessary. Tests replace the machine through the options.
  * @returns {Promise<string>} rejects with instructions if the browser cannot be installed
  */
-export async function ensureBrowser() {
-  const found = findBrowser();
+export async function ensureBrowser({
+  find = findBrowser,
+  run = runNode,
+  canUseApt = isRoot && isDebian(),
+} = {}) {
+  const found = find();
   if (found) return found;
   const configured = process.env['E2E_CHROMIUM'];
   if (configured) throw new Error(`E2E_CHROMIUM is set to ${configured}, which does not exist.`);
-  if (isDebian() && !isRoot) {
-    throw new Error(
-      'No browser found for the browser tests: run `sudo apt-get install -y chromium` and run the command again.',
-    );
-  }
-  await (isDebian() ? installFromDebian() : installFromPlaywright());
-  const installed = findBrowser();
+  await (canUseApt ? installFromDebian() : installFromPlaywright(run));
+  const installed = find();
   if (!installed) throw new Error(CHROMIUM_MISSING_MESSAGE);
   return installed;
 }
@@ -111,8 +111,14 @@ async function installFromDebian() {
   }
 }
 
-async function installFromPlaywright() {
+/** @param {typeof runNode} run */
+async function installFromPlaywright(run) {
   console.error('No browser found: running `npx playwright install chromium`.');
-  const { code, output } = await runNode([resolveTool('playwright/cli.js'), 'install', 'chromium']);
-  if (code !== 0) throw new Error(`${getLastLine(output)}\n${CHROMIUM_MISSING_MESSAGE}`);
+  const { code, output } = await run([
+    resolveTool('playwright/cli.js'),
+    'install',
+    '--no-shell',
+    'chromium',
+  ]);
+  if (code !== 0) throw new Error(`${output.trim()}\n${CHROMIUM_MISSING_MESSAGE}`);
 }

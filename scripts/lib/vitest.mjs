@@ -17,7 +17,7 @@ const SET_ARGS = {
  * @returns {Promise<import('./testStages.mjs').Outcome>}
  */
 export async function runUnitTests(set, files = []) {
-  await ensureParallel();
+  if (set !== 'quick') await ensureParallel();
   const report = join(ROOT, `test-results/unit-${set}.json`);
   rmSync(report, { force: true });
   const result = await runNode([

@@ -1,6 +1,8 @@
 /**
  * An output file keeps its old content until the new content is complete, and no temporary file
- * remains.
+ * remains. The tests need symbolic links, POSIX file modes and devices.
+ *
+ * @module-tag full
  */
 import { chmodSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';

@@ -1,8 +1,12 @@
-/** The CLI never overwrites a file that it reads, and never sends two outputs to one file. */
+/**
+ * The CLI never overwrites a file that it reads, and never sends two outputs to one file. The tests need symbolic links.
+ *
+ * @module-tag full
+ */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packScenarioFragment } from '../scenario/shareLink';
 import { runCommandLine } from './commandLineProgram';
 import { createOutputConflictGuard } from './outputConflictGuard';
@@ -14,11 +18,14 @@ const folder = fs.mkdtempSync(join(tmpdir(), 'guard-'));
 const inFolder = (name: string): string => join(folder, name);
 const input = inFolder('scenario.json');
 fs.writeFileSync(input, SCENARIO);
-fs.symlinkSync(input, inFolder('symbolic.json'));
-fs.linkSync(input, inFolder('hard.json'));
-fs.symlinkSync(folder, inFolder('folder'));
 const inputFile = fs.openSync(input, 'r');
 const stdoutFile = fs.openSync(inFolder('stdout.txt'), 'w');
+
+beforeAll(() => {
+  fs.symlinkSync(input, inFolder('symbolic.json'));
+  fs.linkSync(input, inFolder('hard.json'));
+  fs.symlinkSync(folder, inFolder('folder'));
+});
 
 afterAll(() => {
   fs.closeSync(inputFile);

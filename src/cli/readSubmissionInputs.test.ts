@@ -17,7 +17,6 @@ for (const path of [...OWN, '.DS_Store', '._bob', '.git/config']) {
   writeFileSync(join(folder, path), 'function onMessage() {}');
 }
 mkdirSync(join(folder, 'empty'));
-symlinkSync('ring.js', join(folder, 'cy/copy.js'));
 
 it('finds programs whose names start with a dot, but not the files of tools', async () => {
   const input = await readSubmissionInputs([folder], [], {
@@ -30,9 +29,14 @@ it('finds programs whose names start with a dot, but not the files of tools', as
   expect(files).toEqual(['.ada.js', 'bob/.ring.js', 'cy/ring.js', '']);
 });
 
-it('reads such files as homework too, and names a symbolic link that it skips', async () => {
-  const log = vi.fn<(line: string) => void>();
-  const files = await readSubmissionInputs([folder], [], { ...createProcessIo(folder), log });
-  expect([...readInputFiles(files)].map(({ path }) => path.replace(/^[^/]+\//, ''))).toEqual(OWN);
-  expect(log.mock.calls).toEqual([[expect.stringMatching(/^Skipped: .*cy\/copy\.js/)]]);
-});
+it(
+  'reads such files as homework too, and names a symbolic link that it skips',
+  { tags: ['full'] },
+  async () => {
+    symlinkSync('ring.js', join(folder, 'cy/copy.js'));
+    const log = vi.fn<(line: string) => void>();
+    const files = await readSubmissionInputs([folder], [], { ...createProcessIo(folder), log });
+    expect([...readInputFiles(files)].map(({ path }) => path.replace(/^[^/]+\//, ''))).toEqual(OWN);
+    expect(log.mock.calls).toEqual([[expect.stringMatching(/^Skipped: .*cy\/copy\.js/)]]);
+  },
+);

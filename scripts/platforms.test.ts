@@ -1,0 +1,81 @@
+/** The project installs, builds and finds a browser on other machines than the one that runs this test. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { isSupportedNode } from './lib/checkNodeVersion.mjs';
+import { ensureBrowser } from './lib/findBrowser.mjs';
+import { ROOT } from './lib/project.mjs';
+
+interface Manifest {
+  readonly engines?: { readonly node?: string };
+}
+
+const load = createRequire(import.meta.url);
+
+it('supports exactly the Node versions that every locked package accepts', () => {
+  const satisfies = load('semver/functions/satisfies') as (
+    version: string,
+    range: string,
+  ) => boolean;
+  const { packages } = load('../package-lock.json') as { packages: Record<string, Manifest> };
+  const { '': _project, ...dependencies } = packages;
+  const versions = Array.from({ length: 600 }, (_, n) => `${16 + Math.floor(n / 40)}.${n % 40}.0`);
+  const listAccepted = (manifests: Manifest[]): string[] => {
+    const ranges = [...new Set(manifests.map(({ engines }) => engines?.node ?? '*'))];
+    return versions.filter((version) => ranges.every((range) => satisfies(version, range)));
+  };
+  const installable = listAccepted(Object.values(dependencies));
+  expect(listAccepted([load('../package.json') as Manifest])).toEqual(installable);
+  expect(versions.filter(isSupportedNode)).toEqual(installable);
+});
+
+it('has no two modules whose names differ only in case', () => {
+  const paths = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
+  const names = [...new Set(paths.map((path) => path.replace(/\.(tsx?|js)$/, '')))];
+  const byLowerCase = new Map(names.map((name) => [name.toLowerCase(), name]));
+  expect(names.filter((name) => byLowerCase.get(name.toLowerCase()) !== name)).toEqual([]);
+});
+
+it('checks out the same bytes with core.autocrlf', { tags: ['full'] }, () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'conclave-crlf-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd, stdio: 'pipe' });
+  const files = Object.entries({ 'a.ts': 'a\n', 'b.py': 'b\n', run: 'c\n', 'd.gif': '\0\r\n' });
+  cpSync(join(ROOT, '.gitattributes'), join(cwd, '.gitattributes'));
+  for (const [name, text] of files) writeFileSync(join(cwd, name), text);
+  git('init');
+  git('add', '.');
+  git('checkout-index', '--all', '--prefix=copy/');
+  for (const [name, text] of files)
+    expect(readFileSync(join(cwd, 'copy', name), 'utf8')).toBe(text);
+});
+
+describe('without a browser and without root', () => {
+  const createMachine = (code: number, output: string) => {
+    vi.stubEnv('E2E_CHROMIUM', '');
+    const log = vi.spyOn(console, 'error').mockReturnValue();
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      log.mockRestore();
+    });
+    const run = vi.fn((_: string[]) => Promise.resolve({ code, output }));
+    return { canUseApt: false, run, find: () => (run.mock.calls.length > 0 ? 'chrome' : null) };
+  };
+
+  it("downloads Playwright's Chromium", async () => {
+    const machine = createMachine(0, '');
+    expect(await ensureBrowser(machine)).toBe('chrome');
+    expect(machine.run.mock.calls).toEqual([
+      [[expect.stringMatching(/playwright.cli\.js$/), 'install', '--no-shell', 'chromium']],
+    ]);
+  });
+
+  it('says why a download failed, and what to do', async () => {
+    const machine = createMachine(1, 'Error: No space left\n    at download (a.js:1)\n');
+    await expect(ensureBrowser(machine)).rejects.toThrow(/No space left.*E2E_CHROMIUM/s);
+  });
+});
