@@ -21,7 +21,7 @@ export interface FaultTableColumn {
   /** For example, `bully` or `bully garcia-molina`. */
   readonly id: string;
   readonly algorithm: Algorithm;
-  readonly variant: string | null;
+  readonly params: { readonly [name: string]: Json };
   readonly properties: readonly Property[];
 }
 
@@ -82,21 +82,17 @@ const GRACE_UNITS = 3;
 /** With this many new leaders in the measured period, leadership counts as flapping. */
 const FLAPPING_THRESHOLD = 3;
 
-function getVariantParams({ variant }: FaultTableColumn): { readonly [name: string]: Json } {
-  return variant === null ? {} : { variant };
-}
-
 /**
  * Returns the time unit for an algorithm variant: the longer of its failure detection time and its
  * heartbeat interval.
  */
 function getTimeUnitMs(column: FaultTableColumn): number {
-  const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
+  const variant = selectAlgorithmVariant(column.algorithm, column.params);
   const given = Object.fromEntries(
     variant.params.map(({ name, default: defaultValue }) => [name, defaultValue]),
   );
   const periods = variant.presentation.periods(
-    variant.resolveParams({ ...given, ...getVariantParams(column) }),
+    variant.resolveParams({ ...given, ...column.params }),
   );
   return Math.max(periods.detectionUs, periods.routineUs) / 1000;
 }
@@ -108,7 +104,7 @@ function createScenario(
   overrides: Partial<Scenario>,
 ): Scenario {
   const { algorithm } = column;
-  const variant = selectAlgorithmVariant(algorithm, getVariantParams(column));
+  const variant = selectAlgorithmVariant(algorithm, column.params);
   const known = Object.entries(params).filter(([key]) =>
     variant.params.some(({ name }) => name === key),
   );
@@ -117,7 +113,7 @@ function createScenario(
     algorithm: algorithm.id,
     nodes: NODES,
     seed,
-    params: { ...getVariantParams(column), ...Object.fromEntries(known) },
+    params: { ...column.params, ...Object.fromEntries(known) },
     ...overrides,
   };
 }
@@ -137,7 +133,7 @@ function runUntilStable(
   while (kernel.view.leaderships.length === 0 && kernel.step());
   const leader: NodeId | undefined = kernel.view.leaderships[0]?.node;
   if (leader === undefined) return null;
-  const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
+  const variant = selectAlgorithmVariant(column.algorithm, column.params);
   return {
     leader,
     others: getCandidateIds(NODES).filter((id) => id !== leader),
@@ -227,7 +223,7 @@ export function measureFaultTableCell(
   row: FaultTableRow,
   seeds: number = SEEDS_PER_FAULT_TABLE_CELL,
 ): FaultMeasurement {
-  const { leadershipRule } = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
+  const { leadershipRule } = selectAlgorithmVariant(column.algorithm, column.params);
   if (row.refused !== undefined) {
     const { ok } = validateScenario(
       createScenario(column, row, '1', row.refused),

@@ -7,26 +7,29 @@ import type {
   UnexpectedResultExplanation,
 } from '../../../tests/fault-table/expectedResults';
 
-export const expected: readonly ExpectedFaultResults[] = [
-  // One expected outcome per fault type. Clock drift can mislead a lease holder. A partition
-  // cannot, because the holder enforces its own deadline.
-  ['chubby', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
-];
+const COLUMNS = ['chubby-voting', 'chubby'];
 
-export const reasons: readonly UnexpectedResultExplanation[] = [
+// One expected outcome per fault type. Clock drift can mislead a lease holder. A partition
+// cannot, because the holder enforces its own deadline.
+export const expected: readonly ExpectedFaultResults[] = COLUMNS.map((columns) => [
+  columns,
+  'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X',
+]);
+
+export const reasons: readonly UnexpectedResultExplanation[] = COLUMNS.flatMap((columns) => [
   {
-    columns: 'chubby',
+    columns,
     row: 'delay',
     why: 'Renewals arrive after the lease has expired, so each master steps down and there is rarely a master.',
   },
   {
-    columns: 'chubby',
+    columns,
     row: 'one-way',
     why: 'A replica that cannot receive messages gets no votes, and the master keeps its majority.',
   },
   {
-    columns: 'chubby',
+    columns,
     row: 'pause',
     why: 'The paused master believes it still holds the lease, but the lease has expired by its own clock. It serves no requests under that lease, so the property holds.',
   },
-];
+]);

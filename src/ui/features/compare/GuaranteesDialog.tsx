@@ -10,6 +10,7 @@ import measured from '../../../../docs/results/faults.md?raw';
 import { FAULT_TABLE_ROWS } from '../../../lab/faultToleranceTableCases';
 import { parseFaultTable, getFaultTableCellKey } from '../../../lab/parseFaultTableMarkdown';
 import { getLoadedProperties } from '../../../properties/registry';
+import { getEntryOf } from '../../../scenario/algorithmEntries';
 import type { RunView } from '../../../session/types';
 import type { ComparedCluster } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -25,7 +26,7 @@ const NOT_APPLICABLE = 'X';
 /** Returns this run's column in the table of measured fault outcomes. */
 function getColumnName({ scenario, algorithm }: RunView): string {
   const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
-  return typeof variant === 'string' ? `${algorithm.id} ${variant}` : algorithm.id;
+  return typeof variant === 'string' ? `${algorithm.id} ${variant}` : getEntryOf(scenario).id;
 }
 
 const ASPECTS = ['safe', 'stable'] as const;
