@@ -5,6 +5,7 @@ import { countUserActions } from '../support/countUserActions';
 import { ExerciseAnswer, ExerciseForm } from '../support/exercisePageObjects';
 import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { chooseOption } from '../support/select';
 
 const MAX_ACTIONS = 8;
 const EXERCISES = [
@@ -23,6 +24,7 @@ const EXERCISES = [
     isPhone: false,
     options: { viewport: { width: 1366, height: 768 } },
     algorithm: 'Ring',
+    variant: 'chang-roberts',
     ids: '3, 17, 24, 1, 28, 15, 9, 4',
     starter: '17',
     winner: '28',
@@ -30,7 +32,17 @@ const EXERCISES = [
   },
 ];
 
-for (const { name, isPhone, options, algorithm, ids, starter, winner, counts } of EXERCISES) {
+for (const {
+  name,
+  isPhone,
+  options,
+  algorithm,
+  variant,
+  ids,
+  starter,
+  winner,
+  counts,
+} of EXERCISES) {
   test.describe(name, () => {
     test.use(options);
     test(`takes at most ${MAX_ACTIONS} actions`, tagFullUnless(isPhone), async ({ page }) => {
@@ -40,6 +52,8 @@ for (const { name, isPhone, options, algorithm, ids, starter, winner, counts } o
       await conclave.open();
       await form.openFromLearn();
       await form.choose(algorithm);
+      if (variant)
+        await chooseOption(form.dialog.getByRole('combobox', { name: 'Variant' }), variant);
       await form.type(form.ids, ids);
       await form.tapStarter(starter);
       await form.showAnswer.click();

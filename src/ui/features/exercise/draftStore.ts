@@ -9,7 +9,13 @@ import type { Scenario } from '../../../scenario/types';
 import { hasAnswer } from '../../../session/exerciseAnswer';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';
 import type { ExerciseDraft } from './exerciseDraft';
-import { NODE_FIELDS, createDraft, createDraftFromValues, setDraftNodes } from './exerciseDraft';
+import {
+  NODE_FIELDS,
+  createDraft,
+  createDraftFromValues,
+  getMenuVariant,
+  setDraftNodes,
+} from './exerciseDraft';
 
 interface DraftState {
   readonly draft: ExerciseDraft;
@@ -82,7 +88,11 @@ export function startDraftFromRequest(): void {
     (field) => field !== 'starters' || values.starters !== '',
   ).reduce((one, field) => setDraftNodes(one, field, values[field]), createDraftFromValues(values));
   // The graph stays the same. The form reports it if the new algorithm cannot run on it.
-  replaceDraft(algorithm === values.algorithm ? draft : { ...draft, algorithm, variant: null });
+  replaceDraft(
+    algorithm === values.algorithm
+      ? draft
+      : { ...draft, algorithm, variant: getMenuVariant(algorithm) },
+  );
   draftStore.setState({ exercise, isEdited: true });
 }
 

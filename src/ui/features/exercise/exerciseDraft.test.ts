@@ -52,6 +52,12 @@ it('forgets a chosen node while it does not exist, but reports one that never di
   expect(resolveDraft(setDraftIds(crashed, '1-4')).values.down).toBe('3');
 });
 
+it('preselects the ring of the algorithm menu', () => {
+  const ring = setDraftAlgorithm(createDraft('bully'), 'ring');
+  expect([ring.variant, createDraft('ring').variant]).toEqual(['highest-id', 'highest-id']);
+  expect(setDraftAlgorithm(ring, 'bully').variant).toBeNull();
+});
+
 describe('pasteRows', () => {
   const draft = setDraftIds(
     { ...createDraft('raft'), rows: [{ logs: ['1', '1', '1'], zxids: '', terms: '', votes: '' }] },

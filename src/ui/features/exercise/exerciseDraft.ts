@@ -1,5 +1,6 @@
 /** What the user has entered in the exercise form, and the defaults for everything else. */
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getEntryById } from '../../../scenario/algorithmEntries';
 import type { PerNodeExerciseField } from '../../../scenario/exercise/definitionTypes';
 import { findExerciseDefinition } from '../../../scenario/exercise/definitions';
 import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
@@ -46,8 +47,20 @@ export interface ResolvedDraft {
   readonly hasDefaultStarter: boolean;
 }
 
+/** An algorithm's name means the same variant as in the algorithm menu. */
+export function getMenuVariant(algorithm: string): string | null {
+  const variant = getEntryById(algorithm).params?.['variant'];
+  return typeof variant === 'string' ? variant : null;
+}
+
 export function createDraft(algorithm: string): ExerciseDraft {
-  return { algorithm, variant: null, timing: 'textbook', conventions: {}, rows: [] };
+  return {
+    algorithm,
+    variant: getMenuVariant(algorithm),
+    timing: 'textbook',
+    conventions: {},
+    rows: [],
+  };
 }
 
 export function setDraftIds(draft: ExerciseDraft, ids: string): ExerciseDraft {
@@ -74,7 +87,7 @@ export function setDraftAlgorithm(draft: ExerciseDraft, algorithm: string): Exer
   return {
     ...draft,
     algorithm,
-    variant: null,
+    variant: getMenuVariant(algorithm),
     ...(draft.topology !== 'edges' && { topology: '' }),
   };
 }

@@ -80,7 +80,10 @@ it('leaves two coordinators after a partition', async () => {
 });
 
 it('counts the rounds of a slow link in a ring', async () => {
-  const { answer, html } = await solve('ring', [link('2', '3', '4', 'oneWay')], { starters: '5' });
+  const { answer, html } = await solve('ring', [link('2', '3', '4', 'oneWay')], {
+    variant: 'chang-roberts',
+    starters: '5',
+  });
   expect(answer).toMatchObject({ winner: '5', total: 10, duration: 16 });
   expect(html).toContain('A message takes 4 rounds on link 2→3 and 1 round on any other link.');
   expect(html).toContain('Arriving at time 6: 2');
