@@ -1,6 +1,7 @@
 /** Paints watch arrows. Arrows of one style share their SVG paths. */
-import { distance, trimSegment } from '../scene/geometry';
+import { trimSegment } from '../scene/geometry';
 import type { ConnectionLineMark, Point, StageScene } from '../scene/types';
+import { getEyeCenter, getEyeSize } from '../scene/watchArrows';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildArrowheadPath, buildCirclePath, formatPoint } from './stageSvgPaths';
@@ -12,8 +13,8 @@ export const WATCH_CLASSES = {
 } as const;
 export const WATCH_PARTS = ['line', 'eye', 'solid'] as const;
 
-/** Half the width of the eye, in px. An arrow that is too short for the smallest has no eye. */
-const [MIN_EYE_SIZE, MAX_EYE_SIZE] = [8, 15];
+/** An arrow that is too short for an eye of this size has none. */
+const MIN_EYE_SIZE = 8;
 
 function buildEyePath({ x, y }: Point, size: number): string {
   const half = roundToTenth(size);
@@ -27,7 +28,7 @@ export function buildWatchPaths(
   eyeSize: number,
   headSize: number,
 ): Record<(typeof WATCH_PARTS)[number], string> {
-  const middle = { x: (start.x + end.x) / 4 + bend.x / 2, y: (start.y + end.y) / 4 + bend.y / 2 };
+  const middle = getEyeCenter({ start, bend, end });
   const [, neck] = trimSegment(bend, end, headSize / 2);
   const hasEye = eyeSize >= MIN_EYE_SIZE;
   return {
@@ -57,7 +58,7 @@ export class WatchArrowPainter {
       const arrows = ties
         .filter((tie) => tie.kind === kind)
         .map((tie) => {
-          const size = Math.min(MAX_EYE_SIZE, distance(tie.start, tie.end) / 5);
+          const size = getEyeSize(tie);
           return buildWatchPaths(tie, detail === 'dots' ? 0 : size, Math.max(7, size));
         });
       WATCH_PARTS.forEach((part, at) =>

@@ -44,6 +44,7 @@ import type {
   MessageDrawingData,
   StageViewOptions,
 } from './types';
+import { listRimEyeBoxes } from './watchArrows';
 
 /** Maximum number of messages drawn at once. Messages beyond the limit are still counted. */
 export const MAX_DRAWN_MESSAGES = 1500;
@@ -334,6 +335,7 @@ class MessageMarkBuilder {
  * recomputing routes in every frame while nodes move.
  */
 function getRouteFinder(
+  { algorithm, world }: RunView,
   { width, height, zoom }: StageViewOptions,
   plan: NodeLayout,
   places: ReadonlyMap<NodeId, NodeLabelPlacement>,
@@ -348,7 +350,8 @@ function getRouteFinder(
   // A wide label beside an outer link would be cut off at the side of the view.
   const sides = zoom ? [] : [-width, width].map((x): Box => ({ x, y: 0, w: width, h: height }));
   const paths = new MessagePathCache(plan, plan.positions);
-  const routes = new MessageRouteFinder(paths, [...labels, ...sides]);
+  const eyes = listRimEyeBoxes(algorithm.presentation.chain?.(world) ?? [], plan);
+  const routes = new MessageRouteFinder(paths, [...labels, ...sides, ...eyes]);
   cache.settled = { plan, places, routes };
   return routes;
 }
@@ -367,7 +370,7 @@ export function buildInFlightMessageMarks(
 ): MessageMarks {
   const { chosen, counts, all } = getVisibleMessages(run, view, paths, cache);
   const { us } = run.playhead;
-  const routes = getRouteFinder(view, paths.plan, places, cache);
+  const routes = getRouteFinder(run, view, paths.plan, places, cache);
   const waiting: WaitingMessage[] = chosen.filter(
     (visible) => visible.story && isWaiting(visible.flight, us),
   );

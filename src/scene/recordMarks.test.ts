@@ -10,6 +10,7 @@ import { getSceneBoundingBoxes } from './testing/boundingBoxes';
 import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene } from './types';
+import { getEyeBox } from './watchArrows';
 
 const LAPTOP = { width: 778, height: 462 };
 const PHONE = { width: 390, height: 398 };
@@ -55,6 +56,21 @@ it('chains the IDs clockwise from a gap on top, with arrows on the rim', async (
   expect(findNode(scene, '3').y).toBeCloseTo(findNode(scene, '80').y);
   expect(findNode(scene, '3').x).toBeGreaterThan(findNode(scene, '80').x);
   expect(readLabel(scene, '80')).toEqual(['Crashed', 'was the leader']);
+});
+
+it.each([5, 6])('keeps the labeled messages of %i nodes off the eyes', async (nodes) => {
+  const run = await createTestSession({ algorithm: 'successor-watch', nodes });
+  let labeled = 0;
+  for (let ms = 1; ms < 30; ms++) {
+    run.seekUs(ms * 1000);
+    const { messages, ties } = draw(run);
+    for (const { x, y, w, h } of messages.filter(({ form }) => form === 'pill')) {
+      const box = { x: x - w / 2, y: y - h / 2, w, h };
+      expect(ties.filter((tie) => doBoxesOverlap(getEyeBox(tie), box))).toEqual([]);
+      labeled++;
+    }
+  }
+  expect(labeled).toBeGreaterThan(30);
 });
 
 it('counts down to the instant at which the node acts', async () => {

@@ -2,7 +2,7 @@
 import type { NodeId, WorldView } from '../engine/protocol';
 import { TAU, distance, normalizeAngle, trimSegment } from './geometry';
 import type { NodeLayout } from './nodeLayout';
-import type { ConnectionLineMark, Point } from './types';
+import type { Box, ConnectionLineMark, Point } from './types';
 
 type Curve = Pick<ConnectionLineMark, 'start' | 'bend' | 'end'>;
 
@@ -11,7 +11,22 @@ const MAX_RIM_ANGLE = 0.4 * TAU;
 /** How far a node may be from the rim and still count as on it, in radii of the disc. */
 const RIM_TOLERANCE = 0.05;
 const NODE_GAP = 5;
+const EYE_GAP = 2;
 const BEND_PX = 40;
+
+/** Half the width of the eye, in px. */
+export const getEyeSize = ({ start, end }: Curve): number => Math.min(15, distance(start, end) / 5);
+
+export const getEyeCenter = ({ start, bend, end }: Curve): Point => ({
+  x: (start.x + end.x) / 4 + bend.x / 2,
+  y: (start.y + end.y) / 4 + bend.y / 2,
+});
+
+export function getEyeBox(curve: Curve, gap = 0): Box {
+  const [{ x, y }, size] = [getEyeCenter(curve), getEyeSize(curve)];
+  const [dx, dy] = [size + gap, 0.6 * size + gap];
+  return { x: x - dx, y: y - dy, w: 2 * dx, h: 2 * dy };
+}
 
 /** Returns the arc between two nodes, or null unless `to` is the next node clockwise on the rim. */
 function followRim(
@@ -37,6 +52,15 @@ function followRim(
   const [start, end] = [getPoint(getTrim(from)), getPoint(1 - getTrim(to))];
   const bend = { x: 2 * middle.x - (start.x + end.x) / 2, y: 2 * middle.y - (start.y + end.y) / 2 };
   return { start, bend, end };
+}
+
+/** Returns the places of the eyes between neighbors, which messages keep clear of. */
+export function listRimEyeBoxes(chain: readonly NodeId[], plan: NodeLayout): readonly Box[] {
+  const points = chain.map((id) => plan.positions.get(id) as Point);
+  return points.slice(1).flatMap((to, at) => {
+    const curve = followRim(points[at] as Point, to, points, plan);
+    return curve === null ? [] : [getEyeBox(curve, EYE_GAP)];
+  });
 }
 
 /** Bends toward the center, to stay clear of the nodes in between. */
