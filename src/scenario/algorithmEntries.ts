@@ -11,10 +11,12 @@ export interface AlgorithmEntry extends AlgorithmSetup {
   /** The algorithm's ID, unless the entry is a special case of the algorithm. */
   readonly id: string;
   readonly name: string;
+  /** True if choosing it mixes the default IDs. In ascending order, no node would pass on a higher ID. */
+  readonly mixesIds?: true;
 }
 
-const MENU_PARAMS: { readonly [algorithm: string]: Scenario['params'] } = {
-  ring: { variant: 'highest-id' },
+const MENU_SETUPS: { readonly [algorithm: string]: Pick<AlgorithmEntry, 'params' | 'mixesIds'> } = {
+  ring: { params: { variant: 'highest-id' }, mixesIds: true },
 };
 
 /** A scenario with these parameters has a name of its own. */
@@ -25,7 +27,7 @@ const SPECIAL_CASES: readonly AlgorithmEntry[] = [
 export const algorithmEntries: readonly AlgorithmEntry[] = algorithmRegistry.flatMap(
   ({ id, name }) => [
     ...SPECIAL_CASES.filter(({ algorithm }) => algorithm === id),
-    { id, name, algorithm: id, ...(MENU_PARAMS[id] && { params: MENU_PARAMS[id] }) },
+    { id, name, algorithm: id, ...MENU_SETUPS[id] },
   ],
 );
 

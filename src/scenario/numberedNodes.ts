@@ -9,6 +9,12 @@ type Nodes = Scenario['nodes'];
 export const createNumberedNodes = (numbers: readonly number[]): Nodes =>
   numbers.map((priority) => ({ id: String(priority), priority }));
 
+/** Alternates low and high numbers: 1, 4, 2, 5, 3. */
+export const createMixedNodes = (count: number): Nodes =>
+  createNumberedNodes(
+    Array.from({ length: count }, (_, at) => 1 + (at >> 1) + (at % 2) * Math.ceil(count / 2)),
+  );
+
 export const areNodesNumbered = (nodes: Nodes): boolean =>
   getCandidateIds(nodes).every(isNumericNodeId);
 

@@ -16,8 +16,7 @@ export const noticeTexts: { readonly [key: string]: string } = {
     'The initial state, scripted commands and settings for individual nodes were not carried over.',
   'notice.reset.both':
     'Node names and IDs were reset. The initial state, scripted commands and settings for individual nodes were not carried over.',
-  'notice.fifo':
-    'This ring uses FIFO channels, as the textbooks assume: messages arrive in the order they were sent.',
+  'notice.fifo': 'This ring uses FIFO channels: messages arrive in order.',
   'notice.nothingCut': 'All network links are already up.',
   'message.none': 'No messages are in flight.',
   'notice.noLeader': 'There is no leader right now. Select a node first.',

@@ -62,20 +62,19 @@ function getDecorations(s: State, world: WorldView, node: NodeId): readonly Node
 
 /**
  * Returns the node that this node currently sends to. That is the node whose ACK it awaits, if any,
- * or else the next node on the ring. Crashed nodes are passed over if the algorithm skips them,
- * and nodes behind a partition once this node has skipped them.
+ * or else the next node on the ring. A node that is down or cut off is passed over once this node
+ * has skipped it.
  */
 function getCurrentSuccessor(state: LayerState, world: WorldView, node: NodeId): NodeId {
-  const { ackWaitUs } = world.params as Params;
   const all = world.candidates;
   const { unacked, acknowledgedBy } = state as State;
   const awaited = unacked.at(-1);
   if (awaited !== undefined) return awaited.to;
   let to = getRingNeighbor(all, node, 'right');
-  if (ackWaitUs === null) return to;
-  while (to !== node && !world.node(to).up) to = getRingNeighbor(all, to, 'right');
-  const isCutOff = to !== node && !world.linked(node, to);
-  return isCutOff && acknowledgedBy !== null && world.node(acknowledgedBy).up ? acknowledgedBy : to;
+  if (acknowledgedBy === null) return to;
+  while (to !== acknowledgedBy && !(world.node(to).up && world.linked(node, to)))
+    to = getRingNeighbor(all, to, 'right');
+  return to;
 }
 
 /** `own` holds the variables that only one variant uses. */

@@ -430,7 +430,8 @@ export const highestIdRules: Rules = {
     ...ON_HIGHEST_SO_FAR,
     else: { of: 'HI2', if: withBothIds('id does not outrank x') },
     lines: ['else: forward ELECTION(x)'],
-    caption: '{{node}} passes ID {{id}} on, because its own ID is not {{better}}.',
+    caption:
+      '{{node}} passes ID {{id}} on unchanged. A node replaces the ID only if its own is {{better}}.',
   },
   HI6: {
     ...ON_WINNER,

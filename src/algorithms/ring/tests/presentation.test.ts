@@ -45,9 +45,11 @@ describe('the displayed successor', () => {
       leader: 'n4',
       commands: [crash, suspect],
     };
-    const run = startRingTestRun(options).to(115);
-    expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
-    expect(listSuccessors(run.to(165))).toEqual(['n1>n2', 'n2>n4', 'n4>n1']);
+    const run = startRingTestRun(options);
+    for (const ms of [60, 115])
+      expect(listSuccessors(run.to(ms))).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
+    for (const ms of [165, 600])
+      expect(listSuccessors(run.to(ms))).toEqual(['n1>n2', 'n2>n4', 'n4>n1']);
   });
 });
 

@@ -159,6 +159,18 @@ describe('resizing a scenario', () => {
   });
 });
 
+it('mixes the default IDs on a ring only, and keeps the user’s own IDs', () => {
+  const raft: Scenario = { v: 2, algorithm: 'raft', nodes: 5 };
+  const number = (...ids: number[]) => ids.map((priority) => ({ id: `${priority}`, priority }));
+  const ring = editScenario(raft, { algorithm: 'ring' });
+  expect(ring.nodes).toEqual(number(1, 4, 2, 5, 3));
+  expect(editScenario(ring, { nodes: 4 }).nodes).toEqual(number(1, 3, 2, 4));
+  expect(editScenario(ring, { algorithm: 'raft' })).toEqual(raft);
+  expect(listNoticeKeys(ring, { algorithm: 'raft' })).toEqual([]);
+  const nodes = number(1, 2, 3);
+  expect(editScenario({ ...raft, nodes }, { algorithm: 'ring' }).nodes).toEqual(nodes);
+});
+
 describe('FIFO channels', () => {
   const params = { placement: 'random' };
   const saved: Scenario = { v: 2, algorithm: 'ring', nodes: 4, seed: '79', params };

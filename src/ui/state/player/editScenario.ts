@@ -3,10 +3,12 @@
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
+import { getEntryById } from '../../../scenario/algorithmEntries';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import {
   areNodesNumbered,
   arePrioritiesSorted,
+  createMixedNodes,
   createNumberedNodes,
   resizeNumberedNodes,
 } from '../../../scenario/numberedNodes';
@@ -62,6 +64,22 @@ function resize(nodes: Nodes, count: number): Nodes {
   return createNumberedNodes(Array.from({ length: count }, (_, at) => count - at));
 }
 
+/** True if the IDs are those that the menu mixed, and not the user's own. */
+export function hasMixedIds({ algorithm, nodes, topology }: Scenario): boolean {
+  if (!getEntryById(algorithm).mixesIds || topology) return false;
+  const ids = getCandidateIds(nodes);
+  return ids.join() === getCandidateIds(createMixedNodes(ids.length)).join();
+}
+
+/** Mixed IDs survive a change of size, but do not carry over to another algorithm. */
+function editNodes(scenario: Scenario, count?: number, algorithm?: string): Nodes {
+  const wasMixed = hasMixedIds(scenario);
+  const kept = wasMixed ? getCandidateIds(scenario.nodes).length : omitNodeParams(scenario.nodes);
+  const nodes = count === undefined ? kept : resize(kept, count);
+  const mixes = algorithm === undefined ? wasMixed : getEntryById(algorithm).mixesIds;
+  return mixes && typeof nodes === 'number' && !scenario.topology ? createMixedNodes(nodes) : nodes;
+}
+
 /**
  * True if `after` follows the same node naming and priority order as `before`, even if the number
  * of nodes differs.
@@ -110,7 +128,6 @@ export function editScenario(
     scenario;
   const script = (commands ?? []).filter(({ origin }) => origin !== 'hand');
   const sameNodes = nodes === undefined && algorithm === undefined;
-  const kept = sameNodes ? scenario.nodes : omitNodeParams(scenario.nodes);
   const others: Omit<Scenario, 'v' | 'algorithm' | 'nodes'> = {
     ...(scenario.topology && { topology: scenario.topology }),
     ...(seed === undefined ? omitEmpty({ seed: scenario.seed }) : { seed }),
@@ -134,7 +151,7 @@ export function editScenario(
         program: scenario.program,
         programOptions: scenario.programOptions,
       })),
-    nodes: nodes === undefined ? kept : resize(kept, nodes),
+    nodes: sameNodes ? scenario.nodes : editNodes(scenario, nodes, algorithm),
     ...others,
   };
 }

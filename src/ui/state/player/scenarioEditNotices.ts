@@ -3,7 +3,7 @@ import { assumesFifoChannels } from '../../../algorithms/registry';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
 import { showNotice } from '../stores/noticeStore';
-import { hasSameNodeNamesAndOrder, isNodeIdListValue } from './editScenario';
+import { hasMixedIds, hasSameNodeNamesAndOrder, isNodeIdListValue } from './editScenario';
 
 function hasScript({ commands = [] }: Scenario): boolean {
   return commands.some(({ origin }) => origin !== 'hand');
@@ -44,7 +44,7 @@ export function listScenarioEditNotices(
   after: Scenario,
 ): readonly Omit<Notice, 'id'>[] {
   const isOtherAlgorithm = before.algorithm !== after.algorithm;
-  const lostLayout = !hasSameNodeNamesAndOrder(before.nodes, after.nodes);
+  const lostLayout = !hasMixedIds(before) && !hasSameNodeNamesAndOrder(before.nodes, after.nodes);
   const lostSetup = hasLostSetup(before, after);
   const gainedFifo = isOtherAlgorithm || before.network?.fifo !== true;
   const notices = listLeftNotices(before);
