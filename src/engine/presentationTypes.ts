@@ -546,8 +546,9 @@ export interface Presentation {
   /** True if "Next key event" also stops at each message, because each one decides something. */
   readonly stopsAtEveryMessage?: true;
   /**
-   * The few captions that together tell how an election works, as `RULE` or `RULE.variant`. At
-   * automatic speed, playback waits once at each, at the start and after every user action.
+   * The few captions that together tell how an election works, as `RULE`, `RULE.variant` or a text key.
+   * At automatic speed, playback waits once at each: at the start, after a script's first command,
+   * and after every user action.
    */
   readonly mainSteps?: readonly string[];
   /** Like `mainSteps`, for heartbeats and renewals. Playback waits at them only after an election. */

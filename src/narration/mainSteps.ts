@@ -1,14 +1,14 @@
 /**
  * Finds the steps at which automatic playback waits: the first of each of the algorithm's
- * `mainSteps` and `routineSteps` since the run began or the user last acted. They are not key events, so the key event
- * numbers that scenarios and lessons store do not depend on them.
+ * `mainSteps` and `routineSteps` since the run began or was disturbed. They are not key events, so
+ * the key event numbers that scenarios and lessons store do not depend on them.
  */
 import type { Micros, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { PLAYBACK_SECONDS_PER_HEARTBEAT } from './autoPlaybackSpeed';
 import { KEY_EVENT_KINDS } from './keyEvent';
 import { getKeyEvents } from './keyEventList';
-import { CAPTION_DISPLAY_SECONDS, getPlaybackCaption } from './playbackCaption';
+import { CAPTION_DISPLAY_SECONDS } from './playbackCaption';
 import { hasRounds } from './rounds';
 import { getRunHistory } from './runHistoryIndex';
 import { describeEvent } from './stepCaptions';
@@ -32,12 +32,14 @@ interface Search {
 
 const searches = new WeakMap<RunView, Search>();
 
+export const hasMainSteps = (run: RunView): boolean =>
+  run.algorithm.presentation.mainSteps !== undefined && !hasRounds(run);
+
 /** Returns the first main step among the simulated events [from, to), or null if there is none. */
 export function findMainStep(run: RunView, from: number, to: number): MainStep | null {
-  const { mainSteps, routineSteps = [] } = run.algorithm.presentation;
-  if (mainSteps === undefined || hasRounds(run) || from >= to) return null;
+  const { mainSteps = [], routineSteps = [] } = run.algorithm.presentation;
+  if (from >= to) return null;
   const start = findStart(run, to);
-  if (start === null) return null;
   let search = searches.get(run);
   if (search?.revision !== run.revision || search.start !== start) {
     search = { revision: run.revision, start, next: start, found: new Map() };
@@ -48,7 +50,8 @@ export function findMainStep(run: RunView, from: number, to: number): MainStep |
     const phrase = describeEvent(run, search.next);
     const us = run.trace.timeUs(search.next);
     const names = isAfterElection(run, start, us) ? [...mainSteps, ...routineSteps] : mainSteps;
-    const name = names.find((one) => `${phrase.key}.`.startsWith(`say.${one}.`));
+    const key = phrase.key.replace(/^say\./, '');
+    const name = names.find((one) => `${key}.`.startsWith(`${one}.`));
     if (name !== undefined && !search.found.has(name))
       search.found.set(name, { revision: run.revision, event: search.next, us, phrase });
   }
@@ -56,16 +59,15 @@ export function findMainStep(run: RunView, from: number, to: number): MainStep |
 }
 
 /**
- * Returns the user's last action, or else the start of the run. A scenario with a script or a
- * highlight has its own story to tell, so it has no main steps until the user acts.
+ * Returns the user's last action, the script's first command, or else the start of the run. A long
+ * script would be tedious if each of its commands repeated the steps.
  */
-function findStart({ commands, scenario }: RunView, events: number): number | null {
-  const actions = commands.flatMap(({ origin, outcome }) =>
-    origin === 'hand' && outcome !== null && outcome.event < events ? [outcome.event] : [],
-  );
-  if (actions.length > 0) return Math.max(...actions);
-  const isScripted = commands.some(({ origin, us }) => origin !== 'hand' && us > 0);
-  return isScripted || scenario.point !== undefined ? null : 0;
+function findStart({ commands }: RunView, events: number): number {
+  const scripted = commands.find(({ origin, us }) => origin !== 'hand' && us > 0);
+  const starts = commands
+    .filter((command) => command.origin === 'hand' || command === scripted)
+    .map(({ outcome }) => outcome?.event ?? Infinity);
+  return Math.max(0, ...starts.filter((event) => event < events));
 }
 
 /**
@@ -83,16 +85,6 @@ function isAfterElection(run: RunView, start: number, us: Micros): boolean {
 /** Returns false if the run has changed, or the playhead has gone back to before the step. */
 export function isMainStepInRun(run: RunView, step: MainStep | null): step is MainStep {
   return step?.revision === run.revision && step.event < run.playhead.event;
-}
-
-/** Returns true if the caption just before the step is still about the user's last fault or repair. */
-export function interruptsFaultCaption(run: RunView, { event, us }: MainStep): boolean {
-  if (us === 0) return false;
-  const { keyEvent } = getPlaybackCaption(run, us - 1, 'auto');
-  return (
-    keyEvent?.event === findStart(run, event) &&
-    KEY_EVENT_KINDS[keyEvent.kind].isClusterChange === true
-  );
 }
 
 /** Returns true once a fault, a repair or the outcome of the election has followed the step. */

@@ -1,9 +1,12 @@
 /** Plays runs frame by frame, and checks which steps the caption shows and for how long. */
 import { expect, it } from 'vitest';
 import { getCurrentCaption } from '../../../narration/currentCaption';
+import { getEntryById } from '../../../scenario/algorithmEntries';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { createFrameLoop } from '../../lib/frameLoop';
+import { DEFAULT_SCENARIO } from '../persistence/defaultScenario';
 import { createRunStores } from '../stores/createRunStores';
+import { editScenario } from './editScenario';
 import { createPlaybackDriver } from './playbackDriver';
 
 const FRAME_MS = 50;
@@ -32,12 +35,23 @@ async function startPlayback(document: object) {
     const { pace, mainStep } = stores.player.getState();
     return getCurrentCaption(session, true, pace, mainStep)!;
   };
+  /** The captions that the page shows, which it updates on ticks. */
+  const shown: { readonly key: string; readonly fromMs: number }[] = [];
+  let lastTick = -1;
+  const recordCaption = (key: string): void => {
+    const { tick } = stores.player.getState();
+    if (tick !== lastTick && key !== shown.at(-1)?.key) shown.push({ key, fromMs: wallMs });
+    lastTick = tick;
+  };
+  const listFlashes = () =>
+    shown.filter(({ fromMs }, at) => (shown[at + 1]?.fromMs ?? Infinity) - fromMs < 1200);
   /** Returns the rules whose captions were shown long enough to read, in order. */
   const play = (seconds: number): string => {
     const shownMs = new Map<string, number>();
     for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
       paint((wallMs += FRAME_MS));
       const { phrase, us } = getCaption();
+      recordCaption(phrase.key);
       const id = `${phrase.key}.${us}`;
       shownMs.set(id, (shownMs.get(id) ?? 0) + FRAME_MS);
     }
@@ -46,21 +60,22 @@ async function startPlayback(document: object) {
       .map(([id]) => id.split('.')[1])
       .join(' ');
   };
-  return { session, player: stores.player, play, getCaption };
+  return { session, player: stores.player, play, getCaption, shown, listFlashes };
 }
 
 it.each([
   [{ algorithm: 'bully' }, 'SU1 ER1 OK1 WN1 CO1 PI1'],
   [{ algorithm: 'raft' }, 'E1 RV4 RVR3 L3'],
-  [{ algorithm: 'ring', params: { variant: 'highest-id' } }, 'SU1 HI2 PA3 HI4 HI5 PI1'],
+  [editScenario(DEFAULT_SCENARIO, getEntryById('ring')), 'SU1 HI3 HI2 PA3 HI4 HI5 PI1'],
   [{ algorithm: 'chubby', params: { clients: 0 } }, 'PR1 EL1 VR2 VO3 RN2 RN1 RN3'],
   [{ algorithm: 'successor-watch' }, 'CK4 LD1 LD2 CK1 CK2'],
 ])('tells each step of a failover once in %j', async (document, rules) => {
-  const { session, play } = await startPlayback(document);
+  const { session, play, listFlashes } = await startPlayback(document);
   session.seekUs(5e6);
   expect(session.world.leaderships).toHaveLength(1);
   session.act(CRASH);
   expect(play(45)).toBe(rules);
+  expect(listFlashes()).toEqual([]);
   expect(session.world.leaderships).toHaveLength(1);
 });
 
@@ -85,12 +100,28 @@ it("keeps a fault's caption readable if a main step follows at once", async () =
   expect(getCaption().phrase.key).toMatch(/^say\.E1/);
 });
 
-it('does not wait at a chosen speed or in a scripted scenario', async () => {
-  const fixed = await startPlayback({ algorithm: 'raft' });
-  fixed.player.setState({ pace: 50 });
-  const scripted = await startPlayback({ algorithm: 'raft', commands: [{ ...CRASH, atMs: 900 }] });
-  for (const { play, session } of [fixed, scripted]) {
-    play(9);
-    expect(session.world.leaderships).toHaveLength(1);
-  }
+it('does not wait at a chosen speed', async () => {
+  const { session, player, play } = await startPlayback({ algorithm: 'raft' });
+  player.setState({ pace: 50 });
+  play(9);
+  expect(session.world.leaderships).toHaveLength(1);
+});
+
+it('tells the first election and the failover of a scripted scenario', async () => {
+  const { play } = await startPlayback({ algorithm: 'raft', commands: [{ ...CRASH, atMs: 400 }] });
+  expect(play(55)).toMatch(/^E1 RV4 RVR3 L3 E1 RV4 .*RVR3/);
+});
+
+it('says why a replica does not follow the master after a partition heals', async () => {
+  const { session, play, shown, listFlashes } = await startPlayback({
+    algorithm: 'chubby',
+    params: { clients: 0 },
+    initial: { leader: 'n1' },
+    commands: [{ atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
+  });
+  session.seekUs(5e6);
+  session.act({ do: 'heal' });
+  play(20);
+  expect(shown.map(({ key }) => key).join()).toContain('quiet.word.RENEW');
+  expect(listFlashes()).toEqual([]);
 });

@@ -1,25 +1,23 @@
 /** Makes automatic playback wait at the main steps of an election, and keeps their captions up. */
 import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
-import type { MainStep } from '../../../narration/mainSteps';
 import {
   findMainStep,
-  interruptsFaultCaption,
+  hasMainSteps,
   isMainStepInRun,
   isMainStepSuperseded,
 } from '../../../narration/mainSteps';
 import type { Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
 import { pageStore } from '../stores/globalUiStore';
+import { createShortCaptionGuard } from './shortCaptionGuard';
 
 /** How long a caption stays after the wait, so that no other flashes up before the next step. */
 const LINGER_MS = 5000;
-/** How long playback waits just before a step that would cut a fault's caption short. */
-const FAULT_CAPTION_MS = 1500;
 
 export interface MainStepPauses {
   /** Call on each frame in which playback does not wait. Removes a caption that is out of date. */
   expire(elapsedMs: number): void;
-  /** If playback has passed a main step since event `from`, goes back to it and returns true. */
+  /** If playback has passed a main step since event `from`, or cut a caption short, goes back and returns true. */
   waitIfPassed(from: number): boolean;
 }
 
@@ -28,12 +26,13 @@ export function createMainStepPauses(
   { player, lesson }: RunStores,
 ): MainStepPauses {
   let remainingMs = 0;
-  let delayed: MainStep | null = null;
+  const guard = createShortCaptionGuard(session, player);
   // Lessons and presentations wait at key events instead.
   const isEnabled = (): boolean => {
     const { playing, pace } = player.getState();
     return (
       playing &&
+      hasMainSteps(session) &&
       pace === 'auto' &&
       lesson.getState().active === null &&
       !pageStore.getState().present
@@ -42,6 +41,7 @@ export function createMainStepPauses(
   return {
     expire(elapsedMs) {
       const { mainStep, tick } = player.getState();
+      guard.observe(elapsedMs, mainStep === null && isEnabled());
       if (mainStep === null) return;
       remainingMs -= elapsedMs;
       const isInRun = isMainStepInRun(session, mainStep);
@@ -50,17 +50,8 @@ export function createMainStepPauses(
     },
     waitIfPassed(from) {
       const mainStep = isEnabled() ? findMainStep(session, from, session.playhead.event) : null;
+      if (guard.waitIfCutShort(mainStep !== null)) return true;
       if (mainStep === null) return false;
-      if (
-        mainStep !== delayed &&
-        player.getState().mainStep === null &&
-        interruptsFaultCaption(session, mainStep)
-      ) {
-        delayed = mainStep;
-        session.seekUs(mainStep.us - 1);
-        player.setState({ readingPause: { ms: FAULT_CAPTION_MS } });
-        return true;
-      }
       session.seekEvent(mainStep.event + 1);
       remainingMs = LINGER_MS;
       const { en } = session.algorithm.presentation.texts;
