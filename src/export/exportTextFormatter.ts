@@ -3,7 +3,7 @@ import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
 import type { Micros, TranslatablePhrase } from '../engine/protocol';
 import { narrationTexts as narration } from '../narration/narrationTexts';
-import { NARRATION_NAMESPACE, formatPhrase } from '../narration/phraseFormat';
+import { NARRATION_NAMESPACE, applyLeaderWord, formatPhrase } from '../narration/phraseFormat';
 import type { StageViewOptions } from '../scene/types';
 import { formatLeaderBarAxisTick, formatTime } from '../i18n/formatNumbersAndTimes';
 import { legendTexts } from '../i18n/en/legend';
@@ -44,7 +44,7 @@ export function createExportTextFormatter(
       [LANGUAGE]: {
         page: uiTexts,
         face: { ...presentation.texts.en, ...lazyTexts },
-        [NARRATION_NAMESPACE]: narration,
+        [NARRATION_NAMESPACE]: applyLeaderWord(narration, presentation.texts.en['leaderWord']),
       },
     },
     keySeparator: false,

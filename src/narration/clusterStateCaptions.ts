@@ -5,6 +5,7 @@
 import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { describePartitionedLeader } from './partitionedLeaderCaption';
+import { countAgreement } from './countAgreement';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { getRunHistory } from './runHistoryIndex';
 import type { SelfDeclaredLeader, RunHistory } from './runHistoryIndex';
@@ -110,7 +111,7 @@ function describeUnestablishedLeader(
   }
   const count = live.filter((id) => history.node(id).belief.after(events).leader === node).length;
   if (count === 1) return createPhraseWithTerm(run, 'stateUnheardByAll', attempt, { node });
-  return createPhraseWithTerm(run, 'stateUnheard', attempt, { node, count, total });
+  return createPhraseWithTerm(run, 'stateUnheard', attempt, countAgreement(run, node, events));
 }
 
 /** Returns true if an election is in progress and some node has already tried to win it. */

@@ -4,6 +4,7 @@
  */
 import type { NodeId, TranslatablePhrase, LeadershipEndReason } from '../engine/protocol';
 import type { RunView } from '../session/types';
+import { countAgreement } from './countAgreement';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
@@ -37,12 +38,12 @@ export const electionCaptionTexts = {
   acceptedByVoters: '{{node}} is the leader now that a majority of the voters has accepted it.',
   acceptedByVotersIn:
     '{{node}} is the leader for {{word}} {{attempt}} now that a majority of the voters has accepted it.',
-  accepted_one: '{{node}} is the leader, and {{count}} of {{total}} nodes agrees.',
-  accepted_other: '{{node}} is the leader, and {{count}} of {{total}} nodes agree.',
+  accepted_one: '{{node}} is the leader, and {{count}} of {{total}} {{among}} agrees.',
+  accepted_other: '{{node}} is the leader, and {{count}} of {{total}} {{among}} agree.',
   acceptedIn_one:
-    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agrees.',
+    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agrees.',
   acceptedIn_other:
-    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agree.',
+    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agree.',
   granted: '{{node}} is the leader because {{why}}.',
   alone: '{{node}} is the leader because it is the only node.',
   aloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
@@ -164,11 +165,10 @@ function describeEstablishedLeader(
         createPhraseWithTerm(run, key, attempt, { node }),
       );
     }
-    const count = countFollowersIncludingLeader(run, node, summary.until);
     return createKeyEventDescription(
       'accepted',
       [node],
-      createPhraseWithTerm(run, 'accepted', attempt, { node, count, total }),
+      createPhraseWithTerm(run, 'accepted', attempt, countAgreement(run, node, summary.until)),
     );
   }
   const sentence = describeLeaderConflict(run, summary.until);

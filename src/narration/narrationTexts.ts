@@ -91,9 +91,11 @@ const stateTexts = {
   hasWonIn:
     '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',
   stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
-  stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} nodes agree.',
+  amongAll: 'nodes',
+  amongReachable: 'reachable nodes',
+  stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} {{among}} agree.',
   stateUnheardIn:
-    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agree.',
+    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agree.',
   stateUnheardByAll: '{{node}} believes it is the leader, but no other node follows it.',
   stateUnheardByAllIn:
     '{{node}} believes it is the leader for {{word}} {{attempt}}, but no other node follows it.',

@@ -2,7 +2,8 @@
  * Creates phrases and formats them, along with times and name lists, as text. Shared by the page,
  * the CLI and tests. The caller supplies the translation function.
  */
-import type { TranslatablePhrase, Micros } from '../engine/protocol';
+import type { TranslatablePhrase, Micros, Texts } from '../engine/protocol';
+import { mapValues } from '../lib/mapValues';
 import { translateSentence } from '../lib/nodeNames';
 
 /** The i18next namespace under which the narration templates are registered. */
@@ -22,6 +23,12 @@ export function createNarrationPhrase(
   values: PhrasePlaceholderValues = {},
 ): TranslatablePhrase {
   return { key: `${NARRATION_NAMESPACE}:${key}`, values };
+}
+
+/** Rewords the shared templates for an algorithm that has a `leaderWord` text, such as "master". */
+export function applyLeaderWord(templates: Texts, word: string | undefined): Texts {
+  if (word === undefined) return templates;
+  return mapValues(templates, (text) => text.replaceAll(/ leader(?=s?\b)/g, ` ${word}`));
 }
 
 /**

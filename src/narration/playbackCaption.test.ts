@@ -1,5 +1,6 @@
 /** Tests the caption shown during playback, including that it never runs ahead of the playhead. */
 import { describe, expect, it } from 'vitest';
+import { runScenarioDocument } from '../session/testing/runScenarioDocument';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command } from '../scenario/types';
@@ -241,5 +242,18 @@ it('Bully compares a new leader with the follower, not with the previous leader'
   );
   expect(captions).toContain(
     'n1 switches from n8 to n7, because n7 sent COORDINATOR and has a higher ID than n1.',
+  );
+});
+
+it('counts the agreeing nodes among the reachable ones, as the leader’s label does', async () => {
+  const run = await runScenarioDocument({
+    algorithm: 'bully',
+    nodes: 5,
+    untilMs: 2000,
+    commands: [{ atMs: 500, do: 'crash', node: 'n5' }],
+  });
+  const { phrase } = getPlaybackCaption(run, run.leadershipPeriods.at(-1)!.fromUs, 1);
+  expect(formatPhrase(phrase, createTestTranslator({}))).toBe(
+    'n4 is the leader, and 4 of 4 reachable nodes agree.',
   );
 });

@@ -311,10 +311,14 @@ const stateClaims: readonly CaptionStatementCheck[] = [
       Number(count) < Number(needed),
   },
   {
-    words: globalRegex(`${N} [^.]*?(\\d+) of (\\d+) nodes agrees?`),
-    holds: ({ ids, now }, node, count, total) =>
-      ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === Number(count) &&
-      ids.length === Number(total),
+    words: globalRegex(`${N} [^.]*?(\\d+) of (\\d+) (reachable )?nodes agrees?`),
+    holds({ ids, now }, node = '', count, total, reachable) {
+      const isReached = (id: string): boolean =>
+        getNodeSnapshot(now, id).up && hasRoute(now, node, id) && hasRoute(now, id, node);
+      const among = reachable ? ids.filter(isReached) : ids;
+      const agreeing = among.filter((id) => getNodeSnapshot(now, id).leader === node);
+      return agreeing.length === Number(count) && among.length === Number(total);
+    },
   },
   {
     words: globalRegex(`${N} is the leader[^.]* now that a majority has accepted it`),

@@ -17,6 +17,7 @@ const IGNORES_RENEW =
   '{{node}} ignores RENEW from {{from}}, because its vote for another candidate still binds it.';
 
 const texts = {
+  leaderWord: 'master',
   'word.RENEW.first': 'I am the master',
   'word.RENEW': 'Vote again?',
   'word.RENEW_ACK': 'Promised',
@@ -91,7 +92,18 @@ export const voting: SpecialCaseDefinition = {
     routine: isRoutine,
     bookkeeping,
     stopsAtEveryMessage: true,
-    mainSteps: ['PR1', 'EL1', 'VR2', 'VR1', 'VO3', 'RN2.true', 'RN1', 'RN3.false', 'LE1'],
+    mainSteps: [
+      'PR1',
+      'EL1',
+      'VR2',
+      'VR1',
+      'VO3',
+      'RN2.true',
+      'RN1',
+      'RN3.false',
+      'LE1',
+      'quiet.word.RENEW',
+    ],
     roundClauses,
     explainNoLeader: describeElection,
     underLeader: describeLease,
