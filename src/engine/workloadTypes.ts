@@ -9,7 +9,9 @@ import type {
   WorkloadRuntimeInfo,
 } from './algorithmTypes';
 import type { LayerState, NodeKind, ProtocolLayer } from './layerTypes';
-import type { NodeDecoration, Presentation, TranslatablePhrase } from './presentationTypes';
+import type { NodeDecoration } from './decorationTypes';
+import type { Presentation } from './presentationTypes';
+import type { TranslatablePhrase } from './textTypes';
 import type { PseudocodeRule, RuleConditionTable } from './ruleTypes';
 import type { WorldView } from './runRecordTypes';
 import type { NodeId, ScenarioParams } from './valueTypes';

@@ -5,7 +5,7 @@ import {
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { getCaptionValues } from '../presentation/rules';
+import { getCaptionValues } from '../presentation/rules/shared';
 import { votingRules } from '../presentation/voting/rules';
 import { computeLeaseEnd, hasPromisedAnother } from '../protocol/election';
 import type { Params, ReplicaState } from '../protocol/types';

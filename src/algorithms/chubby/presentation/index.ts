@@ -12,7 +12,7 @@ import type { PresentationOptions } from '../../../sdk/types';
 import { getMajoritySize } from '../../shared/quorum';
 import type { ClientState, Params, ReplicaState } from '../protocol/types';
 import { getClientDecorations, getReplicaDecorations } from './decorations';
-import { getCaptionValues } from './rules';
+import { getCaptionValues } from './rules/shared';
 import { texts } from './texts';
 
 const GRANT = { shape: 'grant', color: 'yes' } as const;

@@ -5,7 +5,7 @@ import type { RuleDefinition } from '../../../../sdk/ruleTable';
 import { getMajoritySize } from '../../../shared/quorum';
 import type { Params, ReplicaState } from '../../protocol/types';
 import { rules } from '../rules';
-import type { ReplicaStep } from '../rules';
+import type { ReplicaStep } from '../rules/shared';
 import { ANNOUNCEMENT_ROUND } from './replicas';
 
 type Rule = RuleDefinition<ReplicaState, Params>;

@@ -1,0 +1,169 @@
+/** The rules of a client: its session, and its bid for the lock. */
+import { toMs } from '../../../../lib/milliseconds';
+import type { RuleCaptionContext, RuleTable } from '../../../../sdk/ruleTable';
+import { computeRedirectBackoff } from '../../protocol/client';
+import type { ClientState, Params } from '../../protocol/types';
+import { FAILOVER_SOURCE, LOCK_SOURCE, SESSION_SOURCE } from './shared';
+
+type ClientStep = RuleCaptionContext<ClientState, Params>;
+
+const IS_RELEVANT_REPLY = 'the reply matches the current lookup or is a redirect from the master';
+const IS_AWAITED = 'request number = awaited number';
+const HAS_SESSION = 'session is not none';
+
+/** Conditions that a client checks before it makes a call. */
+const CALL_CONDITIONS = {
+  safe: 'the session is safe',
+  master: 'master is not none',
+  holds: 'lock is not none',
+};
+
+const onMaster = { group: 'On MASTER', source: SESSION_SOURCE };
+
+export const clientRules: RuleTable = {
+  CS0: {
+    group: 'On client start',
+    source: SESSION_SOURCE,
+    do: 'session := none',
+    caption: '{{node}} starts without a session.',
+  },
+  CS1: {
+    group: 'To locate the master',
+    source: SESSION_SOURCE,
+    if: 'seeking = false',
+    lines: ['send WHO_IS_MASTER to the next replica; start the retry timer'],
+    caption: '{{node}} sends WHO_IS_MASTER to {{to}} to locate the master.',
+    getValues: ({ step }) => ({
+      to: step.effects.find((effect) => effect.do === 'send')?.to ?? '',
+    }),
+  },
+  CS2: {
+    ...onMaster,
+    if: [
+      IS_RELEVANT_REPLY,
+      'master is not none',
+      'a lookup is in progress, or this is the first redirect',
+    ],
+    lines: [
+      'ignore a reply to an earlier request',
+      'if there is no session: send OPEN',
+      'else: send KEEPALIVE',
+    ],
+    caption: '{{node}} is told that {{master}} is the master and asks it to {{call}}.',
+    getValues: ({ after }: ClientStep) => ({
+      call: after.session === null ? 'open a session' : 'extend the session',
+    }),
+  },
+  CS3: {
+    ...onMaster,
+    if: [IS_RELEVANT_REPLY, 'seeking = true', 'master = none'],
+    lines: ['if the reply names no master: try the next replica'],
+    caption: '{{from}} knows of no master, so {{node}} will ask {{to}} next.',
+    getValues: ({ step: { world }, after }: ClientStep) => ({
+      to: world.candidates[after.asked % world.candidates.length] ?? '',
+    }),
+  },
+  CS11: {
+    ...onMaster,
+    if: [IS_RELEVANT_REPLY, 'the redirect names no master or follows another redirect'],
+    lines: [
+      'if a redirect names no master or follows another redirect:',
+      '  back off, then look for the master again',
+    ],
+    caption:
+      '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before looking for the master again.',
+    getValues: ({ before, params }: ClientStep) => ({
+      waitMs: toMs(computeRedirectBackoff(before, params)),
+    }),
+  },
+  CS4: {
+    group: 'On OPENED',
+    source: SESSION_SOURCE,
+    if: ['session = none', IS_AWAITED, 'now < lease end'],
+    lines: ['lease := tSend + leaseLen x (1 - margin)', 'send ACQUIRE; send KEEPALIVE'],
+    caption: '{{node}} has opened a session and sends ACQUIRE to request the lock.',
+  },
+  CS5: {
+    group: 'On KEEPALIVE_REPLY',
+    source: SESSION_SOURCE,
+    if: [HAS_SESSION, IS_AWAITED],
+    lines: [
+      'lease := tSend + (held + leaseLen) x (1 - margin)',
+      'send the next KEEPALIVE immediately, acknowledging the events',
+    ],
+    caption: '{{node}}’s session has been extended. It immediately sends the next KeepAlive.',
+  },
+  CS6: {
+    group: 'When the local lease expires',
+    source: SESSION_SOURCE,
+    if: ['status = safe', 'now >= lease end'],
+    lines: [
+      'if now >= lease: enter jeopardy',
+      '  clear the cache; block calls; grace := lease + graceMs',
+    ],
+    caption:
+      '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs}} ms for a master.',
+  },
+  CS7: {
+    group: 'On KEEPALIVE_REPLY',
+    source: SESSION_SOURCE,
+    if: ['now < lease end', 'status = jeopardy'],
+    lines: ['if in jeopardy and the new lease is valid: status := safe'],
+    caption: 'A master has extended {{node}}’s session, so the session is no longer in jeopardy.',
+  },
+  CS8: {
+    group: 'When the grace period expires',
+    source: SESSION_SOURCE,
+    if: ['status = jeopardy', 'now >= grace'],
+    lines: ['if now >= grace: status := expired; drop the session and lock'],
+    caption:
+      'No master responded within the {{graceMs}} ms grace period, so {{node}} treats its session as expired.',
+  },
+  CS9: {
+    group: 'On SESSION_EXPIRED',
+    source: SESSION_SOURCE,
+    if: 'reported session = session',
+    lines: ['if it names the current session: status := expired'],
+    caption: '{{from}} notifies {{node}} that its session has expired.',
+  },
+  CS10: {
+    group: 'On WRONG_EPOCH',
+    source: FAILOVER_SOURCE,
+    if: [HAS_SESSION, 'epoch > my epoch'],
+    lines: ['if the epoch is newer: adopt it; resend KEEPALIVE'],
+    caption: '{{node}} learns that epoch {{epoch}} has started and resends its KeepAlive.',
+  },
+  CL1: {
+    group: 'Primary election',
+    source: LOCK_SOURCE,
+    ifNamed: { ...CALL_CONDITIONS, holds: 'lock = none', resting: 'resting = false' },
+    do: 'if not holding the lock: send ACQUIRE',
+  },
+  CL2: {
+    group: 'On LOCK{generation}',
+    source: LOCK_SOURCE,
+    if: 'the lock is granted and not already held',
+    lines: ['if granted: become primary; sequencer := generation'],
+    caption: '{{node}} has acquired the lock, so it is the primary.',
+  },
+  CL3: {
+    group: 'Primary election',
+    source: LOCK_SOURCE,
+    ifNamed: CALL_CONDITIONS,
+    do: 'if safe and primary: send SET_CONTENTS{own name} with the sequencer',
+  },
+  CL4: {
+    group: 'Stepping down as primary',
+    source: LOCK_SOURCE,
+    ifNamed: { ...CALL_CONDITIONS, generation: 'generation = sequencer', done: 'done = false' },
+    lines: [
+      'if CONTENTS_SET reports a rejection: the lock is lost',
+      'on a release request, if safe: send RELEASE',
+    ],
+    caption: {
+      by: 'done',
+      false: '{{node}} has lost the lock and is no longer the primary.',
+      other: '{{node}} releases the lock.',
+    },
+  },
+};

@@ -1,0 +1,223 @@
+/** The rules of the master: its takeover, the sessions and the lock. */
+import type { RuleConditionValues } from '../../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
+import type { RuleCondition, RuleTable } from '../../../../sdk/ruleTable';
+import type { ReplicaState, SequencedCall } from '../../protocol/types';
+import type { ReplicaStep } from './shared';
+import {
+  CELL_SOURCE,
+  FAILOVER_SOURCE,
+  IS_MASTER,
+  LOCK_SOURCE,
+  NOT_MASTER,
+  SESSION_SOURCE,
+  describeCount,
+  readMaster,
+} from './shared';
+
+const describeSequencer =
+  (text: string): RuleCondition =>
+  (_, { message, before }) => {
+    const call = message as unknown as SequencedCall;
+    const { holder, generation } = (before as ReplicaState).stable.database;
+    return {
+      text,
+      value: `${call.session}, ${call.generation}; ${formatPseudocodeValue(holder)}, ${generation}`,
+    };
+  };
+
+const isServing: RuleCondition = ({ stage }, { message }) => ({
+  text: message?.type === 'KEEPALIVE' ? 'stage = keepalives or open' : 'stage = open',
+  value: formatPseudocodeValue(stage),
+});
+
+/** Conditions that the master checks before it serves a call. */
+const ADMISSION_CONDITIONS = {
+  role: IS_MASTER,
+  stage: isServing,
+  callerEpoch: 'caller’s epoch = epoch',
+  session: 'the session is known',
+};
+
+const readEpoch = ({ after }: ReplicaStep): RuleConditionValues => ({
+  epoch: after.stable.database.epoch,
+});
+const onTakeover = { group: 'On becoming master', source: FAILOVER_SOURCE };
+
+export const masterRules: RuleTable = {
+  TK1: {
+    ...onTakeover,
+    if: 'stage = elected',
+    lines: [
+      '1. epoch := epoch + 1; replicate it to a majority',
+      '2. until then, answer only master location requests',
+    ],
+    caption:
+      '{{node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
+    getValues: readEpoch,
+  },
+  TK2: {
+    ...onTakeover,
+    if: 'stage = epoch',
+    lines: [
+      '3. restore sessions from the database, with full leases',
+      '4. accept only KeepAlives',
+      '5. send a failover event to every session',
+    ],
+    caption:
+      'Epoch {{epoch}} is committed. {{node}} notifies every client that it is the new master.',
+    getValues: readEpoch,
+  },
+  TK3: {
+    ...onTakeover,
+    if: [
+      'stage = keepalives',
+      describeCount('every session has acknowledged the failover', 'count'),
+    ],
+    lines: ['6. wait until every session has acknowledged it or expired', '7. serve all requests'],
+    caption:
+      'No session is left to acknowledge epoch {{epoch}}, so {{node}} now serves all requests.',
+    getValues: readEpoch,
+  },
+  SE1: {
+    group: 'On WHO_IS_MASTER',
+    source: CELL_SOURCE,
+    do: 'reply with the known master',
+    caption: '{{node}} receives WHO_IS_MASTER and replies that the master is {{master}}.',
+    getValues: readMaster,
+  },
+  SE2: {
+    group: 'On any call',
+    source: CELL_SOURCE,
+    if: NOT_MASTER,
+    lines: ['if not master: reply with the known master'],
+    caption:
+      '{{node}} is not the master, so it redirects {{from}} to the master if it knows of one.',
+  },
+  SE3: {
+    group: 'On KEEPALIVE',
+    source: FAILOVER_SOURCE,
+    if: [IS_MASTER, 'stage = elected or epoch'],
+    lines: ['if the new epoch is not committed yet: hold the call'],
+    caption: '{{node}} holds the KeepAlive from {{from}} until its new epoch is committed.',
+  },
+  SE4: {
+    group: 'On any call',
+    source: SESSION_SOURCE,
+    ifNamed: { ...ADMISSION_CONDITIONS, session: 'the session is unknown' },
+    do: 'if the session is unknown: reply SESSION_EXPIRED',
+    caption: '{{node}} notifies {{from}} that its session has expired.',
+  },
+  SE5: {
+    group: 'On any call',
+    source: FAILOVER_SOURCE,
+    ifNamed: {
+      ...ADMISSION_CONDITIONS,
+      callerEpoch: ({ callerEpoch, epoch }) => ({
+        text: `caller’s epoch is not ${formatPseudocodeValue(epoch)}`,
+        value: formatPseudocodeValue(callerEpoch),
+      }),
+    },
+    do: 'if the epoch is not current: reply WRONG_EPOCH{epoch}',
+    caption: {
+      by: 'isCall',
+      true: '{{from}} is still using epoch {{callerEpoch}}, so {{node}} replies with WRONG_EPOCH({{epoch}}).',
+    },
+    // The step may be handling a client's call or another replica's WRITE_ACK. Only client calls
+    // carry an epoch.
+    getValues: ({ message }) => ({ isCall: 'epoch' in message }),
+  },
+  SE6: {
+    group: 'On KEEPALIVE',
+    source: SESSION_SOURCE,
+    ifNamed: ADMISSION_CONDITIONS,
+    do: 'hold the call until the lease is about to expire or an event occurs',
+    caption:
+      '{{from}} has sent a KeepAlive. {{node}} holds it until the session lease is about to expire or there is an event to deliver.',
+  },
+  SE7: {
+    group: 'When a held KeepAlive is due',
+    source: SESSION_SOURCE,
+    ifNamed: {
+      due: 'the session lease is about to expire, or there is an event',
+      isHeld: 'a KeepAlive is held',
+    },
+    lines: ['lease := now + sessionLeaseMs', 'reply KEEPALIVE_REPLY{lease, held, events}'],
+    caption:
+      '{{node}} answers a KeepAlive and renews the client’s session lease for {{sessionLeaseMs}} ms.',
+  },
+  SE8: {
+    group: 'On OPEN',
+    source: SESSION_SOURCE,
+    if: [IS_MASTER, 'stage = open'],
+    lines: ['create a session; replicate it to a majority'],
+    caption: '{{node}} opens a session for {{from}}.',
+  },
+  SE9: {
+    group: 'When a session lease expires',
+    source: SESSION_SOURCE,
+    if: 'now >= lease end',
+    lines: ['end the session; replicate the change to a majority'],
+    caption: 'A client’s session lease has expired, so {{node}} ends the session.',
+  },
+  LK1: {
+    group: 'On ACQUIRE',
+    source: LOCK_SOURCE,
+    ifNamed: {
+      ...ADMISSION_CONDITIONS,
+      isAvailable: 'the lock is free with no lock-delay, or the caller holds it',
+    },
+    lines: [
+      'if the lock is free with no lock-delay, or this session holds it:',
+      '  if free: generation := generation + 1',
+      '  holder := session; replicate it to a majority',
+    ],
+    caption: '{{node}} grants the lock to {{from}} and will reply once the grant is committed.',
+  },
+  LK2: {
+    group: 'On ACQUIRE, SET_CONTENTS',
+    source: LOCK_SOURCE,
+    ifNamed: {
+      ...ADMISSION_CONDITIONS,
+      isAvailable: 'another session holds the lock, or a lock-delay is active',
+      valid: describeSequencer('the sequencer is not valid'),
+    },
+    do: 'else: reject the call (lock unavailable or sequencer invalid)',
+    caption: {
+      by: 'valid',
+      false: '{{node}} rejects the write from {{from}} because its sequencer is no longer valid.',
+      other:
+        '{{from}} cannot acquire the lock from {{node}} because the lock is not available yet.',
+    },
+  },
+  LK3: {
+    group: 'On SET_CONTENTS{generation}',
+    source: LOCK_SOURCE,
+    ifNamed: { ...ADMISSION_CONDITIONS, valid: describeSequencer('the sequencer is valid') },
+    do: 'if this session holds this generation: write the file',
+    caption: '{{node}} accepts the write from {{from}} because its sequencer is valid.',
+  },
+  LK5: {
+    group: 'On RELEASE',
+    source: LOCK_SOURCE,
+    ifNamed: { ...ADMISSION_CONDITIONS, valid: describeSequencer('the sequencer is valid') },
+    do: 'if this session holds this generation: free the lock; notify other sessions',
+    caption: '{{from}} has released the lock, so the lock is available immediately.',
+  },
+  LK6: {
+    group: 'When a session lease expires',
+    source: LOCK_SOURCE,
+    if: 'holder = session',
+    lines: ['if the session held the lock: do not grant it for lockDelayMs'],
+    caption:
+      'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
+  },
+  LK7: {
+    group: 'When the lock-delay ends',
+    source: LOCK_SOURCE,
+    if: 'now >= freeAt',
+    lines: ['notify all sessions that the lock is free'],
+    caption:
+      'The lock-delay has ended, so {{node}} notifies the clients that the lock is available.',
+  },
+};

@@ -1,0 +1,125 @@
+/** The rule tables of both Chang-Roberts variants. */
+import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
+import type { State } from '../../protocol/types';
+import type { Rules } from './shared';
+import {
+  CHANG,
+  COMPLETES,
+  CONCLAVE_SOURCE,
+  DISCARDS,
+  IS_NOT_OWN,
+  IS_OUTRANKED,
+  IS_OWN,
+  LEARNS,
+  ON_ELECTED,
+  ON_ELECTION,
+  OUTRANKS,
+  RELAYS,
+  SENDS_ID,
+  START_ELECTION,
+  WINS,
+  addRecoveryRules,
+} from './shared';
+
+const MERZ = 'S. Merz, TLA+ specification ChangRoberts';
+
+// Rules that both Chang-Roberts variants share.
+
+export const commonRules = {
+  CR2: {
+    group: ON_ELECTION,
+    source: CHANG,
+    else: { of: 'CR5', if: IS_NOT_OWN },
+    if: OUTRANKS,
+    lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
+    caption: '{{node}} forwards ID {{id}} to {{next}}, because that ID is {{better}} than its own.',
+  },
+  CR4: {
+    group: ON_ELECTION,
+    source: CHANG,
+    else: { of: 'CR2', if: IS_OUTRANKED },
+    if: 'i is a participant',
+    lines: ['if id outranks x and i is a participant: discard x'],
+    caption: DISCARDS,
+  },
+  CR5: {
+    group: ON_ELECTION,
+    source: CHANG,
+    if: IS_OWN,
+    lines: ['if x = id: leader := i; send ELECTED(id) to successor'],
+    caption: WINS,
+  },
+  CR7: {
+    group: ON_ELECTED,
+    source: CHANG,
+    else: { of: 'CR8', if: IS_NOT_OWN },
+    lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
+    caption: LEARNS,
+  },
+  CR8: {
+    group: ON_ELECTED,
+    source: CHANG,
+    if: IS_OWN,
+    lines: ['on ELECTED(id): the election is complete'],
+    caption: COMPLETES,
+  },
+} satisfies Rules;
+const { CR2, CR4, CR5, CR7, CR8 } = commonRules;
+
+export const changRobertsRules = addRecoveryRules(SENDS_ID, {
+  CR1: {
+    group: START_ELECTION,
+    source: CHANG,
+    lines: ['send ELECTION(id) to successor; become a participant'],
+  },
+  CR2,
+  CR3: {
+    group: ON_ELECTION,
+    source: CHANG,
+    else: { of: 'CR4', if: 'i is not a participant' },
+    lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
+    caption:
+      '{{node}} replaces ID {{id}} with its own, which is {{better}}, and sends ELECTION({{own}}) to {{next}}.',
+  },
+  CR4,
+  CR5,
+  CR7,
+  CR8,
+});
+
+export const passiveRules = addRecoveryRules(SENDS_ID, {
+  CR1: {
+    group: START_ELECTION,
+    source: MERZ,
+    lines: ['send ELECTION(id) to successor; become a candidate'],
+  },
+  CR2: { ...CR2, source: MERZ },
+  CR4: { ...CR4, source: MERZ, lines: ['if id outranks x and i is a candidate: discard x'] },
+  CR5,
+  CR9: {
+    group: ON_ELECTION,
+    source: CONCLAVE_SOURCE,
+    // This branch is reached only by a candidate or the leader, because rule CR6 handles all other
+    // nodes.
+    else: {
+      of: 'CR4',
+      if: (_, { before }) => ({
+        text: 'i is the leader',
+        value: `leader ${formatPseudocodeValue((before as State).leader)}`,
+      }),
+    },
+    lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
+    caption:
+      '{{node}} discards ID {{id}}, because its own ID is {{better}}. It is already the coordinator, so it resends ELECTED.',
+  },
+  CR6: {
+    group: ON_ELECTION,
+    source: MERZ,
+    else: { of: 'CR5', if: IS_NOT_OWN },
+    if: 'i is neither a candidate nor the leader',
+    lines: ['if i is not a candidate: always forward ELECTION(x)'],
+    caption: RELAYS,
+  },
+  CR7,
+  CR8,
+});

@@ -1,0 +1,76 @@
+/** The rule table of the circulating list. */
+import { findFirstSent, formatList } from '../captionValues';
+import {
+  COMPLETES,
+  CONCLAVE_SOURCE,
+  LIST,
+  ON_ELECTION,
+  START_ELECTION,
+  addRecoveryRules,
+  withInitiator,
+} from './shared';
+
+export const listRules = addRecoveryRules(
+  'sends ELECTION to {{next}}, with only itself on the list.',
+  {
+    LI1: { group: START_ELECTION, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
+    LI2: {
+      group: ON_ELECTION,
+      source: LIST,
+      else: { of: 'LI4', if: 'i is not on the list' },
+      lines: ['if i is not on the list: append i; forward the message'],
+      caption: {
+        by: 'isNextUp',
+        true: '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}.',
+        false:
+          '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
+      },
+      getValues: (ruleStep) => ({
+        isNextUp: ruleStep.step.world.node(findFirstSent(ruleStep)?.to ?? '').up,
+      }),
+    },
+    LI3: {
+      group: ON_ELECTION,
+      source: LIST,
+      if: withInitiator('i is the initiator'),
+      lines: [
+        'if i is the initiator: leader := top-ranked node on the list',
+        '  send COORDINATOR(i, leader, list) to successor',
+      ],
+      caption:
+        'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
+      getValues: (ruleStep) => ({
+        list: formatList(ruleStep),
+        leader: ruleStep.after.leader,
+      }),
+    },
+    LI4: {
+      group: ON_ELECTION,
+      source: CONCLAVE_SOURCE,
+      if: [withInitiator('i is not the initiator'), 'i is on the list'],
+      lines: ['if i is on the list but is not the initiator: discard the message'],
+      caption:
+        '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
+    },
+    LI5: {
+      group: 'On COORDINATOR',
+      source: LIST,
+      else: { of: 'LI6', if: withInitiator('i is not the initiator') },
+      lines: ['leader := announced leader; members := list; forward the message'],
+      caption: {
+        by: 'isWinner',
+        true: '{{node}} learns that it is the coordinator and forwards COORDINATOR to {{next}}.',
+        other:
+          '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+      },
+      getValues: ({ after: { leader }, step }) => ({ leader, isWinner: leader === step.node }),
+    },
+    LI6: {
+      group: 'On COORDINATOR',
+      source: LIST,
+      if: withInitiator('i is the initiator'),
+      lines: ['if i is the initiator: the election is complete; discard the message'],
+      caption: COMPLETES,
+    },
+  },
+);

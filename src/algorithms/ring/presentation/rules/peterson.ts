@@ -1,0 +1,95 @@
+/** The rule table of Peterson’s election. */
+import { createEqualsCondition } from '../../../shared/ruleConditionFormatters';
+import { didStepApplyRule } from '../../../shared/stepPredicates';
+import type { Rules } from './shared';
+import {
+  COMPLETES,
+  LEARNS,
+  ON_ELECTED,
+  ON_ELECTION,
+  RELAYS,
+  SENDS_ID,
+  START_ELECTION,
+  UNEXPECTED,
+  createStartRules,
+  pingRules,
+  withIds,
+} from './shared';
+
+const PETERSON = 'Peterson 1982; Dolev, Klawe, Rodeh 1982';
+
+const ON_PETERSON_ELECTION = { group: ON_ELECTION, source: PETERSON };
+
+export const petersonRules: Rules = {
+  ...createStartRules(SENDS_ID),
+  PD1: {
+    group: START_ELECTION,
+    source: PETERSON,
+    lines: ['tid := id; send ELECTION(tid, first) to successor'],
+  },
+  PD2: {
+    ...ON_PETERSON_ELECTION,
+    else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
+    lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
+    caption:
+      '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
+  },
+  PD3: {
+    ...ON_PETERSON_ELECTION,
+    else: { of: 'PD8', if: 'the first message of this phase has arrived' },
+    if: 'ntid outranks both tid and x',
+    lines: [
+      'on ELECTION(x, second), if ntid outranks both tid and x:',
+      '  tid := ntid; send ELECTION(tid, first)',
+    ],
+    caption:
+      'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
+  },
+  PD4: {
+    ...ON_PETERSON_ELECTION,
+    else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
+    lines: ['  else: become a relay'],
+    caption:
+      'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
+  },
+  PD5: {
+    ...ON_PETERSON_ELECTION,
+    if: createEqualsCondition('status', 'outbid'),
+    lines: ['if i is a relay: forward the message'],
+    caption: RELAYS,
+  },
+  PD6: {
+    ...ON_PETERSON_ELECTION,
+    if: withIds('x = tid', 'tid'),
+    lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
+    caption:
+      '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
+  },
+  PD8: {
+    ...ON_PETERSON_ELECTION,
+    if: 'the first message of this phase has not arrived',
+    lines: ['on ELECTION(x, second) with no preceding first: ignore it'],
+    // Even an unexpected message makes a non-participant join the election.
+    caption: {
+      by: 'joins',
+      true: `{{node}} joins the election. It ${SENDS_ID}`,
+      false: UNEXPECTED,
+    },
+    getValues: ({ step }) => ({ joins: didStepApplyRule(step, 'PD1') }),
+  },
+  PD7: {
+    group: ON_ELECTED,
+    source: PETERSON,
+    else: { of: 'PD9', if: 'another node announced the result' },
+    lines: ['on ELECTED(x) announced by another node: leader := x; forward the message'],
+    caption: LEARNS,
+  },
+  PD9: {
+    group: ON_ELECTED,
+    source: PETERSON,
+    if: 'i announced the result',
+    lines: ['on ELECTED(x) announced by i: the election is complete'],
+    caption: COMPLETES,
+  },
+  ...pingRules,
+};

@@ -1,0 +1,208 @@
+/**
+ * What the rings’ rule tables share: pseudocode, conditions and captions. `i` is the node itself
+ * and `id` is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide
+ * which rule applies.
+ */
+import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
+import type { RuleCondition, TypedRuleTable } from '../../../../sdk/ruleTable';
+import {
+  HAS_INITIAL_LEADER_TEXT,
+  NO_INITIAL_LEADER_TEXT,
+  createRuleCondition,
+} from '../../../shared/ruleConditionFormatters';
+import { createPingRules } from '../../../shared/pingDetectorRuleTable';
+import type { Params, State } from '../../protocol/types';
+import { describeAcknowledgedMessage, describeSuspicion } from '../captionValues';
+
+export type Rules = TypedRuleTable<State, Params>;
+
+export const CHANG = 'Chang, Roberts 1979; Coulouris et al., ring-based election';
+
+export const LIST = 'Tanenbaum, van Steen, ring election; Le Lann 1977';
+
+export const CONCLAVE_SOURCE = 'Conclave’s choice (not specified in the sources)';
+
+export const START = 'On start, restart or suspected failure';
+export const START_ELECTION = 'Starting an election';
+export const ON_ELECTION = 'On ELECTION';
+export const ON_ELECTED = 'On ELECTED';
+
+/** Builds a displayed condition that shows the received ID next to the node's own or temporary ID. */
+export const withIds = (text: string, name = 'own'): RuleCondition =>
+  createRuleCondition(
+    text,
+    ({ id, [name]: other }) =>
+      `${formatPseudocodeValue(id)} ${id === other ? '=' : '≠'} ${formatPseudocodeValue(other)}`,
+  );
+
+export const IS_OWN = withIds('x = id');
+export const IS_NOT_OWN = withIds('x ≠ id');
+
+/**
+ * Builds a displayed condition that compares the received ID with the node's own. The operator
+ * depends on whether the highest or the lowest ID wins.
+ */
+const compareIds =
+  (operators: { max: string; min: string }): RuleCondition =>
+  ({ id, own }, { params }) => ({
+    text: `x ${operators[(params as Params).winner]} id`,
+    value: `${formatPseudocodeValue(id)} ${Number(id) < Number(own) ? '<' : '>'} ${formatPseudocodeValue(own)}`,
+  });
+
+export const OUTRANKS = compareIds({ max: '>', min: '<' });
+export const IS_OUTRANKED = compareIds({ max: '<=', min: '>=' });
+
+export const withInitiator = (text: string): RuleCondition =>
+  createRuleCondition(text, ({ initiator }) => `initiator ${formatPseudocodeValue(initiator)}`);
+
+const withUnacked =
+  (text: string): RuleCondition =>
+  (_, { before }) => ({
+    text,
+    value: formatPseudocodeValue((before as State).unacked.map(({ to }) => to)),
+  });
+
+// Caption fragments that several ring variants share.
+
+export const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
+export const DISCARDS = '{{node}} discards ID {{id}}, because its own ID is {{better}}.';
+export const RELAYS = '{{node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next}}.';
+export const WINS =
+  '{{node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next}}.';
+export const LEARNS =
+  '{{node}} learns that {{holder}} is the coordinator and forwards ELECTED({{id}}) to {{next}}.';
+export const COMPLETES =
+  'The {{type}} message returns to {{node}}, which completes the announcement.';
+export const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
+
+/** Builds the rules that start an election. The text `action` is appended to each rule's caption. */
+export function createStartRules(action: string): Rules {
+  return {
+    ST1: {
+      group: START,
+      source: CHANG,
+      else: { of: 'ST4', if: NO_INITIAL_LEADER_TEXT },
+      if: 'i is an initiator',
+      lines: ['on start, if i is an initiator: start an election'],
+      caption: `{{node}} starts up as an initiator. It ${action}`,
+    },
+    ST2: {
+      group: START,
+      source: CHANG,
+      else: { of: 'ST1', if: 'i is not an initiator' },
+      lines: ['otherwise: wait for a message'],
+      caption: '{{node}} starts up. It is not an initiator, so it waits for a message.',
+    },
+    ST3: {
+      group: START,
+      source: CONCLAVE_SOURCE,
+      lines: ['on restart: start an election (no state is kept)'],
+      caption: `{{node}} restarts and initiates an election. It ${action}`,
+    },
+    ST4: {
+      group: START,
+      source: 'Scenario setup',
+      if: HAS_INITIAL_LEADER_TEXT,
+      lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
+      caption: {
+        by: 'leads',
+        true: '{{node}} is already the coordinator when the run starts.',
+        false: '{{node}} is already following {{leader}} when the run starts.',
+      },
+      getValues: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
+    },
+    SU1: {
+      group: START,
+      source: CONCLAVE_SOURCE,
+      else: { of: 'SU2', if: 'i is not a participant' },
+      lines: ['when pingWait expires: start an election'],
+      caption: {
+        by: 'cause',
+        silent: `{{node}} gets no PONG from {{leader}} in time and initiates an election. It ${action}`,
+        suspects: `{{node}} suspects that {{leader}} has crashed and initiates an election. It ${action}`,
+        forced: `{{node}} initiates an election. It ${action}`,
+      },
+      getValues: describeSuspicion,
+    },
+    SU2: {
+      group: START,
+      source: CONCLAVE_SOURCE,
+      if: 'i is a participant',
+      lines: ['  unless i is already a participant'],
+      caption: '{{node}} is already a participant in an election.',
+    },
+  };
+}
+
+export const PING_LINES = ['every pingEvery, if i is a follower: send PING to leader'];
+
+export const pingRules = createPingRules({
+  lines: PING_LINES,
+  caption:
+    '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
+});
+
+const FORWARDING = { group: 'Forwarding and acknowledgments', source: LIST };
+
+export const forwardingRules = {
+  PA1: {
+    ...FORWARDING,
+    if: 'acknowledgments are enabled',
+    lines: ['on any ring message, if acknowledgments are enabled: reply ACK'],
+  },
+  PA2: {
+    ...FORWARDING,
+    if: withUnacked('i is waiting for this ACK'),
+    lines: ['on the expected ACK: cancel ackWait'],
+    caption:
+      '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
+    getValues: describeAcknowledgedMessage,
+  },
+  PA3: {
+    ...FORWARDING,
+    else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
+    lines: ['when ackWait expires: skip that node and resend to its successor'],
+    caption:
+      '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+    getValues: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
+  },
+  PA4: {
+    ...FORWARDING,
+    else: { of: 'PA2', if: withUnacked('i is not waiting for this ACK') },
+    lines: ['on any other ACK: ignore it'],
+    caption: '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
+  },
+  PA6: {
+    ...FORWARDING,
+    source: CONCLAVE_SOURCE,
+    if: createRuleCondition('the message is a duplicate', ({ origin }) =>
+      origin === null ? '' : `created by ${formatPseudocodeValue(origin)}`,
+    ),
+    lines: ['on a duplicate message: discard it'],
+    caption: '{{node}} discards a duplicate message from {{from}}.',
+  },
+  PA5: {
+    ...FORWARDING,
+    if: 'the skipped node’s successor is i',
+    lines: ['  if every other node has been skipped: leader := i'],
+    caption:
+      '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
+  },
+} satisfies Rules;
+
+/** Builds the rule table of a variant that can skip crashed nodes and retry an election. */
+export function addRecoveryRules(action: string, own: Rules): Rules {
+  return {
+    ...createStartRules(action),
+    SU3: {
+      group: START,
+      source: CONCLAVE_SOURCE,
+      if: 'i is a participant',
+      lines: ['when the restart timer expires with no leader: start a new election'],
+      caption: `{{node}} times out waiting for a result and initiates a new election. It ${action}`,
+    },
+    ...own,
+    ...forwardingRules,
+    ...pingRules,
+  };
+}

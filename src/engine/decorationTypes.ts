@@ -1,0 +1,168 @@
+/** Types for what is drawn on and beside the nodes: votes, countdowns, arrows and record cards. */
+import type { WorldView } from './runRecordTypes';
+import type { Micros, NodeId } from './valueTypes';
+import type { TranslatablePhrase } from './textTypes';
+
+/**
+ * An expiry time. It is either the due time of a timer, or a timestamp on the given node's clock.
+ */
+export type Deadline =
+  | { readonly timer: string; readonly of: NodeId; readonly key?: string }
+  | { readonly untilUs: Micros; readonly clock: NodeId };
+
+/** A bar that shrinks until a deadline, with the time left beside it. */
+export interface Countdown {
+  readonly until: Deadline;
+  /** The duration of a full bar. */
+  readonly wholeUs: Micros;
+  /** True if the time is believed or requested, but not granted. The bar is then hatched. */
+  readonly isUngranted?: boolean;
+}
+
+/** One record on a card, such as a lease. */
+export interface RecordCardRow {
+  readonly owner: NodeId;
+  /** The `leading` row is gold and crowned, and a `deleted` row is struck through. */
+  readonly status: 'leading' | 'waiting' | 'deleted';
+  readonly note?: TranslatablePhrase;
+  readonly countdown?: Countdown;
+}
+
+/** A card beside the cluster that shows what is stored, as opposed to what the nodes believe. */
+export interface RecordCard {
+  /** The translation keys of the heading, and of the text for a card without rows. */
+  readonly title: string;
+  readonly whenEmpty: string;
+  /** Rows that do not fit are folded. Leading rows are kept first, and deleted rows last. */
+  readonly rows: (world: WorldView) => readonly RecordCardRow[];
+}
+
+/**
+ * An extra graphic drawn on a node, such as a vote count or a lease. Its `label` is the translation
+ * key of its legend entry.
+ */
+export type NodeDecoration =
+  /**
+   * A ring around the node with one segment per voter, placed in that voter's direction. `notch` is
+   * the number of votes needed to win.
+   */
+  | {
+      readonly kind: 'voters';
+      /**
+       * True if a `yes` is a vote for this node as leader, in which case the vote count is
+       * reported.
+       */
+      readonly areVotes?: boolean;
+      /** True to join each `yes` voter to this node with a green line, even while it leads. */
+      readonly hasLines?: boolean;
+      readonly notch: number;
+      readonly voters: readonly {
+        readonly node: NodeId;
+        readonly vote: 'yes' | 'no' | 'pending';
+      }[];
+      /** Text key for the items counted, if they are not votes (promises, acceptances). */
+      readonly label?: string;
+    }
+  /** A time window, drawn on the node until one of its timers fires or is canceled. */
+  | {
+      readonly kind: 'window';
+      readonly timer: string;
+      readonly key?: string;
+      readonly label: string;
+    }
+  /**
+   * An arc that counts down to a deadline on any node's clock. `wholeUs` is the duration of a full
+   * circle. `danger` marks a final grace period, such as Chubby's jeopardy.
+   */
+  | {
+      readonly kind: 'arc';
+      readonly until: Deadline;
+      readonly wholeUs: Micros;
+      readonly label: string;
+      readonly danger?: boolean;
+    }
+  /**
+   * A lease drawn as two arcs. The outer arc is the time left on the service's clock, and the inner
+   * arc the time left on the holder's. Any excess of the inner arc is marked as dangerous. A side
+   * that has no lease is null.
+   */
+  | {
+      readonly kind: 'lease';
+      readonly wholeUs: Micros;
+      readonly holder: Deadline | null;
+      readonly service: Deadline | null;
+      readonly label: string;
+    }
+  /**
+   * The last entries of a log. `cells` holds each entry's term or ballot (null for an empty slot),
+   * `first` is the 1-based index of the first cell, and `committed` is the commit index.
+   */
+  | {
+      readonly kind: 'log';
+      readonly first: number;
+      readonly cells: readonly (number | null)[];
+      readonly committed: number;
+    }
+  /**
+   * A value that the node holds, such as its ring ID or lock number. `swallowed` is the last value
+   * that the node discarded. `spent` is true if the value was revoked without the node knowing.
+   * The text with the key `<label>.name`, such as "wave", is drawn before the value.
+   */
+  | {
+      readonly kind: 'token';
+      readonly value: number | string;
+      readonly swallowed?: number | string;
+      readonly spent?: boolean;
+      readonly label?: string;
+      /** True if the value is the node's own name, so that it is not drawn a second time. */
+      readonly isName?: boolean;
+      /** Has no effect: a label with little space always prefers the value to the role. */
+      readonly overIcon?: boolean;
+    }
+  /** An arrow with an eye to the node that this node checks. */
+  | { readonly kind: 'watch'; readonly to: NodeId }
+  /**
+   * A countdown bar in the node's label, under a title such as "Promised to n2". `note` goes above
+   * the title if there is room. Nothing is drawn once the deadline has passed.
+   */
+  | ({
+      readonly kind: 'countdown';
+      readonly title: TranslatablePhrase;
+      readonly note?: TranslatablePhrase;
+    } & Countdown)
+  /** A line to the node that this node watches, such as its predecessor in a ZooKeeper queue. */
+  | { readonly kind: 'sight'; readonly to: NodeId; readonly label?: string }
+  /** A line to the node that this node is connected to, such as a client's replica. */
+  | { readonly kind: 'tie'; readonly to: NodeId; readonly label?: string }
+  /**
+   * The node's 1-based position in a queue. `number` is the sequence number or revision that
+   * determines it.
+   */
+  | {
+      readonly kind: 'queue';
+      readonly place: number;
+      readonly number?: number;
+      readonly label?: string;
+    }
+  /** A fencing check: the highest token seen (null if none yet) and the last token rejected. */
+  | {
+      readonly kind: 'door';
+      readonly number: number | string | null;
+      readonly refused?: number | string;
+      readonly label?: string;
+    }
+  /**
+   * Shows which candidate this node has voted for or made a promise to. Drawn while the node knows
+   * of no leader.
+   */
+  | { readonly kind: 'backs'; readonly node: NodeId; readonly label?: string }
+  /**
+   * A label on the node with an optional application metric, such as the number of charges. `alarm`
+   * is true if the value indicates an error.
+   */
+  | {
+      readonly kind: 'count';
+      readonly word: string;
+      readonly value?: number | string;
+      readonly alarm?: boolean;
+    };
