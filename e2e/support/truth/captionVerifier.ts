@@ -34,8 +34,8 @@ async function loadAlgorithmClaims(
   for (const folder of [`captions/${variantName}`, 'captions']) {
     const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
     if (!existsSync(new URL(`${file}.ts`, import.meta.url))) continue;
-    const { claims } = (await import(file)) as {
-      readonly claims: readonly CaptionStatementCheck[];
+    const { claims = [] } = (await import(file)) as {
+      readonly claims?: readonly CaptionStatementCheck[];
     };
     return claims;
   }

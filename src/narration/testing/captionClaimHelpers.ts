@@ -170,7 +170,7 @@ export function countReachableNodes({ ids, now }: CaptionCheckContext, id: strin
 
 /** Returns the nodes to which the step sends a matching message of this type. */
 export function getMessageRecipients(
-  { step }: CaptionCheckContext,
+  { step }: Pick<CaptionCheckContext, 'step'>,
   type: string,
   matches: (message: { readonly [field: string]: unknown }) => boolean = () => true,
 ): readonly string[] {

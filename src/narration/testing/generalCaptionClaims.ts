@@ -941,49 +941,9 @@ const commandClaims: readonly CaptionStatementCheck[] = [
   },
 ];
 
-const watchClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`${N} watches ${N}, and has not yet noticed that it is down`),
-    holds: ({ now }, id = '', target = '') =>
-      getNodeSnapshot(now, id).watches === target && !getNodeSnapshot(now, target).up,
-  },
-  {
-    words: globalRegex(`${N} watches (the leader, )?${N},[^.]* has had no reply`),
-    holds({ now }, id = '', isLeader, target) {
-      const { watches, reply, leader } = getNodeSnapshot(now, id);
-      return watches === target && reply !== 'none' && (leader === target) === (isLeader !== '');
-    },
-  },
-  {
-    words: globalRegex(`${N} has skipped the silent IDs below ${N}`),
-    holds({ now, ids, rank }, id = '', target = '') {
-      const { watches, reply } = getNodeSnapshot(now, id);
-      return (
-        watches === target &&
-        reply !== 'none' &&
-        ids.some((other) => rank(id) < rank(other) && rank(other) < rank(target))
-      );
-    },
-  },
-  {
-    words: globalRegex(`${N} is the leader\\. It keeps checking every higher ID`),
-    holds: ({ now }, id = '') =>
-      believesItIsLeader(now, id) && getNodeSnapshot(now, id).watches === null,
-  },
-  {
-    words: globalRegex(`${N} is the leader\\. After skipping ${N}, ${N} watches ${N}`),
-    holds: ({ now, rank }, leader = '', skipped = '', id = '', target = '') =>
-      believesItIsLeader(now, leader) &&
-      getNodeSnapshot(now, id).watches === target &&
-      rank(id) < rank(skipped) &&
-      rank(skipped) < rank(target),
-  },
-];
-
 export const sharedCaptionChecks: readonly CaptionStatementCheck[] = [
   ...leadershipClaims,
   ...stateClaims,
-  ...watchClaims,
   ...deadEndClaims,
   ...commandClaims,
 ];

@@ -26,9 +26,6 @@ export interface NodeSnapshot {
   readonly term: number | null;
   /** The Paxos ballot in which the node last accepted a value, or null for other algorithms. */
   readonly accepted: number | null;
-  /** In successor watch, the node's successor, and the status of its reply. */
-  readonly watches?: NodeId | null | undefined;
-  readonly reply?: string | undefined;
   /** The length of the node's Raft log, and how many of its entries a snapshot has replaced. */
   readonly log: { readonly length: number; readonly compacted: number };
   /**
@@ -253,10 +250,7 @@ function captureNode({
     log?: { length?: number };
     snapshot?: { index: number } | null;
   };
-  const { watches, reply } = state as Pick<NodeSnapshot, 'watches' | 'reply'>;
   return {
-    watches,
-    reply,
     up,
     paused,
     disk: !diskStuck ? 'works' : writingUntilUs === null ? 'stuck' : 'hangs',

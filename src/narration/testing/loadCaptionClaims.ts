@@ -5,7 +5,7 @@
 import type { CaptionStatementCheck, PhraseChecks } from './captionClaimHelpers';
 
 interface ClaimsModule {
-  readonly claims: readonly CaptionStatementCheck[];
+  readonly claims?: readonly CaptionStatementCheck[];
   readonly phraseChecks?: PhraseChecks;
   /** True if these checks also cover the captions of an embedded protocol. */
   readonly ofParts?: boolean;

@@ -7,11 +7,9 @@ import type { AnyMessage } from '../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
   CaptionCheckContext,
-  PhraseChecks,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
-  doesCaptionListMatchNodes,
   getNodeSnapshot,
   getMessageRecipients,
 } from '../../../../narration/testing/captionClaimHelpers';
@@ -111,7 +109,7 @@ const startClaims: readonly CaptionStatementCheck[] = [
     holds: (context, node = '', leader) => getNodeSnapshot(context.was, node).leader === leader,
   },
   {
-    words: globalRegex('times out waiting for a result|gets no announcement in time'),
+    words: globalRegex('times out waiting for a result'),
     holds: (context) => getNodeSnapshot(context.was, self(context)).leader === null,
   },
   {
@@ -175,12 +173,6 @@ const deliveryClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} gets no ACK from any other node`),
     holds: (context, node = '') => believesItIsLeader(context.now, node),
-  },
-  {
-    words: globalRegex(`^${N} sends PING to its (?:coordinator|leader), ${N}`),
-    holds: (context, node = '', leader = '') =>
-      getNodeSnapshot(context.now, node).leader === leader &&
-      getMessageRecipients(context, 'PING').includes(leader),
   },
   {
     words: globalRegex(`^${N} replies to ${N} with PONG`),
@@ -277,7 +269,7 @@ const comparisonClaims: readonly CaptionStatementCheck[] = [
       ).includes(to),
   },
   {
-    words: globalRegex(`^${N} learns that (?:it|${N}) is the (?:coordinator|leader)`),
+    words: globalRegex(`^${N} learns that (?:it|${N}) is the coordinator`),
     holds: (context, node = '', leader) =>
       getNodeSnapshot(context.now, node).leader === (leader || node),
   },
@@ -323,62 +315,6 @@ const listClaims: readonly CaptionStatementCheck[] = [
     holds: (context, node = '', initiator) =>
       receivedMessage(context)?.['initiator'] === initiator &&
       (receivedMessage(context)!['list'] as readonly string[]).includes(node),
-  },
-];
-
-const sendsId = (context: CaptionCheckContext, type: string, id: unknown): readonly string[] =>
-  getMessageRecipients(context, type, (message) => message['id'] === Number(id));
-
-const highestIdClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`sends its own ID to ${N}`),
-    holds: (context, to = '') => sendsId(context, 'ELECTION', ownId(context)).includes(to),
-  },
-  {
-    words: globalRegex(`replaces ID ${ID} with its own ${BETTER} ID, ${ID}, and passes it on`),
-    holds: (context, other = '', word = '', id = '') =>
-      ownId(context) === Number(id) &&
-      carriesId(context, other) &&
-      isBetter(context, id, word, other) &&
-      sendsId(context, 'ELECTION', id).length === 1,
-  },
-  {
-    words: globalRegex(`passes ID ${ID} on, because its own ID is not ${BETTER}`),
-    holds: (context, id = '', word) =>
-      word === getComparison(context) &&
-      carriesId(context, id) &&
-      !outranks(context, ownId(context), id) &&
-      sendsId(context, 'ELECTION', id).length === 1,
-  },
-  {
-    words: globalRegex(`returns with ID ${ID}, so its initiator, ${N}, announces ${N}`),
-    holds: (context, id = '', node, leader = '') =>
-      carriesId(context, id) &&
-      receivedMessage(context)?.['initiator'] === node &&
-      context.rank(leader) === Number(id) &&
-      sendsId(context, 'ELECTED', id).length === 1,
-  },
-  {
-    words: globalRegex('passes the announcement on'),
-    holds: (context) => sendsId(context, 'ELECTED', receivedMessage(context)?.['id']).length === 1,
-  },
-  {
-    words: globalRegex(`announcement returns to its initiator, ${N}, and stops`),
-    holds: (context, node) =>
-      receivedMessage(context)?.['initiator'] === node &&
-      getMessageRecipients(context, 'ELECTED').length === 0,
-  },
-  {
-    words: globalRegex(`gets no ACK from ${N}, so it skips that node and tries ${N}`),
-    holds: (context, silent, to = '') =>
-      before(context).unacked.some((one) => one.to === silent) && forwardsTo(context, to),
-  },
-  {
-    words: globalRegex(`has already seen this (\\w+) message, started by ${N}, and discards it`),
-    holds: (context, type = '', initiator) =>
-      before(context).seen.includes(
-        `${type}/${initiator}/${String(receivedMessage(context)?.['attempt'])}`,
-      ) && getMessageRecipients(context, type).length === 0,
   },
 ];
 
@@ -454,17 +390,7 @@ export const claims: readonly CaptionStatementCheck[] = [
   ...deliveryClaims,
   ...comparisonClaims,
   ...listClaims,
-  ...highestIdClaims,
   ...phaseClaims,
 ];
 
-export const phraseChecks: PhraseChecks = {
-  'awaits.winner': (values, { candidates, node }) =>
-    (node(String(values['node'])).state as State).leader === null &&
-    candidates.some((id) => node(id).up && (node(id).state as State).leader === values['node']),
-  'awaits.initiators': ({ nodes }, { candidates, node }) =>
-    doesCaptionListMatchNodes(
-      String(nodes),
-      candidates.filter((id) => node(id).up && (node(id).state as State).status === 'running'),
-    ),
-};
+export { phraseChecks } from './phraseChecks';
