@@ -124,7 +124,10 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       other:
         '{{node}} has ACKs from {{acks}} of {{total}} nodes, a majority. It becomes the leader of epoch {{epoch}} and sends COMMIT.',
     },
-    getValues: ({ step }) => ({ total: step.world.candidates.length }),
+    getValues: ({ step, after }) => ({
+      total: step.world.candidates.length,
+      epoch: after.stable.epoch,
+    }),
   },
   CM5: {
     group: ON_REPLY,
