@@ -1,3 +1,4 @@
+/** Tests that shared captions use the algorithm's word for its leader. */
 import i18next from 'i18next';
 import { expect, it } from 'vitest';
 import { createExportTextFormatter } from '../../export/exportTextFormatter';

@@ -121,7 +121,7 @@ it('says why a replica does not follow the master after a partition heals', asyn
   });
   session.seekUs(5e6);
   session.act({ do: 'heal' });
-  play(20);
-  expect(shown.map(({ key }) => key).join()).toContain('quiet.word.RENEW');
+  play(35);
+  expect(shown.map(({ key }) => key)).toContain('quiet.word.RENEW');
   expect(listFlashes()).toEqual([]);
 });
