@@ -183,6 +183,12 @@ describe('FIFO channels', () => {
     expect(listNoticeKeys(FULL, { algorithm: 'ring' })).toContain('notice.fifo');
   });
 
+  it('are not announced for the ring of the menu', () => {
+    expect(listNoticeKeys(saved, { algorithm: 'ring', params: { variant: 'highest-id' } })).toEqual(
+      [],
+    );
+  });
+
   it('are not added to an existing scenario, nor against its explicit choice', async () => {
     expect(await countElectionMessages(editScenario(saved, { seed: '79' }))).toBe(14);
     const network = { fifo: false };

@@ -1,5 +1,6 @@
 /** Notifies the user of side effects that an edit had on the scenario. */
 import { assumesFifoChannels } from '../../../algorithms/registry';
+import { getEntryById, hasSetup } from '../../../scenario/algorithmEntries';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
 import { showNotice } from '../stores/noticeStore';
@@ -51,7 +52,9 @@ export function listScenarioEditNotices(
   if (lostLayout && lostSetup) notices.push(createNotice('notice.reset.both'));
   else if (lostLayout) notices.push(createNotice('notice.reset.layout'));
   else if (lostSetup) notices.push(createNotice('notice.reset.setup'));
-  if (assumesFifoChannels(after.algorithm) && after.network?.fifo === true && gainedFifo) {
+  // In the menu's ring, each message makes its own trip, so their order needs no notice.
+  const needsFifo = assumesFifoChannels(after.algorithm) && !hasSetup(after, getEntryById('ring'));
+  if (needsFifo && after.network?.fifo === true && gainedFifo) {
     notices.push(createNotice('notice.fifo'));
   }
   return notices;
