@@ -177,9 +177,10 @@ test.describe('at normal speed', () => {
       const announcements = await caption.recordAnnouncements();
       await conclave.play();
       await runClockUntilText(caption.text, 'The network is partitioned', 10_000);
+      await runClockUntilText(caption.text, 'n1 is elected leader for term 2', 30_000);
       await runClockUntilText(
         caption.text,
-        'n1 becomes the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.',
+        'n1 is the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.',
         30_000,
       );
       await runClockUntilText(conclave.caption, 'n5 believes it is still the leader', 10_000);
