@@ -2,7 +2,7 @@
  * Tests that the page works offline after one visit, that an update waits until the user accepts
  * it, and that a page never mixes files from two versions.
  */
-import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright/test';
 import { expectNoAxeViolations } from '../support/axeChecks';
@@ -11,7 +11,7 @@ import { chooseAlgorithm } from '../support/algorithmPicker';
 import { LessonPage } from '../support/lessonPageObject';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { getNoticeButton } from '../support/firstScreenPageObject';
-import type { TestSite } from '../support/testServers';
+import { CACHING_TIMEOUT_MS, deployNewVersion, getSiteUrl, visit } from '../support/deployments';
 import { test } from '../support/testServers';
 import { expect, FULL } from '../support/playwrightFixtures';
 
@@ -23,47 +23,7 @@ const TOLERATED = [
 // Each test needs its own browser context, because service worker caches belong to the context.
 test.use({ isolatedContext: true, tolerated: TOLERATED, runsIdleCallbacks: true });
 
-/** Uses a subdomain, because the page does not cache itself on plain localhost. */
-const getSiteUrl = ({ port }: TestSite): string => `http://site.localhost:${port}/`;
-
-/** Caching starts once the page is idle and fetches every file, which is slow on a busy machine. */
-const CACHING_TIMEOUT_MS = 40_000;
 test.beforeEach(() => test.slow());
-
-/** Opens the page and waits until the service worker has cached it. */
-async function visit(page: Page, site: TestSite, query = ''): Promise<ConclavePage> {
-  const conclave = new ConclavePage(page);
-  // With reduced motion the run starts paused, which leaves the CPU to the service worker.
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(getSiteUrl(site) + query);
-  await expect(conclave.nodes.first()).toBeVisible();
-  await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), {
-      timeout: CACHING_TIMEOUT_MS,
-    })
-    .toBe('activated');
-  return conclave;
-}
-
-/** Simulates a new build by renaming every asset and all references to it. */
-function deployNewVersion({ folder }: TestSite): void {
-  const assets = readdirSync(join(folder, 'assets'));
-  const renamed = (name: string): string => name.replace(/\.(?=\w+$)/, '-new.');
-  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-    if (!/\.(js|css|html)$/.test(name)) continue;
-    const file = join(folder, name);
-    const text = readFileSync(file, 'utf8').replaceAll(/[\w.-]+\.(?:js|css|woff2)\b/g, (word) =>
-      assets.includes(word) ? renamed(word) : word,
-    );
-    writeFileSync(
-      file,
-      text.replace(/^self\.VERSION = \{"name":"\w+"/, 'self.VERSION = {"name":"new"'),
-    );
-  }
-  for (const name of assets) {
-    renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)));
-  }
-}
 
 /** Fetches a hosted lesson in the same way as the page does. */
 const fetchCourse = (page: Page): Promise<string> =>

@@ -3,7 +3,8 @@
  * page reloads once and keeps the run's position. If that does not help, it only shows an error.
  */
 import { readSessionStorage, removeSessionStorage, writeSessionStorage } from './browserStorage';
-import { isScormPackage } from './detectHosting';
+import { isScormPackage, isSingleFileBuild } from './detectHosting';
+import { isAssetGone } from './offline/isAssetGone';
 
 let isPrefetching = false;
 
@@ -16,15 +17,24 @@ export async function prefetchChunks(loaders: readonly (() => Promise<unknown>)[
   if (results.every(({ status }) => status === 'fulfilled')) removeSessionStorage('reloaded');
 }
 
+/** The service worker does not answer HEAD requests. Resolves to null if the host is unreachable. */
+const probeHost = (url: string): Promise<Response | null> =>
+  fetch(url, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
+
 /** Reloads the page at most once. Does nothing if the server is unreachable, or in a SCORM package, whose session it would end. */
 export async function reloadPageOnce(): Promise<void> {
   if (isScormPackage || !navigator.onLine) return;
-  const [server] = await Promise.allSettled([
-    fetch(window.location.href, { method: 'HEAD', cache: 'no-store' }),
-  ]);
-  if (server.status === 'rejected' || readSessionStorage('reloaded') !== null) return;
+  const response = await probeHost(window.location.href);
+  if (response === null || readSessionStorage('reloaded') !== null) return;
   // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
   if (writeSessionStorage('reloaded', 'yes')) window.location.reload();
+}
+
+/** For a failure that may or may not come from a deployment, such as a worker's. */
+export async function reloadIfAssetIsGone(url: string): Promise<void> {
+  if (isSingleFileBuild) return;
+  const response = await probeHost(url);
+  if (response !== null && isAssetGone(response)) await reloadPageOnce();
 }
 
 /** Reloads the page when a chunk fails to load, unless the chunk was only being prefetched. */

@@ -1,11 +1,13 @@
 /**
  * The service worker (`sw.js`), which caches the app for offline use. Each version is precached as
  * a whole and uses content-hashed file names, so a page never mixes two versions. A newer version
- * is downloaded but not served until the user accepts it.
+ * is downloaded but not served until the user accepts it, or a page needs a file that the host no
+ * longer has.
  */
 
 import { fetchWithCacheFallback, getHostedFilesCacheName } from '../../lib/offline/hostedFileCache';
 import { getCacheName } from '../../lib/offline/cacheNames';
+import { isAssetGone } from '../../lib/offline/isAssetGone';
 
 /** Describes this version of the app. The build injects the values. */
 interface BuildManifest {
@@ -56,7 +58,7 @@ const PAGE_URL = `${scope}index.html`;
 const ACTIVE_VERSION_CACHE = getCacheName(scope, 'choice');
 const HOSTED_FILES_CACHE = getHostedFilesCacheName(scope);
 
-/** Returns the name of the version to serve, or null before the first installation. */
+/** Returns the name of the version to serve, or null to serve the host's version. */
 async function getActiveVersion(): Promise<string | null> {
   const cache = await caches.open(ACTIVE_VERSION_CACHE);
   return (await cache.match(scope))?.text() ?? null;
@@ -67,7 +69,8 @@ async function setActiveVersion(name: string): Promise<void> {
   await cache.put(scope, new Response(name));
 }
 
-const isNewer = async (): Promise<boolean> => (await getActiveVersion()) !== VERSION.name;
+const isNewer = async (): Promise<boolean> =>
+  ![null, VERSION.name].includes(await getActiveVersion());
 
 /**
  * Fetches this version's HTML. Throws if the host now serves another version or is being
@@ -114,7 +117,16 @@ async function deleteStaleCaches(): Promise<void> {
 }
 
 async function servePage(request: Request): Promise<Response> {
-  const cache = await caches.open(getCacheName(scope, (await getActiveVersion()) ?? ''));
+  const active = await getActiveVersion();
+  if (active === null) {
+    const hosted = await fetch(PAGE_URL, { cache: 'no-cache' }).catch(() => null);
+    if (hosted?.ok === true) {
+      // Another version becomes active when its own service worker is installed.
+      if (!(await hosted.text()).includes(VERSION.script)) return fetch(request);
+      await setActiveVersion(VERSION.name);
+    }
+  }
+  const cache = await caches.open(getCacheName(scope, active ?? VERSION.name));
   return (await cache.match(PAGE_URL)) ?? fetch(request);
 }
 
@@ -125,7 +137,9 @@ async function serveAsset(request: Request): Promise<Response> {
   const cached = own ?? (await caches.match(request, { ignoreVary: true }));
   if (cached !== undefined) return cached;
   const response = await fetch(request);
-  if (response.ok && VERSION.onDemand.includes(request.url.slice(scope.length)))
+  // The page is about to reload, and must not get the same version again.
+  if (isAssetGone(response)) await caches.delete(ACTIVE_VERSION_CACHE);
+  else if (response.ok && VERSION.onDemand.includes(request.url.slice(scope.length)))
     await (await caches.open(cacheName)).put(request, response.clone());
   return response;
 }

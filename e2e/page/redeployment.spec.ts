@@ -1,0 +1,75 @@
+/** A page that needs a file of a build that the host has replaced loads the new build, and keeps the user's work. */
+import type { Page } from 'playwright/test';
+import { CACHING_TIMEOUT_MS, deployNewVersion, getSiteUrl, visit } from '../support/deployments';
+import { expect, FULL } from '../support/playwrightFixtures';
+import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { test } from '../support/testServers';
+
+test.use({
+  isolatedContext: true,
+  runsIdleCallbacks: true,
+  tolerated: [
+    /^request left: http:\/\/(site\.localhost|127\.0\.0\.1)|404|503|MIME type|dynamically imported|preload CSS/,
+  ],
+});
+test.beforeEach(() => test.slow());
+
+// A page that outlived its server would log failed requests.
+test.afterEach(({ page }) => page.close());
+
+const SLOW = { timeout: CACHING_TIMEOUT_MS };
+
+const expectNewVersion = (page: Page): Promise<void> =>
+  expect(page.locator('script[type=module]')).toHaveAttribute('src', /-new\.js$/, SLOW);
+
+test(
+  'a cached page updates when it needs the editor, and keeps the run',
+  FULL,
+  async ({ page, site }) => {
+    const conclave = await visit(page, site);
+    await page.keyboard.press('n');
+    const leader = await conclave.leader();
+    await page.keyboard.press('c');
+    await conclave.expectCrashed(leader);
+    deployNewVersion(site);
+    await page.goto(`${getSiteUrl(site)}#assignment=bully`);
+    await expectNewVersion(page);
+    await expect(new ProgramEditorPage(page).assignmentMenu).toContainText('Bully', SLOW);
+    await conclave.goToPage('Simulate');
+    await conclave.expectCrashed(leader);
+  },
+);
+
+test(
+  'a postponed update is taken if the host answers old files with a page, and then works offline',
+  FULL,
+  async ({ page, site }) => {
+    const conclave = await visit(page, site);
+    deployNewVersion(site);
+    site.override(/^\/assets\/(?!.*-new\.)/, 200);
+    await page.reload();
+    await expect(conclave.notices).toContainText('A new version', SLOW);
+    await page.goto(`${getSiteUrl(site)}#code`);
+    await expectNewVersion(page);
+    await expect(new ProgramEditorPage(page).code).toBeVisible(SLOW);
+    site.override(/^/, 503);
+    await page.reload();
+    await expect(new ProgramEditorPage(page).code).toBeVisible(SLOW);
+  },
+);
+
+test(
+  'a page updates when its worker misses a file, and keeps the draft',
+  FULL,
+  async ({ page, site }) => {
+    const editor = new ProgramEditorPage(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`http://127.0.0.1:${site.port}/#assignment=bully`);
+    await expect(editor.panel).toContainText('The cluster is running this code.', SLOW);
+    await editor.replaceCode('// My notes');
+    deployNewVersion(site);
+    await editor.runTests.click();
+    await expectNewVersion(page);
+    await expect(editor.code).toHaveText('// My notes', SLOW);
+  },
+);

@@ -1,0 +1,48 @@
+/** Visits a site that caches itself, and replaces it with another build. */
+import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright/test';
+import { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+import type { TestSite } from './testServers';
+
+/** Uses a subdomain, because the page does not cache itself on plain localhost. */
+export const getSiteUrl = ({ port }: TestSite): string => `http://site.localhost:${port}/`;
+
+/** Caching starts once the page is idle and fetches every file, which is slow on a busy machine. */
+export const CACHING_TIMEOUT_MS = 40_000;
+
+/** Opens the page and waits until the service worker has cached it. */
+export async function visit(page: Page, site: TestSite, query = ''): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
+  // With reduced motion the run starts paused, which leaves the CPU to the service worker.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(getSiteUrl(site) + query);
+  await expect(conclave.nodes.first()).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), {
+      timeout: CACHING_TIMEOUT_MS,
+    })
+    .toBe('activated');
+  return conclave;
+}
+
+/** Simulates a new build by renaming every asset and all references to it. */
+export function deployNewVersion({ folder }: TestSite): void {
+  const assets = readdirSync(join(folder, 'assets'));
+  const renamed = (name: string): string => name.replace(/\.(?=\w+$)/, '-new.');
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    if (!/\.(js|css|html)$/.test(name)) continue;
+    const file = join(folder, name);
+    const text = readFileSync(file, 'utf8').replaceAll(/[\w.-]+\.(?:js|css|woff2)\b/g, (word) =>
+      assets.includes(word) ? renamed(word) : word,
+    );
+    writeFileSync(
+      file,
+      text.replace(/^self\.VERSION = \{"name":"\w+"/, 'self.VERSION = {"name":"new"'),
+    );
+  }
+  for (const name of assets) {
+    renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)));
+  }
+}
