@@ -8,9 +8,10 @@ import { describeHungCall } from '../../../programs/callMonitor';
 import type { CallSite } from '../../../programs/callMonitor';
 import { PROGRAM_LIMITS } from '../../../programs/limits';
 import { isSingleFileBuild } from '../detectHosting';
+import { reloadIfAssetIsGone } from '../reloadOnStaleChunk';
 import type { CallReport } from './callReports';
 import { getTrustedScriptUrl } from './trustedTypesPolicy';
-import type { WorkerRequest, WorkerResponse } from './worker';
+import type { Numbered, WorkerRequest, WorkerResponse } from './workerMessages';
 
 /** The subset of `Worker` that the page uses, so that tests can supply a fake. */
 export type JobWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
@@ -19,9 +20,14 @@ const START_FAILURE = 'A worker could not be started. Check your connection, and
 const POLL_MS = 250;
 const SUSPICIOUS_SILENCE_MS = 1500;
 
+/** The name of the worker's script changes whenever one of its chunks does. */
+const reloadIfOutdated = (): void => void reloadIfAssetIsGone(getTrustedScriptUrl('worker'));
+
 /** The worker takes one job at a time, and cannot be used again after a hang. */
 export function startWatchedWorker(): JobWorker {
   let request: WorkerRequest;
+  /** The number of the job that is running, or of the next one. */
+  let id = 0;
   let call: CallSite | null = null;
   /** Counted in polls instead of read from the clock, so that a suspended tab does not look like a hang. */
   let silenceMs = 0;
@@ -34,15 +40,21 @@ export function startWatchedWorker(): JobWorker {
     // A page that is opened from disk cannot start a module from a blob.
     const type = isSingleFileBuild ? 'classic' : 'module';
     const started = new Worker(getTrustedScriptUrl('worker'), { type });
-    started.onerror = ({ message }) =>
+    started.onerror = ({ message }) => {
+      reloadIfOutdated();
       watched.onerror?.call(
         started,
         new ErrorEvent('error', { message: message || START_FAILURE }),
       );
-    started.onmessage = ({ data }: MessageEvent<WorkerResponse | CallReport>) => {
+    };
+    started.onmessage = ({ data }: MessageEvent<Numbered<WorkerResponse> | CallReport>) => {
       silenceMs = 0;
       if ('call' in data) ({ call } = data);
-      else respond(data);
+      else if (data.id === id) {
+        if (!('progress' in data)) id++;
+        if ('failed' in data) reloadIfOutdated();
+        respond(data);
+      }
     };
     return started;
   };
@@ -67,7 +79,10 @@ export function startWatchedWorker(): JobWorker {
   const watched: JobWorker = {
     onmessage: null,
     onerror: null,
-    postMessage: (next: WorkerRequest) => worker.postMessage((request = next)),
+    postMessage: (next: WorkerRequest) => {
+      request = next;
+      worker.postMessage({ ...next, id });
+    },
     terminate() {
       clearInterval(timer);
       worker.terminate();

@@ -6,7 +6,7 @@ import type { JobRunner } from '../../../lab/runBatchExperiment';
 import { ProgramError } from '../../../lib/programError';
 import { startWatchedWorker as startWorker } from './watchedWorker';
 import type { JobWorker } from './watchedWorker';
-import type { WorkerResponse, WorkerRequest } from './worker';
+import type { WorkerResponse, WorkerRequest } from './workerMessages';
 
 const WORKERS_MAX = 8;
 

@@ -11,7 +11,7 @@ import type { Scenario } from '../../../scenario/types';
 import type { TrialJob } from '../../lib/workers/trialJob';
 import { startWatchedWorker } from '../../lib/workers/watchedWorker';
 import type { JobWorker } from '../../lib/workers/watchedWorker';
-import type { WorkerRequest, WorkerResponse } from '../../lib/workers/worker';
+import type { WorkerRequest, WorkerResponse } from '../../lib/workers/workerMessages';
 import { revokeApproval } from './approvedPrograms';
 
 type Outcome = ProgramErrorDetails | null;
