@@ -18,10 +18,14 @@ const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8'] } as const satisfies {
 
 export type VideoFormat = keyof typeof CODECS;
 
-const findCodec = (
+function findCodec(
   kind: VideoFormat,
   size: { readonly width: number; readonly height: number },
-): Promise<VideoCodec | null> => getFirstEncodableVideoCodec([...CODECS[kind]], size);
+): Promise<VideoCodec | null> {
+  // WebKitGTK crashes if it is asked about an encoder before anything has started its media framework.
+  document.createElement('video').canPlayType(`video/${kind}`);
+  return getFirstEncodableVideoCodec([...CODECS[kind]], size);
+}
 
 export async function getSupportedVideoFormats(size: {
   readonly width: number;
