@@ -33,6 +33,16 @@ const KEY_LABELS: { readonly [key: string]: string } = {
   '-': '−',
 };
 
+/** The test by which tinykeys binds `$mod`. Node has a `navigator` too, which must not count. */
+const isApplePlatform = (): boolean =>
+  /Mac|iPod|iPhone|iPad/.test(globalThis.window?.navigator?.platform ?? '');
+
+/** Gives the modifier keys in a text their names on this platform. Ctrl+Space is the same everywhere. */
+export function localizeKeyNames(text: string): string {
+  if (!isApplePlatform()) return text;
+  return text.replaceAll(/\bCtrl\b(?!\+Space)/g, '⌘').replaceAll(/\bAlt\b(?=[+-])/g, 'Option');
+}
+
 /** Splits a binding into the keys that are pressed together. */
 function splitBinding(binding: string): readonly string[] {
   return binding
@@ -42,16 +52,17 @@ function splitBinding(binding: string): readonly string[] {
 
 function formatBinding(binding: string): string {
   return splitBinding(binding)
-    .map((key) => KEY_LABELS[key] ?? key)
+    .map((key) => localizeKeyNames(KEY_LABELS[key] ?? key))
     .join(' ');
 }
 
 export function formatShortcut({ keys, shown }: KeyBindings): Shortcut {
   const [first = '', second = ''] = keys;
+  const modifier = isApplePlatform() ? 'Meta' : 'Control';
   return {
     shown: shown ?? formatBinding(first),
     alternative: shown === undefined ? formatBinding(second) : '',
-    aria: keys.map((key) => splitBinding(key).join('+').replace('$mod', 'Control')).join(' '),
+    aria: keys.map((key) => splitBinding(key).join('+').replace('$mod', modifier)).join(' '),
   };
 }
 

@@ -8,6 +8,7 @@ import { createStore, useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
 import type { MarkdownPaths } from '../../components/Markdown';
+import { localizeKeyNames } from '../../lib/keyboardShortcuts';
 import { MANUAL_INDEX, findManualImage, findManualPlace, readManualPage } from './manualPages';
 import type { ManualPlace } from './manualPages';
 import './manual.css';
@@ -66,7 +67,7 @@ export function ManualDialog(): ReactNode {
         tabIndex={0}
         onScroll={({ currentTarget }) => scrollTops.set(visit, currentTarget.scrollTop)}
       >
-        <Markdown text={readManualPage(page)} paths={createPaths(page)} />
+        <Markdown text={localizeKeyNames(readManualPage(page))} paths={createPaths(page)} />
       </article>
     </>
   );

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
+import { localizeKeyNames } from '../../lib/keyboardShortcuts';
 import { API, PYTHON_API } from './apiMembers';
 import { useDraftLanguage } from './useDraftLanguage';
 
@@ -29,7 +30,7 @@ export function ApiReference(): ReactNode {
           </dl>
         </Fragment>
       ))}
-      <p>{t('editor.api.keys')}</p>
+      <p>{localizeKeyNames(t('editor.api.keys'))}</p>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import tutorial from '../../../../docs/tutorials/writing-an-algorithm.md?raw';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
+import { localizeKeyNames } from '../../lib/keyboardShortcuts';
 import { openExample } from './draftStore';
 import { selectTutorialLanguage } from './selectTutorialLanguage';
 import { useDraftLanguage } from './useDraftLanguage';
@@ -30,11 +31,11 @@ export function TutorialTab(): ReactNode {
   );
   return (
     <div className="assignment" ref={keepScrollPosition}>
-      <Markdown text={before} />
+      <Markdown text={localizeKeyNames(before)} />
       <Button variant="outlined" onPress={() => openExample('raft-with-bug', language)}>
         {t('assignment.openBugHunt')}
       </Button>
-      <Markdown text={bugHunt} />
+      <Markdown text={localizeKeyNames(bugHunt)} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { ShortcutGroup } from '../../state/actions/pageActionTypes';
 import { pageActionList } from '../../state/actions/pageActions';
-import { isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
+import { localizeKeyNames, isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
 import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
 import { Checkbox } from '../../components/Checkbox';
@@ -96,7 +96,7 @@ export function ShortcutsDialog(): ReactNode {
           <dl>
             {GESTURES.map((id) => (
               <div key={id} className="keys__gesture">
-                <dt>{t(`hand.${id}.how`)}</dt>
+                <dt>{localizeKeyNames(t(`hand.${id}.how`))}</dt>
                 <dd>{t(`hand.${id}`)}</dd>
               </div>
             ))}

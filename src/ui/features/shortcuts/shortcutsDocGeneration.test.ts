@@ -25,7 +25,7 @@ it('lists every shortcut in the docs', async () => {
   const page = [
     '# Keyboard shortcuts',
     '',
-    'Press `?` on the page to see this list, along with mouse and touch gestures. You can turn off single-key shortcuts there.',
+    'Press `?` on the page to see this list, along with mouse and touch gestures. You can turn off single-key shortcuts there. On a Mac, shortcuts use Command instead of Control.',
     'The [teaching guide](../lecturers/presenting.md#presenting) lists the shortcuts for presentation mode.',
     'Under textbook timing, `←`, `→` and the step buttons move by one [round](exercises.md#textbook-timing). `,` and `.` still move by one event.',
     ...GROUPS.flatMap((group) => [
