@@ -24,6 +24,10 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.pausedAtHighlight': 'Paused at this scenario’s highlight.',
   'notice.continue': 'Continue',
   'notice.noKeyEvent': 'There are no more key events in the next 60 s or before the run ends.',
+  'storage.temporary': 'Saved temporarily',
+  'storage.framed':
+    'Safari deletes work in an embedded page when it quits. A separate tab keeps your work, but may start without what you did here.',
+  'storage.ownTab': 'Open in a new tab',
   'notice.noBackup':
     'Moodle will clear your work from this browser at your next login. Download it before you leave.',
   'notice.answer': 'You are viewing the answer submitted by {{by}}.',

@@ -106,6 +106,18 @@ export const {
   list: listSessionStorage,
 } = accessStorage<SessionKey>('sessionStorage');
 
+const askedManagers = new WeakSet<StorageManager>();
+
+/** Asks the browser, once, not to evict this site's data. Firefox shows a prompt, so call this only when the user has work to lose. */
+export function requestPersistentStorage(): void {
+  // It is missing on plain HTTP.
+  const manager = globalThis.navigator?.storage as StorageManager | undefined;
+  if (isScormPackage || manager?.persist === undefined || askedManagers.has(manager)) return;
+  askedManagers.add(manager);
+  // After a refusal, the work is stored as before.
+  manager.persist().catch(() => false);
+}
+
 /** Returns the value and removes it. */
 export function takeSessionStorage(key: SessionKey): string | null {
   const value = readSessionStorage(key);

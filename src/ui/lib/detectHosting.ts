@@ -16,3 +16,14 @@ export const isScormPackage: boolean =
 
 /** True if the site or the single file was uploaded to Moodle, whose origin it then shares. */
 export const isMoodleFile = (): boolean => window.location.pathname.includes('/pluginfile.php');
+
+/** True in another site's frame, whose storage Safari deletes when it quits. A page can compare only origins, not sites. */
+export function hasTemporaryStorage(): boolean {
+  if (isScormPackage) return false;
+  try {
+    return (window.top ?? window).origin !== window.origin;
+  } catch {
+    // The top page has another origin.
+    return true;
+  }
+}

@@ -8,6 +8,7 @@ import {
   listSessionStorage,
   readSessionStorage,
   removeSessionStorage,
+  requestPersistentStorage,
   writeLocalStorage,
   writeSessionStorage,
 } from './browserStorage';
@@ -47,6 +48,7 @@ export function discardUnsavedWork(key: WorkKey): void {
 
 /** Writes to local storage. If that fails, holds the work in this tab and returns false. */
 export function saveOrHoldWork(key: StorageKey, text: string, isOnlyCopy: boolean): boolean {
+  if (isOnlyCopy) requestPersistentStorage();
   const isSaved = writeLocalStorage(key, text);
   if (isSaved) discardUnsavedWork(key);
   else holdUnsavedWork(key, text, isOnlyCopy);

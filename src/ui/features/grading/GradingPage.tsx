@@ -9,8 +9,10 @@ import { gradingTexts } from '../../../i18n/en/grading';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { handleFileDrop } from '../../components/FileInput';
+import { OwnTabOffer } from '../../components/OwnTabOffer';
 import { PageLink } from '../../components/PageLink';
 import { ProgressBar } from '../../components/ProgressBar';
+import { hasTemporaryStorage } from '../../lib/detectHosting';
 import { useDocumentTitle } from '../../lib/useDocumentTitle';
 import { gradingRequestStore } from '../../state/actions/openGradingPage';
 import { useKeepFocusInside } from '../../lib/useKeepFocusInside';
@@ -120,6 +122,7 @@ function GradeButton(): ReactNode {
 function StorageNote({ activity }: { readonly activity: Activity }): ReactNode {
   const { t } = useTranslation();
   const hasFailed = useStore(storageFailureStore);
+  const storedKey = hasTemporaryStorage() ? 'storage.temporary' : 'grading.stored';
   const [isAsking, setAsking] = useState(false);
   const remove = (): void => {
     removeChanges(activity);
@@ -127,8 +130,9 @@ function StorageNote({ activity }: { readonly activity: Activity }): ReactNode {
   };
   return (
     <div className="row note">
+      <OwnTabOffer />
       <p aria-live="polite">
-        {t(isAsking ? 'grading.confirmDelete' : hasFailed ? 'grading.notStored' : 'grading.stored')}
+        {t(isAsking ? 'grading.confirmDelete' : hasFailed ? 'grading.notStored' : storedKey)}
       </p>
       <Button variant="link" onPress={() => setAsking(!isAsking)}>
         {t(isAsking ? 'grading.keep' : 'grading.askToDelete')}

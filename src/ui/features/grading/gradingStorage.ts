@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { getActivityId } from '../../../assignments/activity';
 import type { AssignmentJob, AssignmentReport } from '../../../assignments/types';
 import type { InputFile } from '../../../lessons/homework/submissionFiles';
+import { requestPersistentStorage } from '../../lib/browserStorage';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
 import type { Upload } from './gradedClass';
 
@@ -44,6 +45,7 @@ export const loadInputs = async (id: string): Promise<GradingInputs> => ({
 });
 
 export function saveInputs(id: string, change: Partial<GradingInputs>): void {
+  requestPersistentStorage();
   for (const [name, value] of Object.entries(change)) void write([id, name], value);
 }
 

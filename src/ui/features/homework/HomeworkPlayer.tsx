@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
-import { isScormPackage } from '../../lib/detectHosting';
+import { hasTemporaryStorage, isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { findSavedWork, homeworkStore, saveWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -157,7 +157,11 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
         value={response}
         onChange={(value) => saveWork(scene, { response: value ?? undefined })}
       />
-      <p className="note">{isSaved && !isScormPackage && t('student.saved')}</p>
+      <p className="note">
+        {isSaved &&
+          !isScormPackage &&
+          t(hasTemporaryStorage() ? 'storage.temporary' : 'student.saved')}
+      </p>
     </form>
   );
 }

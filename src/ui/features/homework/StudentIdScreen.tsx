@@ -7,7 +7,9 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasVariants, normalizeStudentId } from '../../../lessons';
 import { Button } from '../../components/Button';
+import { OwnTabOffer } from '../../components/OwnTabOffer';
 import { TextField } from '../../components/TextField';
+import { hasTemporaryStorage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import {
   findStudentProfile,
@@ -72,6 +74,7 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
           <LessonText noGlossary text={lesson.about} />
         </p>
       )}
+      <OwnTabOffer />
       <TextField
         ref={idField}
         label={t('student.id')}
@@ -104,7 +107,7 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
           {t('student.cancel')}
         </Button>
       </div>
-      <p className="note">{t('student.private')}</p>
+      {!hasTemporaryStorage() && <p className="note">{t('student.private')}</p>}
     </form>
   );
 }

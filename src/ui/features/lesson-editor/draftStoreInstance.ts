@@ -44,16 +44,6 @@ export function deleteStoredDraft(id: string): void {
 draftStore.resume(readSessionStorage('desk'));
 draftStore.store.subscribe(({ id }) => writeSessionStorage('desk', id));
 
-// Request persistent storage once, and only after the author has written something, because Firefox
-// shows a permission prompt.
-const stopWaitingForEdit = draftStore.store.subscribe(({ past }) => {
-  if (past.length === 0) return;
-  stopWaitingForEdit();
-  // `navigator.storage` is missing on plain HTTP. A denied request needs no message, because the
-  // editor always suggests saving a file.
-  if ('storage' in navigator) navigator.storage.persist().catch(() => false);
-});
-
 // Other tabs' writes trigger a sync immediately. A suspended tab syncs when it becomes visible
 // again.
 watchOtherTabs(DRAFT_KEY_PREFIX, draftStore.look);

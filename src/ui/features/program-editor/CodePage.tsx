@@ -7,7 +7,7 @@ import { programEditorTexts } from '../../../i18n/en/programEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
 import { SectionBoundary } from '../../components/ErrorBoundary';
-import { isScormPackage } from '../../lib/detectHosting';
+import { hasTemporaryStorage, isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -65,7 +65,8 @@ export function CodePage({ details, timeline, ...runParts }: Props): ReactNode {
     event.preventDefault();
     if (event.key === 'Enter' && event.shiftKey) startTests(app);
     else if (event.key === 'Enter') void runAndShowDraft(app);
-    else if (isScormPackage || !draftStore.getState().isSaved) downloadDraft();
+    else if (isScormPackage || hasTemporaryStorage() || !draftStore.getState().isSaved)
+      downloadDraft();
     else showNotice({ key: 'editor.autosaved', values: {}, tone: 'info', way: null });
   };
   return (

@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { Segmented } from '../../components/Segmented';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
-import { isScormPackage } from '../../lib/detectHosting';
+import { hasTemporaryStorage, isScormPackage } from '../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { AssignmentMenu } from './AssignmentMenu';
@@ -51,6 +51,7 @@ export function CodeToolbar(): ReactNode {
   const isTesting = useTestRun().run?.isRunning === true;
   // An opened program is saved only once the user changes or runs it.
   const isStored = useMemo(() => listDrafts().some(({ id }) => id === draft.id), [draft]);
+  const savedKey = hasTemporaryStorage() ? 'storage.temporary' : 'editor.saved';
   const isOwnRun = findDraftId(program) === draft.id;
   const status = program === draft.source ? 'current' : isOwnRun ? 'changed' : 'other';
   return (
@@ -59,9 +60,7 @@ export function CodeToolbar(): ReactNode {
       <FileMenu />
       <p className="code-toolbar__status">
         <span>
-          {!isScormPackage &&
-            (isStored || !isSaved) &&
-            t(isSaved ? 'editor.saved' : 'editor.unsaved')}
+          {!isScormPackage && (isStored || !isSaved) && t(isSaved ? savedKey : 'editor.unsaved')}
         </span>{' '}
         <span className={status === 'current' && !isStarting ? 'visually-hidden' : undefined}>
           {t(isStarting ? 'editor.running' : `editor.status.${status}`)}

@@ -3,9 +3,13 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
+import { formatShortLink } from '../../../scenario/shortLinks';
 import { getProgramHandlers } from '../../../session/programEventDetails';
 import { Button } from '../../components/Button';
+import { OwnTabOffer } from '../../components/OwnTabOffer';
 import { TextWithCode } from '../../components/TextWithCode';
+import { localizeKeyNames } from '../../lib/keyboardShortcuts';
 import { isSmallPage } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { preloadSandbox } from '../../state/programs/tryProgram';
@@ -69,6 +73,7 @@ export function EditorPane(): ReactNode {
   ];
   if (error?.line !== undefined && !isStale)
     marks.push({ kind: 'error', from: error.line, to: error.line });
+  const isBuiltIn = choice !== null && ASSIGNMENT_IDS.includes(choice.key);
   const lacksTopology =
     findDraftId(program) === draft.id &&
     choice?.assignment.properties.includes('neighborsOnly') === true &&
@@ -76,6 +81,10 @@ export function EditorPane(): ReactNode {
   return (
     <section className="code-pane editor" aria-label={t('editor.title')}>
       <h2 className="visually-hidden">{t('editor.title')}</h2>
+      <OwnTabOffer
+        className="editor__warning"
+        url={isBuiltIn ? formatShortLink('assignment', choice.key) : undefined}
+      />
       {lacksTopology && (
         <p className="editor__warning">
           <TextWithCode text={t(`assignment.noTopology.${session.algorithm.programLanguage}`)} />
@@ -90,7 +99,7 @@ export function EditorPane(): ReactNode {
         </div>
       )}
       <CodeEditor ref={code} marks={marks} revealsMarks={!isPlaying} />
-      <p className="editor__keys">{t('editor.keys')}</p>
+      <p className="editor__keys">{localizeKeyNames(t('editor.keys'))}</p>
       {error !== null && <ErrorReport error={error} onGoToLine={goToLine} />}
       <WarningList warnings={warnings} onGoToLine={goToLine} />
     </section>

@@ -4,6 +4,7 @@ import {
   listLocalStorage,
   readLocalStorage,
   removeLocalStorage,
+  requestPersistentStorage,
   takeSessionStorage,
   writeLocalStorage,
 } from '../../lib/browserStorage';
@@ -74,6 +75,7 @@ export function writeDraft(draft: Draft, change: DraftChange, isOnlyCopy: boolea
   const { baseSource, ...own } = draft;
   // Another tab may have renamed or run the draft.
   const next = { ...own, ...(baseSource === undefined && stored), ...change, editedAt: Date.now() };
+  if (isOnlyCopy) requestPersistentStorage();
   if (writeLocalStorage(key, JSON.stringify(next))) {
     discardUnsavedWork(key);
     return next;

@@ -15,6 +15,8 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
 import { DropdownButton, MenuItem, MenuSection } from '../../components/Menu';
+import { OwnTabOffer } from '../../components/OwnTabOffer';
+import { hasTemporaryStorage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { ActionButton } from '../actions/ActionButton';
@@ -35,7 +37,7 @@ export function OwnMaterial(): ReactNode {
     <section className="material" aria-labelledby="material-title">
       <div className="material__head">
         <h2 id="material-title">{t('teach.material')}</h2>
-        <p>{t('teach.saved')}</p>
+        <p>{t(hasTemporaryStorage() ? 'storage.temporary' : 'teach.saved')}</p>
         <FileButton
           label={t('teach.openFile')}
           accept=".json,application/json"
@@ -58,6 +60,7 @@ export function OwnMaterial(): ReactNode {
           <ChevronDown size={16} aria-hidden />
         </DropdownButton>
       </div>
+      <OwnTabOffer />
       <ul className="card">
         {covers.map((draft) => (
           <DraftRow key={draft.id} draft={draft} />

@@ -11,7 +11,11 @@ import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/shareLink';
 import { loadLinkContentJson, failWithRunNotStoredLocally } from '../../../scenario/loadScenario';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import {
+  requestPersistentStorage,
+  readLocalStorage,
+  writeLocalStorage,
+} from '../../lib/browserStorage';
 import {
   discardUnsavedWork,
   holdUnsavedWork,
@@ -134,6 +138,7 @@ export function storeOversizedRun(
   for (let first = Math.max(0, others.length + 1 - MAX_RUNS); first <= others.length; first++) {
     const kept = JSON.stringify([...others.slice(first), run]);
     const fits = kept.length <= MAX_TOTAL_CHARACTERS || first === others.length;
+    if (fits) requestPersistentStorage();
     if (fits && writeLocalStorage('kept', kept)) return { fragment, isKept: true };
   }
   holdUnsavedWork(`run.${name}`, run[1], isOnlyCopy);

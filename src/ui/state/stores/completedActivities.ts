@@ -1,7 +1,11 @@
 /** Remembers which built-in material the user has completed on this device. */
 import type { Material } from '../../../scenario/shortLinks';
 import type { StorageKey } from '../../lib/browserStorage';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import {
+  requestPersistentStorage,
+  readLocalStorage,
+  writeLocalStorage,
+} from '../../lib/browserStorage';
 import { lessonProgressStore } from './lessonProgress';
 
 /** Storage may be full or blocked. */
@@ -11,6 +15,7 @@ const getKey = ({ kind, id }: Material): StorageKey =>
   kind === 'assignment' ? `passed.${id}` : `completed.${kind}.${id}`;
 
 export function markCompleted(material: Material): void {
+  requestPersistentStorage();
   if (!completedInThisTab.has(getKey(material))) writeLocalStorage(getKey(material), 'true');
   completedInThisTab.add(getKey(material));
 }

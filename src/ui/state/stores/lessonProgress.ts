@@ -3,7 +3,12 @@
  * blocked, progress lasts only until the page closes.
  */
 import { createStore } from 'zustand/vanilla';
-import { readLocalStorage, watchOtherTabs, writeLocalStorage } from '../../lib/browserStorage';
+import {
+  requestPersistentStorage,
+  readLocalStorage,
+  watchOtherTabs,
+  writeLocalStorage,
+} from '../../lib/browserStorage';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
 export type FirstAnswerCorrectness = { readonly [scene: number]: boolean };
@@ -130,6 +135,7 @@ export function saveLessonProgress(progress: LessonProgress): void {
   ownAnswers.set(id, own);
   const others = known.filter((place) => place.id !== id);
   const places = [...others, { ...progress, tried }].slice(-MAX_LESSONS);
+  if (Object.keys(own).length > 0) requestPersistentStorage();
   if (writeLocalStorage('lessons', JSON.stringify(places))) unsavedIds.clear();
   else unsavedIds.add(id);
   lessonProgressStore.setState({ places });
