@@ -69,6 +69,7 @@ function listQuickStages() {
 function listLongStages(set, { firstSeed, runs, workloadRuns }) {
   return [
     { ...createNodeStage('engines', join(ROOT, 'scripts/compareEngines.mjs')), showsOutput: true },
+    { ...createNodeStage('webkit', join(ROOT, 'scripts/testWebKit.mjs')), showsOutput: true },
     createNodeStage('package', join(ROOT, 'scripts/testPackage.mjs')),
     { name: 'unit', run: () => runUnitTests(set) },
     { name: 'browser', run: () => runBrowserTests(set) },
