@@ -12,16 +12,24 @@ import { ROOT } from '../scripts/lib/project.mjs';
 type Config = PlaywrightTestConfig<ConclaveFixtures>;
 
 const mode = process.env['E2E_MODE'] ?? 'tests';
-const port = Number(process.env['E2E_PORT'] ?? 4174);
 const executablePath = findBrowser();
 if (executablePath === null) throw new Error(CHROMIUM_MISSING_MESSAGE);
 
-/** A test page lives for a second or two, too short for JIT optimization or a process of its own to pay off. */
-const SHORT_LIVED_PAGE_ARGS = ['--js-flags=--no-opt --no-maglev', '--process-per-site'];
+const V8_FLAGS = [
+  // Most test pages live for seconds, so optimizing pays off only for the hottest code.
+  '--invocation-count-for-maglev=5000',
+  '--invocation-count-for-turbofan=50000',
+  // The workers keep every core busy, so collect garbage rarely and without helper threads.
+  '--min-semi-space-size=32',
+  '--single-threaded-gc',
+];
+const SHORT_LIVED_PAGE_ARGS = [`--js-flags=${V8_FLAGS.join(' ')}`, '--process-per-site'];
 
 const TESTS: Config = {
+  // Reports name the sources, and the project runs their bundles.
   testDir: join(ROOT, 'e2e'),
-  testIgnore: ['shots/**', 'bench/**'],
+  projects: [{ name: 'chromium', testDir: join(ROOT, 'dist-e2e') }],
+  build: { external: ['**/dist-e2e/**'] },
   timeout: 120_000,
   reporter: [
     ['line'],
@@ -96,18 +104,10 @@ export default defineConfig<ConclaveFixtures>({
   expect: { timeout: 10_000 },
   forbidOnly: Boolean(process.env['CI']),
   projects: [{ name: 'chromium' }],
-  webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --strictPort --host 127.0.0.1 --port ${port}`,
-    cwd: ROOT,
-    url: `http://127.0.0.1:${port}/`,
-    // Playwright sets FORCE_COLOR, and Node warns if NO_COLOR is set too.
-    env: { NODE_NO_WARNINGS: '1' },
-    reuseExistingServer: false,
-    timeout: 30_000,
-  },
+  globalSetup: join(ROOT, 'e2e/support/serveBuiltApp.ts'),
   ...selected,
   use: {
-    baseURL: `http://127.0.0.1:${port}/`,
+    baseURL: process.env['E2E_URL'],
     viewport: { width: 1280, height: 800 },
     locale: 'en-US',
     timezoneId: 'UTC',

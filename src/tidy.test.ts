@@ -9,7 +9,7 @@ import { COMPLETE_ALGORITHMS } from './algorithms/testing/completeAlgorithms';
 
 const ROOT = join(import.meta.dirname, '..');
 const IGNORED =
-  /^(node_modules|dist|dist-cli|dist-file|dist-bench|coverage|playwright-report|test-results|shots|\.bench|\.git)$/;
+  /^(node_modules|dist|dist-cli|dist-e2e|dist-file|dist-bench|coverage|playwright-report|test-results|shots|\.bench|\.git)$/;
 
 /** Paths are relative to the root and use forward slashes. */
 function listFiles(folder: string): string[] {

@@ -5,13 +5,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
 import type { Page } from 'playwright/test';
-import type * as SampleAnswers from '../../src/lessons/testing/sampleAnswers';
-import type * as SampleHomework from '../../src/lessons/testing/sampleHomework';
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
 import { GradingPage, TaskSubmissionPage } from '../support/gradingPageObject';
 import { ExercisePage } from '../support/homeworkPageObject';
-import { importBundled } from '../support/importBundled';
 import { TeachPage } from '../support/learnPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
@@ -35,9 +32,7 @@ test(
   "copies an answer, grades a class and opens a student's run",
   FULL,
   async ({ page, context }) => {
-    const { GRADING_TEST_LESSON, createSampleClassSubmissions } = await importBundled<
-      typeof SampleAnswers
-    >('src/lessons/testing/sampleAnswers.ts');
+    const { GRADING_TEST_LESSON, createSampleClassSubmissions } = await import('../../src/lessons/testing/sampleAnswers');
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const { conclave, panel } = new ExercisePage(page);
     const [task, grading] = [new TaskSubmissionPage(conclave), new GradingPage(conclave)];
@@ -98,9 +93,7 @@ test(
   FULL,
   async ({ page }, info) => {
     const lesson = 'examples/homework.json';
-    const { createSampleClass } = await importBundled<typeof SampleHomework>(
-      'src/lessons/testing/sampleHomework.ts',
-    );
+    const { createSampleClass } = await import('../../src/lessons/testing/sampleHomework');
     const sample = await createSampleClass();
     const inbox = info.outputPath('inbox');
     await mkdir(inbox, { recursive: true });

@@ -5,12 +5,10 @@ import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright/test';
-import type * as SampleHomework from '../../src/lessons/testing/sampleHomework';
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
 import { downloadFile } from '../support/fileTransfer';
 import { findBullyWinner } from '../support/homeworkPageObject';
-import { importBundled } from '../support/importBundled';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { ScormLms } from '../support/scormLms';
@@ -63,9 +61,7 @@ test(
 );
 
 test('homework resumes, survives an outage and is submitted once', FULL, async ({ page }) => {
-  const sample = await importBundled<typeof SampleHomework>(
-    'src/lessons/testing/sampleHomework.ts',
-  );
+  const sample = await import('../../src/lessons/testing/sampleHomework');
   const homework = await sample.loadSampleHomework();
   const gradeText = async (content: string) =>
     (await sample.gradeAtOnce(homework, [{ path: '', content }])).students;

@@ -5,6 +5,7 @@
  */
 import type { Browser, BrowserContext, Page } from 'playwright/test';
 import { test as base, expect as slowly } from 'playwright/test';
+import { speedUpClock } from './speedUpClock';
 
 /** Most conditions become true within a frame or two, so poll faster than Playwright's default. */
 const POLL_INTERVALS_MS = [10, 20, 40, 80, 160];
@@ -31,10 +32,7 @@ export interface ConclaveFixtures {
   readonly isolatedContext: boolean;
   /** Speeds up playback and animations by this factor. */
   readonly speedFactor: number;
-  /**
-   * If false, idle callbacks run only at their timeout, which delays prefetching as long as
-   * possible.
-   */
+  /** If false, the page is never idle, so it loads each lazy component on first use. */
   readonly runsIdleCallbacks: boolean;
   /** Patterns for the errors that this test causes on purpose. */
   readonly tolerated: readonly RegExp[];
@@ -129,8 +127,8 @@ async function newContext(
   await keeper?.goto(new URL('favicon.svg', baseURL).href);
   const one: SharedContext = { context, keeper, errors: [] };
   await watchForErrors(context, new URL(baseURL).origin, (error) => one.errors.push(error));
-  await context.addInitScript(speedUpClock, speedFactor);
-  if (!runsIdleCallbacks) await context.addInitScript(delayIdleCallbacks);
+  if (speedFactor !== 1) await context.addInitScript(speedUpClock, speedFactor);
+  if (!runsIdleCallbacks) await context.addInitScript(() => void (window.requestIdleCallback = () => 0));
   return one;
 }
 
@@ -142,26 +140,6 @@ async function resetContext({ context, keeper }: SharedContext): Promise<void> {
     for (const { name } of await indexedDB.databases()) indexedDB.deleteDatabase(name!);
   });
   await context.clearPermissions();
-}
-
-/**
- * Runs in the page. Speeds up animation frames and timeouts of 0.6 to 3 s. Other timeouts are
- * unchanged, because shorter ones detect gestures and longer ones give time to read.
- */
-function speedUpClock(factor: number): void {
-  const frame = window.requestAnimationFrame.bind(window);
-  window.requestAnimationFrame = (callback) => frame((ms) => callback(ms * factor));
-  const timer = window.setTimeout.bind(window) as (...args: unknown[]) => number;
-  const fastSetTimeout = (callback: unknown, ms = 0, ...args: unknown[]): number =>
-    timer(callback, ms > 600 && ms < 3000 ? ms / factor : ms, ...args);
-  window.setTimeout = fastSetTimeout as typeof window.setTimeout;
-}
-
-/** Runs in the page. Makes each idle callback wait for its full timeout. */
-function delayIdleCallbacks(): void {
-  const deadline = { didTimeout: true, timeRemaining: () => 0 };
-  window.requestIdleCallback = (callback, options) =>
-    window.setTimeout(() => callback(deadline), options?.timeout);
 }
 
 async function watchForErrors(

@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
-import { build } from 'vite';
 import { createMeteredWasmPlugin } from '../../scripts/lib/meteredWasm.mjs';
 import { parseNodeIdFromAriaLabel } from './conclavePageObject';
 
@@ -15,6 +14,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 
 /** Builds the page into `folder` and opens it. */
 export async function openTwoClusters(page: Page, folder: string): Promise<void> {
+  const { build } = await import('vite');
   await build({
     root: join(ROOT, 'e2e/stages'),
     configFile: false,

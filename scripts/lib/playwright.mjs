@@ -1,8 +1,9 @@
 /** Runs Playwright on the built app, for browser tests, screenshots and page benchmarks. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { bundleBrowserTests } from './bundleBrowserTests.mjs';
 import { ensureBrowser } from './findBrowser.mjs';
-import { ROOT, buildIfStale, findFreePort, runNode, resolveTool } from './project.mjs';
+import { ROOT, buildIfStale, runNode, resolveTool } from './project.mjs';
 
 /**
  * Installs a browser and rebuilds the app if necessary, then runs Playwright.
@@ -13,13 +14,12 @@ import { ROOT, buildIfStale, findFreePort, runNode, resolveTool } from './projec
 export async function runPlaywright(mode, args, options = {}) {
   const browser = await ensureBrowser();
   await buildIfStale();
-  // A separate port for each run, so that concurrent runs do not collide.
-  const port = String(process.env['E2E_PORT'] ?? (await findFreePort()));
+  if (mode === 'tests') await bundleBrowserTests();
   return runNode(
     [resolveTool('playwright/cli.js'), 'test', '-c', 'config/playwright.config.ts', ...args],
     {
       ...options,
-      env: { ...options.env, E2E_MODE: mode, E2E_PORT: port, E2E_CHROMIUM: browser },
+      env: { ...options.env, E2E_MODE: mode, E2E_CHROMIUM: browser },
     },
   );
 }
@@ -27,7 +27,7 @@ export async function runPlaywright(mode, args, options = {}) {
 const SET_ARGS = { quick: ['--grep-invert=@full'], full: ['--grep=@full'], all: [] };
 
 /**
- * Runs one set of browser tests. A test that passes only on its retry is listed in `warnings`.
+ * Runs one set of browser tests. Every test that was retried is listed in `warnings`.
  * @param {import('./testStages.mjs').TestSet} set
  * @param {string[]} files parts of the paths of the test files to run; none selects all
  * @returns {Promise<import('./testStages.mjs').Outcome>}
@@ -49,11 +49,23 @@ export async function runBrowserTests(set, files = []) {
       failed: select('unexpected').length,
       skipped: select('skipped').length,
     },
-    warnings: select('flaky').map(
-      ({ file, line, path, error }) =>
-        `FLAKY, passed only on retry: ${file}:${line} ${path.join(' › ')}\n${error.slice(0, 1500)}`,
-    ),
+    warnings: describeRetries(tests),
   };
+}
+
+/**
+ * @param {BrowserTest[]} tests
+ * @returns {string[]} a message for each test that was retried, with the error of each attempt
+ */
+export function describeRetries(tests) {
+  return tests
+    .filter(({ attempts }) => attempts.length > 1)
+    .map(({ file, line, path, status, attempts }) =>
+      [
+        `${status === 'flaky' ? 'FLAKY, passed only on retry' : 'RETRIED, and failed again'}: ${file}:${line} ${path.join(' › ')}`,
+        ...attempts.map((outcome, index) => `Attempt ${index + 1}: ${outcome.slice(0, 1500)}`),
+      ].join('\n'),
+    );
 }
 
 /**
@@ -71,8 +83,9 @@ export async function runPlaywrightScript(mode) {
 }
 
 /**
- * @typedef {{ file: string, line: number, path: string[], status: string, error: string }} BrowserTest `path`: the
- *   titles of the enclosing suites and the test; `status`: expected, unexpected, flaky or skipped; `error`: the first error
+ * @typedef {{ file: string, line: number, path: string[], status: string, attempts: string[] }} BrowserTest `path`: the
+ *   titles of the enclosing suites and the test; `status`: expected, unexpected, flaky or skipped; `attempts`: the
+ *   error or status of each attempt
  */
 
 /**
@@ -106,7 +119,7 @@ function flattenSuite(suite, parentTitles) {
         line,
         status,
         path: [...parentTitles, title],
-        error: results.find((/** @type {any} */ result) => result.error)?.error.message ?? '',
+        attempts: results.map((/** @type {any} */ result) => result.error?.message ?? result.status),
       })),
     ),
   ];

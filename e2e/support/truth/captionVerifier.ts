@@ -3,7 +3,6 @@
  * the run. It applies the narration unit tests' checks to the full text on the page, even late in a
  * run.
  */
-import { existsSync } from 'node:fs';
 import { isRequiredToHaveAllDocsAndTests } from '../../../src/algorithms/testing/completeAlgorithms';
 import { Kernel } from '../../../src/engine/kernel';
 import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
@@ -31,15 +30,9 @@ async function loadAlgorithmClaims(
   id: string,
   variantName: string,
 ): Promise<readonly CaptionStatementCheck[]> {
-  for (const folder of [`captions/${variantName}`, 'captions']) {
-    const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
-    if (!existsSync(new URL(`${file}.ts`, import.meta.url))) continue;
-    const { claims = [] } = (await import(file)) as {
-      readonly claims?: readonly CaptionStatementCheck[];
-    };
-    return claims;
-  }
-  if (!isRequiredToHaveAllDocsAndTests(id)) return [];
+  const { getAlgorithmCaptionClaims } = await import('../../../src/narration/testing/loadCaptionClaims');
+  const claims = getAlgorithmCaptionClaims(id, variantName);
+  if (claims.length > 0 || !isRequiredToHaveAllDocsAndTests(id)) return claims;
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
