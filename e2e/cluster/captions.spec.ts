@@ -12,7 +12,7 @@ import {
   RAFT_PARTITION,
 } from '../support/openRun';
 import { openMoment, setUrlFragment } from '../support/openRunInPlace';
-import { runClockUntilText, stopClock } from '../support/pageClock';
+import { runClock, runClockUntilText, stopClock } from '../support/pageClock';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -186,7 +186,7 @@ test.describe('at normal speed', () => {
       await runClockUntilText(conclave.caption, 'n5 believes it is still the leader', 10_000);
       // Healing causes key events right after that announcement, so the next one has to wait.
       await page.keyboard.press('h');
-      await page.clock.runFor(4500);
+      await runClock(page, 4500);
 
       const announced = await announcements.jsonValue();
       const texts = announced.map(({ text }) => text);

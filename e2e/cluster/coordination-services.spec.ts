@@ -15,7 +15,7 @@ import { getCoordinationServiceTestSettings } from '../support/serviceTestSettin
 import { SettingsDialog } from '../support/settingsPageObject';
 import { chooseOption, expectChosenValue } from '../support/select';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce' });
 
 test(
   'an invoice is charged twice without fencing, and once with fencing at the bank',

@@ -5,9 +5,11 @@ import { ExerciseAnswer, ExerciseForm } from '../support/exercisePageObjects';
 import { GraphExercise } from '../support/graphExercisePageObject';
 import { openRun } from '../support/openRun';
 import { NodePanel } from '../support/panelPageObjects';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { SettingsDialog } from '../support/settingsPageObject';
 import { chooseOption } from '../support/select';
+
+test.use(PAUSED);
 
 test('an edge list becomes a graph that can be inspected and changed', FULL, async ({ page }) => {
   const conclave = await openRun(page);

@@ -71,7 +71,7 @@ test.use({
   isolatedContext: true,
   // In a small cluster view, a message is near several links, and a wrong one would pass.
   viewport: { width: 1440, height: 1200 },
-  contextOptions: { reducedMotion: 'reduce' },
+  reducedMotion: 'reduce',
 });
 
 /** Opens the page with the timeline and the Node panel visible. */
@@ -148,15 +148,17 @@ async function findMismatchesInRun(conclave: ConclavePage, seed: number) {
     const snapshot = await capturePageSnapshot(page);
     expect(readAllUiClaims(snapshot), randomRun.name).not.toEqual([]);
     mismatches.push(...(await findPausedMismatches(page, randomRun, snapshot)));
-    await conclave.openPanel('Overview');
-    await expect(overview.leader).toBeVisible();
+    // Each sample starts with the panel that the previous one ended with.
+    const isOverview = await overview.leader.isVisible();
+    await conclave.openPanel(isOverview ? 'Node' : 'Overview');
+    await expect(overview.leader).toBeVisible({ visible: !isOverview });
     mismatches.push(
       ...(await findPausedMismatches(page, randomRun, await capturePageSnapshot(page))),
     );
-    await conclave.openPanel('Node');
     if (sample < TIMES_CHECKED_PER_RANDOM_RUN)
       await seekRandomly(conclave, snapshot, randomRun.draws);
   }
+  await conclave.openPanel('Node');
   return { paused: mismatches, playing: await findPlayingMismatches(page, randomRun) };
 }
 

@@ -5,10 +5,12 @@ import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { downloadFile } from '../support/fileTransfer';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { FULL, expect, test } from '../support/playwrightFixtures';
+import { FULL, expect, PAUSED, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { Library } from '../support/libraryPageObject';
 import { chooseOption } from '../support/select';
+
+test.use(PAUSED);
 
 test('runs are plotted, opened, stopped and swept over a parameter', FULL, async ({ page }) => {
   test.slow();

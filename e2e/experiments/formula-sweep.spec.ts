@@ -1,5 +1,5 @@
 /** The algorithm picker, and the plot of measured messages against an algorithm's formulas. */
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import {
   chooseAlgorithm,
   getAlgorithmPicker,
@@ -10,6 +10,8 @@ import { findAxeViolations } from '../support/axeChecks';
 import { BatchRunDialog } from '../support/batchRunPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { downloadFile } from '../support/fileTransfer';
+
+test.use(PAUSED);
 
 test('picks an algorithm by keyboard, and plots its formulas against n', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);

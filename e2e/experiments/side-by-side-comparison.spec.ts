@@ -9,7 +9,7 @@ import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
-test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce' });
 
 const parseNumber = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''));
 

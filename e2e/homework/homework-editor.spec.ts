@@ -5,9 +5,11 @@ import { dropFile } from '../support/dropFile';
 import { GradingPage } from '../support/gradingPageObject';
 import { HomeworkEditorPage } from '../support/homeworkEditorPageObject';
 import { HomeworkPage } from '../support/homeworkPageObject';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { clearStorage } from '../support/storageHelpers';
 import { chooseOption } from '../support/select';
+
+test.use(PAUSED);
 
 test(
   'a lecturer creates three questions with variants and prints 120 sheets in 9 clicks',

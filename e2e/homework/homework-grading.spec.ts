@@ -32,7 +32,8 @@ test(
   "copies an answer, grades a class and opens a student's run",
   FULL,
   async ({ page, context }) => {
-    const { GRADING_TEST_LESSON, createSampleClassSubmissions } = await import('../../src/lessons/testing/sampleAnswers');
+    const { GRADING_TEST_LESSON, createSampleClassSubmissions } =
+      await import('../../src/lessons/testing/sampleAnswers');
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const { conclave, panel } = new ExercisePage(page);
     const [task, grading] = [new TaskSubmissionPage(conclave), new GradingPage(conclave)];

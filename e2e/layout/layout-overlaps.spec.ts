@@ -1,6 +1,7 @@
 /**
  * Layout checks that axe cannot perform on SVG. For each screen size and cluster state, no text may
- * be too small, nothing may overlap or be clipped, and every control must be clickable.
+ * be too small, nothing may overlap or be clipped, and every control must be clickable. The themes
+ * differ only in their colors, so one is enough.
  */
 import type { Page, ViewportSize } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -16,7 +17,7 @@ import {
 } from '../support/layoutChecks';
 import { getNodeMenu, openNodeMenuByKeyboard } from '../support/menuHelpers';
 import { openMoment } from '../support/openRunInPlace';
-import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, tagFullUnless, test } from '../support/playwrightFixtures';
 import {
   DESKTOP,
   formatScreen,
@@ -25,7 +26,7 @@ import {
   LANDSCAPE_PHONE,
   LAPTOP,
   PHONE,
-  setSystemTheme,
+  resize,
   SMALL_PHONE,
 } from '../support/screens';
 import {
@@ -37,6 +38,8 @@ import { TimelinePage } from '../support/timelinePageObject';
 
 /** Only five nodes fit on these screens. */
 const SMALLEST_SCREENS = [SMALL_PHONE, LANDSCAPE_PHONE];
+const PHONE_SCREENS = [PHONE, ...SMALLEST_SCREENS];
+const WIDE_SCREENS = [DESKTOP, LAPTOP, FULL_HD];
 
 const CLUSTER_STATES = [
   ['raft', 'rest'],
@@ -77,32 +80,62 @@ async function expectNoLayoutProblems(
   return report;
 }
 
-async function checkClusterStates(
+/** Resizing costs much less than opening a run, so each run is opened once and checked on all screens. */
+async function checkCluster(
   conclave: ConclavePage,
-  screen: ViewportSize,
-  nodes: number,
-): Promise<void> {
-  for (const [algorithm, state] of CLUSTER_STATES) {
-    await openMoment(conclave, await findMomentInClusterState(state, algorithm, nodes));
-    for (const scheme of ['dark', 'light'] as const) {
-      await setSystemTheme(conclave.page, scheme);
-      const where = `${nodes} ${algorithm} ${state} ${scheme}`;
-      const { names, pills } = await expectNoLayoutProblems(conclave.page, screen, where);
-      if (nodes > 9) continue;
-      expect(names, `${where}: names`).toBeGreaterThanOrEqual(nodes);
-      // Small screens may not have space for message labels.
-      if (state === 'election' && !isPhoneScreen(screen))
-        expect(pills, `${where}: messages`).toBeGreaterThan(1);
-    }
+  screens: readonly ViewportSize[],
+  ...[state, algorithm, nodes, settings]: Parameters<typeof findMomentInClusterState>
+) {
+  await openMoment(conclave, await findMomentInClusterState(state, algorithm, nodes, settings));
+  const reports = [];
+  for (const screen of screens) {
+    if (nodes > 5 && SMALLEST_SCREENS.includes(screen)) continue;
+    await resize(conclave.page, screen);
+    const where = `${formatScreen(screen)}: ${nodes} ${algorithm} ${state} ${settings?.workload?.kind ?? ''}`;
+    reports.push({
+      screen,
+      where,
+      ...(await expectNoLayoutProblems(conclave.page, screen, where)),
+    });
   }
+  return reports;
 }
 
-test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+test.use(PAUSED);
 
-for (const screen of [DESKTOP, LAPTOP, FULL_HD, PHONE, ...SMALLEST_SCREENS]) {
+for (const [kind, screens] of Object.entries({ wide: WIDE_SCREENS, phone: PHONE_SCREENS })) {
+  test.describe(`on ${kind} screens`, () => {
+    test.beforeEach(({ page }) => page.setViewportSize(screens[0]!));
+
+    test('5, 9 and 25 nodes have no layout problems', FULL, async ({ page }) => {
+      test.slow();
+      const conclave = new ConclavePage(page);
+      for (const nodes of [5, 9, 25]) {
+        for (const [algorithm, state] of CLUSTER_STATES) {
+          const reports = await checkCluster(conclave, screens, state, algorithm, nodes);
+          for (const { screen, where, names, pills } of nodes > 9 ? [] : reports) {
+            expect(names, `${where}: names`).toBeGreaterThanOrEqual(nodes);
+            // Small screens may not have space for message labels.
+            if (state === 'election' && !isPhoneScreen(screen))
+              expect(pills, `${where}: messages`).toBeGreaterThan(1);
+          }
+        }
+      }
+    });
+
+    test('rings, services and workloads have no layout problems', FULL, async ({ page }) => {
+      test.slow();
+      const conclave = new ConclavePage(page);
+      for (const { algorithm, nodes, ...settings } of OTHER_CLUSTERS)
+        for (const state of ['rest', 'election'] as const)
+          await checkCluster(conclave, screens, state, algorithm, nodes, settings);
+    });
+  });
+}
+
+for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
   test.describe(`at ${formatScreen(screen)}`, () => {
     test.beforeEach(({ page }) => page.setViewportSize(screen));
-    const fitsLargeClusters = !SMALLEST_SCREENS.includes(screen);
 
     test(
       'five nodes, their toolbars, the panels and a dialog have no layout problems',
@@ -120,7 +153,7 @@ for (const screen of [DESKTOP, LAPTOP, FULL_HD, PHONE, ...SMALLEST_SCREENS]) {
             )
             .toEqual([]);
         };
-        await checkClusterStates(conclave, screen, 5);
+        await checkCluster(conclave, [screen], 'two-leaders', 'raft', 5);
 
         await test.step('toolbars', async () => {
           for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
@@ -155,28 +188,6 @@ for (const screen of [DESKTOP, LAPTOP, FULL_HD, PHONE, ...SMALLEST_SCREENS]) {
           await new TimelinePage(conclave).open();
           await expectNoOverlayProblems('timeline');
         });
-      },
-    );
-
-    test(
-      'large clusters, rings, services and workloads have no layout problems',
-      FULL,
-      async ({ page }) => {
-        test.slow();
-        const conclave = new ConclavePage(page);
-        for (const nodes of fitsLargeClusters ? [9, 25] : [])
-          await checkClusterStates(conclave, screen, nodes);
-        for (const { algorithm, nodes, ...settings } of OTHER_CLUSTERS) {
-          if (nodes > 5 && !fitsLargeClusters) continue;
-          for (const state of ['rest', 'election'] as const) {
-            await openMoment(
-              conclave,
-              await findMomentInClusterState(state, algorithm, nodes, settings),
-            );
-            const where = `${nodes} ${algorithm} ${state} ${JSON.stringify(settings)}`;
-            await expectNoLayoutProblems(page, screen, where);
-          }
-        }
       },
     );
   });

@@ -11,8 +11,10 @@ import { getOverflow } from '../support/geometry';
 import type { MinTextAndTargetSizes } from '../support/layoutChecks';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems, measureCluster } from '../support/layoutChecks';
 import { LESSON_END_HEADING, LessonPage } from '../support/lessonPageObject';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { isPhoneScreen, LAPTOP, TOUCH_PHONE } from '../support/screens';
+
+test.use(PAUSED);
 
 const LESSON_FILES = [
   ...readdirSync('src/lessons/course').map((file) => `src/lessons/course/${file}`),

@@ -209,7 +209,7 @@ class Walk {
 }
 
 // With reduced motion the page stays paused, and so writes its URL without being asked.
-test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 30_000 });
+test.use({ reducedMotion: 'reduce', actionTimeout: 30_000 });
 
 for (const [index, seed] of listSeeds(3).entries()) {
   test(`a random walk through the modes, seed ${seed}`, FULL, async ({ context }) => {

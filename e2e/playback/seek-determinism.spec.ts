@@ -27,7 +27,7 @@ const STEPS = 5;
 test.use({
   isolatedContext: true,
   viewport: { width: 1440, height: 1000 },
-  contextOptions: { reducedMotion: 'reduce' },
+  reducedMotion: 'reduce',
 });
 
 async function press(page: Page, key: string, times: number): Promise<void> {

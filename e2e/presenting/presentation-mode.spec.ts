@@ -12,7 +12,7 @@ import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
-import { DESKTOP, formatScreen, FULL_HD, setSystemTheme } from '../support/screens';
+import { DESKTOP, formatScreen, FULL_HD } from '../support/screens';
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
@@ -41,16 +41,13 @@ for (const screen of [DESKTOP, FULL_HD]) {
         await openMoment(conclave, await findMomentInClusterState(state, 'raft', nodes));
         await presentation.enter();
         await waitForPaint(page);
-        for (const scheme of ['dark', 'light'] as const) {
-          await setSystemTheme(page, scheme);
-          const { faults, names, pills } = await findPageLayoutProblems(
-            page,
-            nodes > 9 ? { ...PRESENTATION_SIZES, names: 20 } : PRESENTATION_SIZES,
-          );
-          expect.soft(faults, `${nodes} nodes, ${state}, ${scheme}`).toEqual([]);
-          if (nodes <= 9) expect(names).toBeGreaterThanOrEqual(nodes);
-          if (state === 'election') expect(pills, 'messages have labels').toBeGreaterThan(1);
-        }
+        const { faults, names, pills } = await findPageLayoutProblems(
+          page,
+          nodes > 9 ? { ...PRESENTATION_SIZES, names: 20 } : PRESENTATION_SIZES,
+        );
+        expect.soft(faults, `${nodes} nodes, ${state}`).toEqual([]);
+        if (nodes <= 9) expect(names).toBeGreaterThanOrEqual(nodes);
+        if (state === 'election') expect(pills, 'messages have labels').toBeGreaterThan(1);
         if (state === 'election')
           expect((await readLabels()).filter((text) => !isName(text))).toEqual([]);
         await presentation.leave();

@@ -13,7 +13,7 @@ const HEARTBEAT = 'Heartbeat interval';
 const TIMEOUT = 'Election timeout';
 
 // Reduced motion disables autoplay, so a restarted run stays paused at its first leader.
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce' });
 
 async function openSettings(
   page: Page,

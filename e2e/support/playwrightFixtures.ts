@@ -24,6 +24,9 @@ export const FULL = { tag: '@full' };
 /** Keeps one variation of a parameterized test in `npm test`, and tags the others `FULL`. */
 export const tagFullUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : FULL);
 
+/** Options for `test.use`. With reduced motion, runs open paused, so the page draws only when a test acts. */
+export const PAUSED = { reducedMotion: 'reduce' } as const;
+
 export interface ConclaveFixtures {
   /**
    * Gives the test its own browser context. Needed for permanent changes such as installing a fake
@@ -128,7 +131,8 @@ async function newContext(
   const one: SharedContext = { context, keeper, errors: [] };
   await watchForErrors(context, new URL(baseURL).origin, (error) => one.errors.push(error));
   if (speedFactor !== 1) await context.addInitScript(speedUpClock, speedFactor);
-  if (!runsIdleCallbacks) await context.addInitScript(() => void (window.requestIdleCallback = () => 0));
+  if (!runsIdleCallbacks)
+    await context.addInitScript(() => void (window.requestIdleCallback = () => 0));
   return one;
 }
 

@@ -119,7 +119,9 @@ function flattenSuite(suite, parentTitles) {
         line,
         status,
         path: [...parentTitles, title],
-        attempts: results.map((/** @type {any} */ result) => result.error?.message ?? result.status),
+        attempts: results.map(
+          (/** @type {any} */ result) => result.error?.message ?? result.status,
+        ),
       })),
     ),
   ];

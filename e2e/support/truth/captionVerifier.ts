@@ -30,7 +30,8 @@ async function loadAlgorithmClaims(
   id: string,
   variantName: string,
 ): Promise<readonly CaptionStatementCheck[]> {
-  const { getAlgorithmCaptionClaims } = await import('../../../src/narration/testing/loadCaptionClaims');
+  const { getAlgorithmCaptionClaims } =
+    await import('../../../src/narration/testing/loadCaptionClaims');
   const claims = getAlgorithmCaptionClaims(id, variantName);
   if (claims.length > 0 || !isRequiredToHaveAllDocsAndTests(id)) return claims;
   throw new Error(`nobody has written down what the sentences of ${id} claim`);

@@ -3,6 +3,7 @@
  * text updates less often, and a caption may describe an earlier event, so each is checked against
  * its own time.
  */
+import { runClock } from '../pageClock';
 import { parseFirstDisplayedTimeMs } from '../parseDisplayedTime';
 import { capturePageSnapshot } from './capturePageSnapshot';
 import type { PageSnapshot } from './capturePageSnapshot';
@@ -22,7 +23,9 @@ const PLAYBACK_MS = 700;
 
 export async function capturePageDuringPlayback(page: Page): Promise<PageSnapshot> {
   await page.keyboard.press(' ');
-  await page.clock.runFor(PLAYBACK_MS);
+  await runClock(page, PLAYBACK_MS);
+  // End on short frames, so that the picture can be ahead of the text.
+  await page.clock.runFor(50);
   const snapshot = await capturePageSnapshot(page);
   if (snapshot.playing) await page.keyboard.press(' ');
   return snapshot;
