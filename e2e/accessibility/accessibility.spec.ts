@@ -124,7 +124,7 @@ test('200% text size also enlarges the text in the cluster view', FULL, async ({
     await expect.poll(() => getFontSize(text), String(text)).toBeGreaterThan(1.6 * before[index]!);
 });
 
-test('selection, focus and marks are distinguishable in forced colors', async ({ page }) => {
+test('selection, focus and marks are distinguishable in forced colors', FULL, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const conclave = await openRaftRun(page, 'rest');
   const { play, partition } = new FirstScreen(conclave);

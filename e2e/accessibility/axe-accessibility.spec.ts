@@ -56,17 +56,17 @@ import { TimelinePage } from '../support/timelinePageObject';
 test.use({ reducedMotion: 'reduce' });
 test.beforeEach(() => test.slow());
 
-test('the initial view and two leaders have no violations', async ({ page }) => {
+test('the initial view has no violations', async ({ page }) => {
   const conclave = await openRun(page);
   await new FirstScreen(conclave).expectTab('Overview');
   await expectNoAxeViolations(page, 'initial view');
-  await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
-  await expectNoAxeViolations(page, 'two leaders');
 });
 
 test('every kind of cluster has no violations', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'crashed');
   await expectNoAxeViolations(page, 'a crash and a notification');
+  await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
+  await expectNoAxeViolations(page, 'two leaders');
   await openMoment(conclave, await findMomentInClusterState('rest', 'bully', 25));
   await expectNoAxeViolations(page, '25 nodes');
   for (const algorithm of ['raft', 'ring', 'chubby', ...COORDINATION_SERVICE_ALGORITHMS]) {

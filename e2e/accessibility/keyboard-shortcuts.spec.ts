@@ -18,7 +18,7 @@ import { clearFocus } from '../support/keyboardFocus';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { PlaybackControls } from '../support/playbackPageObject';
-import { expect, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { SettingsDialog } from '../support/settingsPageObject';
 import { ShortcutsDialog } from '../support/shortcutsPageObject';
@@ -343,7 +343,7 @@ for (const [name, group] of [
   ['network', NETWORK],
   ['page', PAGE],
 ] as const) {
-  test(`the ${name} shortcuts work`, async ({ page }) => {
+  test(`the ${name} shortcuts work`, FULL, async ({ page }) => {
     const conclave = await openRaftRun(page, 'rest');
     for (const [id, check] of Object.entries(group)) {
       await test.step(id, () => check(conclave, page));
@@ -351,62 +351,66 @@ for (const [name, group] of [
   });
 }
 
-test('shortcuts are listed, are ignored in fields, and can be turned off', async ({ page }) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const shortcuts = new ShortcutsDialog(conclave);
-  const expectNoEffect = async (where: string): Promise<void> => {
-    await waitForPaint(page);
-    await expect(conclave.leaders, where).toHaveCount(1);
-    expect(await conclave.getNodeLabels(), where).not.toContainEqual(
-      expect.stringMatching(/paused|crashed/),
-    );
-    await expect(getSelectedNodes(conclave).and(conclave.node('n2')), where).toHaveCount(0);
-  };
+test(
+  'shortcuts are listed, are ignored in fields, and can be turned off',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const shortcuts = new ShortcutsDialog(conclave);
+    const expectNoEffect = async (where: string): Promise<void> => {
+      await waitForPaint(page);
+      await expect(conclave.leaders, where).toHaveCount(1);
+      expect(await conclave.getNodeLabels(), where).not.toContainEqual(
+        expect.stringMatching(/paused|crashed/),
+      );
+      await expect(getSelectedNodes(conclave).and(conclave.node('n2')), where).toHaveCount(0);
+    };
 
-  await test.step('fields, sliders and menus ignore shortcuts', async () => {
-    const letters = ['c', 'p', 'h', '2'];
-    const seed = await conclave.openSeedField();
-    await seed.focus();
-    for (const letter of letters) await press(page, letter);
-    await seed.fill('3');
-    await press(page, 'Escape');
-    await expectNoEffect('a field');
-    await conclave.leaderBar.focus();
-    for (const letter of letters) await press(page, letter);
-    await expectNoEffect('the slider');
-    await clearFocus(page);
-    await press(page, '3');
-    await press(page, 'm');
-    await expect(new FirstScreen(conclave).menus).toBeVisible();
-    for (const letter of ['2', 'h']) await press(page, letter);
-    await expectNoEffect('a menu');
-    await press(page, 'Escape');
-  });
-
-  await test.step('the dialog lists all page and timeline shortcuts, and the gestures', async () => {
-    await shortcuts.open();
-    for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General'])
-      await expect(getDialogHeading(conclave, name)).toBeVisible();
-    const shown = await shortcuts.keys.allTextContents();
-    const pageShortcuts = pageActionList.flatMap((action) => {
-      const { shown: key, alternative } = formatShortcut(action);
-      return [key, alternative].filter((one) => one !== '');
+    await test.step('fields, sliders and menus ignore shortcuts', async () => {
+      const letters = ['c', 'p', 'h', '2'];
+      const seed = await conclave.openSeedField();
+      await seed.focus();
+      for (const letter of letters) await press(page, letter);
+      await seed.fill('3');
+      await press(page, 'Escape');
+      await expectNoEffect('a field');
+      await conclave.leaderBar.focus();
+      for (const letter of letters) await press(page, letter);
+      await expectNoEffect('the slider');
+      await clearFocus(page);
+      await press(page, '3');
+      await press(page, 'm');
+      await expect(new FirstScreen(conclave).menus).toBeVisible();
+      for (const letter of ['2', 'h']) await press(page, letter);
+      await expectNoEffect('a menu');
+      await press(page, 'Escape');
     });
-    const expected = [...pageShortcuts, ...TIMELINE_KEYS.map(({ shown: key }) => key), '1 … 9'];
-    expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
-    await expect(conclave.dialog).toContainText('Right-click or long-press');
-    // A missing translation would show its key, which contains a dot.
-    const descriptions = await shortcuts.descriptions.allTextContents();
-    expect(descriptions.filter((text) => text.trim() === '' || text.includes('.'))).toEqual([]);
-  });
 
-  await test.step('with single-key shortcuts off, a letter does nothing and an arrow still works', async () => {
-    await shortcuts.singleKeys.uncheck();
-    await press(page, 'Escape');
-    await expect(conclave.dialog).toHaveCount(0);
-    await clearFocus(page);
-    await press(page, 'c');
-    await expectNoEffect('turned off');
-    await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
-  });
-});
+    await test.step('the dialog lists all page and timeline shortcuts, and the gestures', async () => {
+      await shortcuts.open();
+      for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General'])
+        await expect(getDialogHeading(conclave, name)).toBeVisible();
+      const shown = await shortcuts.keys.allTextContents();
+      const pageShortcuts = pageActionList.flatMap((action) => {
+        const { shown: key, alternative } = formatShortcut(action);
+        return [key, alternative].filter((one) => one !== '');
+      });
+      const expected = [...pageShortcuts, ...TIMELINE_KEYS.map(({ shown: key }) => key), '1 … 9'];
+      expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
+      await expect(conclave.dialog).toContainText('Right-click or long-press');
+      // A missing translation would show its key, which contains a dot.
+      const descriptions = await shortcuts.descriptions.allTextContents();
+      expect(descriptions.filter((text) => text.trim() === '' || text.includes('.'))).toEqual([]);
+    });
+
+    await test.step('with single-key shortcuts off, a letter does nothing and an arrow still works', async () => {
+      await shortcuts.singleKeys.uncheck();
+      await press(page, 'Escape');
+      await expect(conclave.dialog).toHaveCount(0);
+      await clearFocus(page);
+      await press(page, 'c');
+      await expectNoEffect('turned off');
+      await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
+    });
+  },
+);

@@ -28,29 +28,33 @@ async function countPositionsDuringPartition(conclave: ConclavePage): Promise<nu
   return positions.size;
 }
 
-test('with reduced motion, the page starts paused and nothing is animated', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const conclave = await openRun(page);
-  await conclave.expectPlaying(false);
-  const animated = await page.evaluate(() =>
-    [...document.querySelectorAll('*')].flatMap((element) => {
-      const { transitionDuration, animationName } = getComputedStyle(element);
-      return parseFloat(transitionDuration) > 0 || animationName !== 'none'
-        ? [element.className]
-        : [];
-    }),
-  );
-  expect(animated).toEqual([]);
+test(
+  'with reduced motion, the page starts paused and nothing is animated',
+  FULL,
+  async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const conclave = await openRun(page);
+    await conclave.expectPlaying(false);
+    const animated = await page.evaluate(() =>
+      [...document.querySelectorAll('*')].flatMap((element) => {
+        const { transitionDuration, animationName } = getComputedStyle(element);
+        return parseFloat(transitionDuration) > 0 || animationName !== 'none'
+          ? [element.className]
+          : [];
+      }),
+    );
+    expect(animated).toEqual([]);
 
-  const [old, at] = [await conclave.leader(), await conclave.ms()];
-  await page.keyboard.press('c');
-  await conclave.expectNoLeader();
-  await page.keyboard.press('n');
-  expect(await conclave.leader()).not.toBe(old);
-  expect(await conclave.ms()).toBeGreaterThan(at);
+    const [old, at] = [await conclave.leader(), await conclave.ms()];
+    await page.keyboard.press('c');
+    await conclave.expectNoLeader();
+    await page.keyboard.press('n');
+    expect(await conclave.leader()).not.toBe(old);
+    expect(await conclave.ms()).toBeGreaterThan(at);
 
-  expect(await countPositionsDuringPartition(conclave), 'nodes jump').toBe(2);
-});
+    expect(await countPositionsDuringPartition(conclave), 'nodes jump').toBe(2);
+  },
+);
 
 test('without reduced motion, a partition moves nodes gradually', FULL, async ({ page }) => {
   expect(await countPositionsDuringPartition(await openRaftRun(page, 'rest'))).toBeGreaterThan(3);

@@ -16,31 +16,35 @@ async function tabAwayAndBack(button: Locator): Promise<void> {
   await expect(button).toBeFocused();
 }
 
-test('Space pauses after a click, and presses a button reached with Tab', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open(await createShareLink(LED));
-  await conclave.expectPlaying(true);
-  await new FirstScreen(conclave).crashLeader.click();
-  await conclave.expectCrashed('n1');
-  await page.keyboard.press('Space');
-  await conclave.expectPlaying(false);
+test(
+  'Space pauses after a click, and presses a button reached with Tab',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open(await createShareLink(LED));
+    await conclave.expectPlaying(true);
+    await new FirstScreen(conclave).crashLeader.click();
+    await conclave.expectCrashed('n1');
+    await page.keyboard.press('Space');
+    await conclave.expectPlaying(false);
 
-  // This button opens a menu, and handles Space itself.
-  await conclave.speed.click();
-  await conclave.menuItem('Slower').click();
-  await expect(conclave.speed).toBeFocused();
-  await page.keyboard.press('Space');
-  await conclave.expectPlaying(true);
-  await conclave.pause();
+    // This button opens a menu, and handles Space itself.
+    await conclave.speed.click();
+    await conclave.menuItem('Slower').click();
+    await expect(conclave.speed).toBeFocused();
+    await page.keyboard.press('Space');
+    await conclave.expectPlaying(true);
+    await conclave.pause();
 
-  const { nextEvent } = new PlaybackControls(conclave);
-  await nextEvent.click();
-  await tabAwayAndBack(nextEvent);
-  const event = await conclave.event();
-  await page.keyboard.press('Space');
-  await expect.poll(() => conclave.event()).toBeGreaterThan(event);
-  await conclave.expectPlaying(false);
-});
+    const { nextEvent } = new PlaybackControls(conclave);
+    await nextEvent.click();
+    await tabAwayAndBack(nextEvent);
+    const event = await conclave.event();
+    await page.keyboard.press('Space');
+    await expect.poll(() => conclave.event()).toBeGreaterThan(event);
+    await conclave.expectPlaying(false);
+  },
+);
 
 test('Space pauses after a click while presenting', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);

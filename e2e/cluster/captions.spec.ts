@@ -25,7 +25,7 @@ const crash = (...node: string[]): Command => ({ atMs: 1000, do: 'crash', node }
 const WITH_LEADER = { initial: { leader: 'n5' } } as const;
 const SPLIT_BRAIN = getBullyScenario('two-leaders');
 
-test('does not report a stalled ring election as a safety violation', async ({ page }) => {
+test('does not report a stalled ring election as a safety violation', FULL, async ({ page }) => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'ring',

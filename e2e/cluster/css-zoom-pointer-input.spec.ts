@@ -9,7 +9,7 @@ import { dragElement } from '../support/gestures';
 import { Glossary } from '../support/glossaryPageObject';
 import { LeaderBar } from '../support/leaderBarPageObject';
 import { openRun } from '../support/openRun';
-import { expect, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { TimelinePage } from '../support/timelinePageObject';
@@ -36,58 +36,52 @@ async function expectJustAbove(popup: Locator, trigger: Locator): Promise<void> 
 for (const engine of ['standard', 'WebKit']) {
   const isWebKit = engine === 'WebKit';
 
-  test(
-    `presentation mode follows the pointer (${engine} geometry)`,
-    tagFullUnless(isWebKit),
-    async ({ page }) => {
-      if (isWebKit) await page.addInitScript(emulateWebKitGeometry);
-      const { fragment } = await findFirstMatchingMoment(
-        {
-          v: 2,
-          algorithm: 'raft',
-          nodes: 5,
-          initial: { leader: 'n1' },
-          commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
-        },
-        ({ world }) => world.leaderships.some(({ node }) => node !== 'n1'),
-      );
-      const conclave = await openRun(page, fragment);
-      const presentation = new PresentationPage(conclave);
-      const bar = new LeaderBar(conclave);
-      await presentation.enter();
+  test(`presentation mode follows the pointer (${engine} geometry)`, FULL, async ({ page }) => {
+    if (isWebKit) await page.addInitScript(emulateWebKitGeometry);
+    const { fragment } = await findFirstMatchingMoment(
+      {
+        v: 2,
+        algorithm: 'raft',
+        nodes: 5,
+        initial: { leader: 'n1' },
+        commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
+      },
+      ({ world }) => world.leaderships.some(({ node }) => node !== 'n1'),
+    );
+    const conclave = await openRun(page, fragment);
+    const presentation = new PresentationPage(conclave);
+    const bar = new LeaderBar(conclave);
+    await presentation.enter();
 
-      await test.step('a tooltip appears above its trigger', async () => {
-        await bar.tooltipTriggers.first().hover();
-        await expectJustAbove(bar.tooltip, bar.tooltipTriggers.first());
-      });
+    await test.step('a tooltip appears above its trigger', async () => {
+      await bar.tooltipTriggers.first().hover();
+      await expectJustAbove(bar.tooltip, bar.tooltipTriggers.first());
+    });
 
-      await test.step('a definition appears above its term', async () => {
-        const glossary = new Glossary(page);
-        const term = glossary.term(new Caption(conclave).text).last();
-        await page.mouse.move(300, 300);
-        await term.click();
-        await expectJustAbove(glossary.card, term);
-        await page.keyboard.press('Escape');
-      });
+    await test.step('a definition appears above its term', async () => {
+      const glossary = new Glossary(page);
+      const term = glossary.term(new Caption(conclave).text).last();
+      await page.mouse.move(300, 300);
+      await term.click();
+      await expectJustAbove(glossary.card, term);
+      await page.keyboard.press('Escape');
+    });
 
-      await test.step('the leader bar seeks to the clicked time', async () => {
-        await bar.clickAt(400);
-        await expect.poll(async () => Math.abs((await bar.getPlayheadMs()) - 400)).toBeLessThan(5);
-        // A click just beside the crash marker seeks to the exact time of the crash.
-        await bar.clickAt(1000 - 0.006 * (await bar.getSpanMs()), 'markers');
-        await expect.poll(() => bar.getPlayheadMs()).toBe(1000);
-      });
+    await test.step('the leader bar seeks to the clicked time', async () => {
+      await bar.clickAt(400);
+      await expect.poll(async () => Math.abs((await bar.getPlayheadMs()) - 400)).toBeLessThan(5);
+      // A click just beside the crash marker seeks to the exact time of the crash.
+      await bar.clickAt(1000 - 0.006 * (await bar.getSpanMs()), 'markers');
+      await expect.poll(() => bar.getPlayheadMs()).toBe(1000);
+    });
 
-      await test.step("the timeline's divider stays under the pointer", async () => {
-        const { divider } = new TimelinePage(conclave);
-        await presentation.timeline.click();
-        await divider.hover();
-        const { y } = await getBox(divider);
-        await dragElement(divider, 0, -60);
-        await expect
-          .poll(async () => Math.abs((await getBox(divider)).y - (y - 60)))
-          .toBeLessThan(3);
-      });
-    },
-  );
+    await test.step("the timeline's divider stays under the pointer", async () => {
+      const { divider } = new TimelinePage(conclave);
+      await presentation.timeline.click();
+      await divider.hover();
+      const { y } = await getBox(divider);
+      await dragElement(divider, 0, -60);
+      await expect.poll(async () => Math.abs((await getBox(divider)).y - (y - 60))).toBeLessThan(3);
+    });
+  });
 }

@@ -6,7 +6,7 @@ import { pressRepeatedly, startDrag } from '../support/gestures';
 import { openRaftRun, openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 
-test('a drag moves a node, and can be canceled, undone and shared', async ({ page }) => {
+test('a drag moves a node, and can be canceled, undone and shared', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   await conclave.pause();
   const view = new ClusterView(conclave);

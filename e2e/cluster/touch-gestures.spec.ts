@@ -11,27 +11,31 @@ import { createShareLink } from '../support/runMomentShareLinks';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-test('a tap opens the toolbar, a long press opens the menu, and a drag moves a node', async ({
-  page,
-}) => {
-  const conclave = await openRaftRun(page, 'rest');
-  await conclave.node('n2').tap();
-  await expect(conclave.toolbar('n2')).toBeVisible();
+test(
+  'a tap opens the toolbar, a long press opens the menu, and a drag moves a node',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    await conclave.node('n2').tap();
+    await expect(conclave.toolbar('n2')).toBeVisible();
 
-  const touch = await TouchInput.of(page);
-  await touch.press(await conclave.getNodeCenter('n4'));
-  await expect(getNodeMenu(page, 'n4')).toBeVisible();
-  await touch.lift();
-  await expect(getNodeMenu(page, 'n4'), 'lifting the finger does not close it').toBeVisible();
-  await expect(conclave.toolbar('n2')).toHaveCount(0);
-  await getMenuItem(page, 'Crash').tap();
-  await conclave.expectCrashed('n4');
+    const touch = await TouchInput.of(page);
+    await touch.press(await conclave.getNodeCenter('n4'));
+    await expect(getNodeMenu(page, 'n4')).toBeVisible();
+    await touch.lift();
+    await expect(getNodeMenu(page, 'n4'), 'lifting the finger does not close it').toBeVisible();
+    await expect(conclave.toolbar('n2')).toHaveCount(0);
+    await getMenuItem(page, 'Crash').tap();
+    await conclave.expectCrashed('n4');
 
-  const home = await conclave.getNodeCenter('n3');
-  const there = { x: home.x - 40, y: home.y - 60 };
-  await touch.swipe([home], [there]);
-  await expect.poll(async () => (await conclave.getNodeCenter('n3')).y).toBeCloseTo(there.y, -0.5);
-});
+    const home = await conclave.getNodeCenter('n3');
+    const there = { x: home.x - 40, y: home.y - 60 };
+    await touch.swipe([home], [there]);
+    await expect
+      .poll(async () => (await conclave.getNodeCenter('n3')).y)
+      .toBeCloseTo(there.y, -0.5);
+  },
+);
 
 test('two fingers zoom and pan without selecting or dragging a node', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');

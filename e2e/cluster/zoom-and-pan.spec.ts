@@ -8,7 +8,7 @@ import { createShareLink } from '../support/runMomentShareLinks';
 
 const MIN_FONT_PX = 12.95;
 
-test('the wheel zooms, and dragging the background pans', async ({ page }) => {
+test('the wheel zooms, and dragging the background pans', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');
   const view = new ClusterView(conclave);
   const home = await conclave.getNodeCenter('n3');

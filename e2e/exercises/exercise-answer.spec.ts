@@ -7,58 +7,60 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { chooseOption } from '../support/select';
 
-test('an exercise hides its answer until asked, has a worked solution, and switches conventions', async ({
-  page,
-}) => {
-  const conclave = new ConclavePage(page);
-  const answer = new ExerciseAnswer(conclave);
-  await conclave.open();
-  await answer.openFromLibrary('van steen bully');
-  await expect(answer.region).toContainText('Process 4 is the first to notice');
-  await conclave.expectPlaying(false);
-  await answer.nextRound.click();
-  await expect(answer.total).toHaveText('3');
-  await expect(conclave.details).not.toContainText(/Winner|Worst case/);
+test(
+  'an exercise hides its answer until asked, has a worked solution, and switches conventions',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const answer = new ExerciseAnswer(conclave);
+    await conclave.open();
+    await answer.openFromLibrary('van steen bully');
+    await expect(answer.region).toContainText('Process 4 is the first to notice');
+    await conclave.expectPlaying(false);
+    await answer.nextRound.click();
+    await expect(answer.total).toHaveText('3');
+    await expect(conclave.details).not.toContainText(/Winner|Worst case/);
 
-  await answer.show.click();
-  await expect(answer.winner('6')).toBeVisible();
-  await expect(answer.total).toHaveText('15');
-  await expect(conclave.details).toContainText('n² − n − 1 = 55');
-  await expect(answer.wholePage).not.toContainText(/\d,000 delays/);
+    await answer.show.click();
+    await expect(answer.winner('6')).toBeVisible();
+    await expect(answer.total).toHaveText('15');
+    await expect(conclave.details).toContainText('n² − n − 1 = 55');
+    await expect(answer.wholePage).not.toContainText(/\d,000 delays/);
 
-  await test.step('the worked solution is previewed, downloaded and printed', async () => {
-    const solution = new WorkedSolutionDialog(conclave);
-    await solution.opener.click();
-    await expect(solution.preview).toContainText('After Tanenbaum and van Steen');
-    await expect(solution.preview).toContainText('Node 6 wins. The election takes 15 messages');
-    await expect(solution.picture(/^ELECTION: 4\s→\s5, 6, 7/)).toBeVisible();
-    expect((await downloadFile(solution.download)).text).toContain('Node 6 wins.');
-    expect((await downloadFile(solution.downloadFigure('SVG'))).text).toContain('Crashed: 7.');
-    const { bytes } = await downloadFile(solution.downloadFigure('PNG'));
-    expect(String(bytes.subarray(1, 4))).toBe('PNG');
-    await page.emulateMedia({ media: 'print' });
-    await expect(solution.printedSheet).toBeVisible();
-    await expect(solution.app).toBeHidden();
-    await expect(solution.preview).toBeHidden();
-    await page.emulateMedia({ media: 'screen' });
-    await solution.close.click();
-    await expect(solution.printedSheet).toHaveCount(0);
-  });
+    await test.step('the worked solution is previewed, downloaded and printed', async () => {
+      const solution = new WorkedSolutionDialog(conclave);
+      await solution.opener.click();
+      await expect(solution.preview).toContainText('After Tanenbaum and van Steen');
+      await expect(solution.preview).toContainText('Node 6 wins. The election takes 15 messages');
+      await expect(solution.picture(/^ELECTION: 4\s→\s5, 6, 7/)).toBeVisible();
+      expect((await downloadFile(solution.download)).text).toContain('Node 6 wins.');
+      expect((await downloadFile(solution.downloadFigure('SVG'))).text).toContain('Crashed: 7.');
+      const { bytes } = await downloadFile(solution.downloadFigure('PNG'));
+      expect(String(bytes.subarray(1, 4))).toBe('PNG');
+      await page.emulateMedia({ media: 'print' });
+      await expect(solution.printedSheet).toBeVisible();
+      await expect(solution.app).toBeHidden();
+      await expect(solution.preview).toBeHidden();
+      await page.emulateMedia({ media: 'screen' });
+      await solution.close.click();
+      await expect(solution.printedSheet).toHaveCount(0);
+    });
 
-  const toCrashed = answer.convention('Messages to a crashed node');
-  await toCrashed.focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(answer.total).toHaveText('12');
-  await expect(toCrashed).toBeFocused();
-  await expect
-    .poll(() => conclave.getLinkInUrl()?.document['counting'])
-    .toEqual({ toCrashedNodes: false });
-  expect(conclave.getLinkInUrl()?.document['about']).toContain('Source: Tanenbaum and van Steen');
-  await conclave.undo.click();
-  await expect(answer.total).toHaveText('15');
-  await chooseOption(answer.convention('COORDINATOR goes to'), 'all');
-  await expect(answer.total).toHaveText('16');
-});
+    const toCrashed = answer.convention('Messages to a crashed node');
+    await toCrashed.focus();
+    await page.keyboard.press('ArrowRight');
+    await expect(answer.total).toHaveText('12');
+    await expect(toCrashed).toBeFocused();
+    await expect
+      .poll(() => conclave.getLinkInUrl()?.document['counting'])
+      .toEqual({ toCrashedNodes: false });
+    expect(conclave.getLinkInUrl()?.document['about']).toContain('Source: Tanenbaum and van Steen');
+    await conclave.undo.click();
+    await expect(answer.total).toHaveText('15');
+    await chooseOption(answer.convention('COORDINATOR goes to'), 'all');
+    await expect(answer.total).toHaveText('16');
+  },
+);
 
 test(
   'Raft exercises show their logs, and the answer explains each vote',

@@ -65,59 +65,63 @@ for (const {
   });
 }
 
-test('Edit keeps the user’s actions and twists, and says what does not fit', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
-  await conclave.open(
-    await createShareLink({
-      v: 2,
-      algorithm: 'bully',
-      timing: 'textbook',
-      nodes: 5,
-      initial: { leader: 'n5', down: ['n5'] },
-      commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
-    }),
-  );
-  await answer.nextRound.click();
-  await expect(conclave.clock).toContainText('1 delay');
-  await page.keyboard.press('4');
-  await page.keyboard.press('c');
-  await conclave.expectCrashed('n4');
-  await conclave.openPanel('Overview');
-  await answer.edit.click();
-  const crash = form.keptPart(/time [\d.]+, node n4 crashes/);
-  await expect(crash).toBeChecked();
-  await form.showAnswer.click();
-  await expect(answer.winner('n3')).toBeVisible();
-  await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'crash' }]);
+test(
+  'Edit keeps the user’s actions and twists, and says what does not fit',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
+    await conclave.open(
+      await createShareLink({
+        v: 2,
+        algorithm: 'bully',
+        timing: 'textbook',
+        nodes: 5,
+        initial: { leader: 'n5', down: ['n5'] },
+        commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+      }),
+    );
+    await answer.nextRound.click();
+    await expect(conclave.clock).toContainText('1 delay');
+    await page.keyboard.press('4');
+    await page.keyboard.press('c');
+    await conclave.expectCrashed('n4');
+    await conclave.openPanel('Overview');
+    await answer.edit.click();
+    const crash = form.keptPart(/time [\d.]+, node n4 crashes/);
+    await expect(crash).toBeChecked();
+    await form.showAnswer.click();
+    await expect(answer.winner('n3')).toBeVisible();
+    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'crash' }]);
 
-  await answer.edit.click();
-  await form.type(form.ids, 'n1-n3');
-  await form.showAnswer.click();
-  await expect(crash).toBeFocused();
-  await expect(crash).toHaveAccessibleDescription(/no longer fits.*n4/);
-  await crash.uncheck();
-  await form.showAnswer.click();
-  await expect(answer.winner('n2')).toBeVisible();
+    await answer.edit.click();
+    await form.type(form.ids, 'n1-n3');
+    await form.showAnswer.click();
+    await expect(crash).toBeFocused();
+    await expect(crash).toHaveAccessibleDescription(/no longer fits.*n4/);
+    await crash.uncheck();
+    await form.showAnswer.click();
+    await expect(answer.winner('n2')).toBeVisible();
 
-  await answer.edit.click();
-  await form.addTwist('event', 'n3', '2');
-  await form.addTwist('link delay', 'n1', 'n3', '4');
-  await form.showAnswer.click();
-  const round = form.twistCell('Event 1', 'After round');
-  await expect(round).toBeFocused();
-  await expect(round).toHaveAccessibleDescription(/no effect.*already down/);
-  await form.type(form.twistCell('Event 1', 'Nodes'), 'n2');
-  await form.stepThrough.click();
-  await expect(answer.region).toContainText(/At time 2, node n2 crashes.*4 rounds on link n1–n3/);
-  await answer.show.click();
-  await expect(answer.winner('n1')).toBeVisible();
-  await expect.poll(() => conclave.getLinkInUrl()?.document['network']).toBeDefined();
-  await conclave.openWithFullLoad(new URL(page.url()).hash);
-  await answer.edit.click();
-  await expect(round).toHaveValue('2');
-  await expect(form.twistCell('Link delay 1', 'Rounds')).toHaveValue('4');
-});
+    await answer.edit.click();
+    await form.addTwist('event', 'n3', '2');
+    await form.addTwist('link delay', 'n1', 'n3', '4');
+    await form.showAnswer.click();
+    const round = form.twistCell('Event 1', 'After round');
+    await expect(round).toBeFocused();
+    await expect(round).toHaveAccessibleDescription(/no effect.*already down/);
+    await form.type(form.twistCell('Event 1', 'Nodes'), 'n2');
+    await form.stepThrough.click();
+    await expect(answer.region).toContainText(/At time 2, node n2 crashes.*4 rounds on link n1–n3/);
+    await answer.show.click();
+    await expect(answer.winner('n1')).toBeVisible();
+    await expect.poll(() => conclave.getLinkInUrl()?.document['network']).toBeDefined();
+    await conclave.openWithFullLoad(new URL(page.url()).hash);
+    await answer.edit.click();
+    await expect(round).toHaveValue('2');
+    await expect(form.twistCell('Link delay 1', 'Rounds')).toHaveValue('4');
+  },
+);
 
 test('an error is linked to its field, and nothing typed is lost', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);

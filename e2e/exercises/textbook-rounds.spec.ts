@@ -32,7 +32,7 @@ async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<
   await expect(conclave.clock).toContainText(/(?<![.\d])0 delays/);
 }
 
-test('Step moves by one round, and Play ends with the result', async ({ page }) => {
+test('Step moves by one round, and Play ends with the result', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const answer = new ExerciseAnswer(conclave);
   await openAtStart(conclave, BULLY);

@@ -9,7 +9,7 @@ import { QuestionBankPage, WorksheetPage } from '../support/worksheetPageObject'
 
 const HOMEWORK = readFileSync('examples/homework.json', 'utf8');
 
-test('prints worksheets for a count and for a roster', async ({ page }) => {
+test('prints worksheets for a count and for a roster', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const worksheets = new WorksheetPage(conclave);
   await conclave.open();

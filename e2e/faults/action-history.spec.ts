@@ -3,9 +3,9 @@ import { ClusterView } from '../support/clusterViewPageObject';
 import { ActionHistory } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { openRun } from '../support/openRun';
-import { expect, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
-test('reschedules, adds and removes actions, and undoes a removal', async ({ page }) => {
+test('reschedules, adds and removes actions, and undoes a removal', FULL, async ({ page }) => {
   const rest = await findMomentInClusterState('rest', 'raft', 5);
   const conclave = await openRun(page, rest.fragment);
   const history = new ActionHistory(conclave);

@@ -1,11 +1,12 @@
 /** Tests what a lecturer first tries with each of the five main algorithms. */
+import type { Page } from 'playwright/test';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
 import { Caption } from '../support/captionPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
 import { parseNodeIdFromAriaLabel } from '../support/conclavePageObject';
 import { openRun } from '../support/openRun';
 import { PlaybackControls } from '../support/playbackPageObject';
-import { expect, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const ALGORITHMS = [
   { name: 'Bully', needsRemedy: true },
@@ -32,13 +33,11 @@ async function countBeliefs(conclave: ConclavePage): Promise<number> {
   ).size;
 }
 
-test('each main algorithm survives a crash and a partition, and its link replays', async ({
-  page,
-}) => {
+async function checkFirstMinute(page: Page, algorithms: typeof ALGORITHMS): Promise<void> {
   test.slow();
   const conclave = await openRun(page);
   const caption = new Caption(conclave);
-  for (const { name, needsRemedy } of ALGORITHMS) {
+  for (const { name, needsRemedy } of algorithms) {
     await test.step(name, async () => {
       await chooseAlgorithm(page, name);
       await expect(getAlgorithmPicker(page)).toContainText(name);
@@ -86,4 +85,12 @@ test('each main algorithm survives a crash and a partition, and its link replays
       await expect.poll(() => conclave.getNodeLabels()).toEqual(labels);
     });
   }
+}
+
+test('Bully survives a crash and a partition, and its link replays', async ({ page }) => {
+  await checkFirstMinute(page, ALGORITHMS.slice(0, 1));
+});
+
+test('the other main algorithms survive them too', FULL, async ({ page }) => {
+  await checkFirstMinute(page, ALGORITHMS.slice(1));
 });

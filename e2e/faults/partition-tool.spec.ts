@@ -45,21 +45,25 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   });
 });
 
-test('Shift+digits select a group, K and Enter partition it, and H heals', async ({ page }) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const tool = new PartitionTool(conclave);
-  for (const key of ['Shift+Digit3', 'Shift+Digit1', 'k']) await page.keyboard.press(key);
-  await expect(tool.prompt).toContainText('Press Enter to separate n3, n1 from the other nodes.');
-  await page.keyboard.press('Enter');
-  await conclave.expectNoLeader();
-  await page.keyboard.press('n');
-  expect(['n3', 'n1']).not.toContain(await conclave.leader());
-  await page.keyboard.press('h');
-  await expect(tool.heal).toBeHidden();
-  await expect
-    .poll(() => conclave.getCommands())
-    .toMatchObject([{ do: 'partition', groups: [['n3', 'n1'], ['rest']] }, { do: 'heal' }]);
-});
+test(
+  'Shift+digits select a group, K and Enter partition it, and H heals',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const tool = new PartitionTool(conclave);
+    for (const key of ['Shift+Digit3', 'Shift+Digit1', 'k']) await page.keyboard.press(key);
+    await expect(tool.prompt).toContainText('Press Enter to separate n3, n1 from the other nodes.');
+    await page.keyboard.press('Enter');
+    await conclave.expectNoLeader();
+    await page.keyboard.press('n');
+    expect(['n3', 'n1']).not.toContain(await conclave.leader());
+    await page.keyboard.press('h');
+    await expect(tool.heal).toBeHidden();
+    await expect
+      .poll(() => conclave.getCommands())
+      .toMatchObject([{ do: 'partition', groups: [['n3', 'n1'], ['rest']] }, { do: 'heal' }]);
+  },
+);
 
 test('Alt-drag cuts without the tool, and K isolates the clicked node', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');

@@ -17,7 +17,7 @@ import {
 } from '../support/layoutChecks';
 import { getNodeMenu, openNodeMenuByKeyboard } from '../support/menuHelpers';
 import { openMoment } from '../support/openRunInPlace';
-import { expect, FULL, PAUSED, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import {
   DESKTOP,
   formatScreen,
@@ -139,7 +139,7 @@ for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
 
     test(
       'five nodes, their toolbars, the panels and a dialog have no layout problems',
-      tagFullUnless(screen === PHONE),
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         const expectNoOverlayProblems = async (where: string): Promise<void> => {
@@ -193,7 +193,7 @@ for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
   });
 }
 
-test('the layout check detects injected problems', async ({ page }) => {
+test('the layout check detects injected problems', FULL, async ({ page }) => {
   await openMoment(new ConclavePage(page), await findMomentInClusterState('election', 'raft', 5));
   await expectNoLayoutProblems(page, DESKTOP, 'before');
   await injectLayoutProblems(page);

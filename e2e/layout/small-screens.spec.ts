@@ -28,7 +28,7 @@ import { NodeMenus } from '../support/nodeMenuPageObject';
 import { openRaftRun, openRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { PlaybackControls } from '../support/playbackPageObject';
-import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import {
   formatScreen,
@@ -98,26 +98,28 @@ test.describe('on a phone', () => {
     });
   });
 
-  test('the panel has three heights, and leaves the cluster visible when half open', async ({
-    page,
-  }) => {
-    const conclave = await openRaftRun(page, 'rest');
-    const screen = new FirstScreen(conclave);
-    await screen.detailsButton.tap();
-    await expect(screen.tabContent).not.toBeEmpty();
-    await expectNodesBefore(conclave, 'y');
-    const half = await getHeight(conclave.details);
-    expect(Math.round(await getHeight(conclave.stage))).toBe(240);
-    await expect(new Caption(conclave).text).toBeInViewport();
-    await expect(conclave.leaderBar).toBeInViewport();
-    expect((await getPageOverflow(page)).x, 'horizontal scrolling').toBe(0);
-    await screen.expandPanel.tap();
-    await expect.poll(() => getHeight(conclave.details)).toBeGreaterThan(half);
-    await screen.shrinkPanel.tap();
-    await expect.poll(() => getHeight(conclave.details)).toBeLessThan(half);
-    await screen.closePanel.tap();
-    await expect(conclave.details).toHaveCount(0);
-  });
+  test(
+    'the panel has three heights, and leaves the cluster visible when half open',
+    FULL,
+    async ({ page }) => {
+      const conclave = await openRaftRun(page, 'rest');
+      const screen = new FirstScreen(conclave);
+      await screen.detailsButton.tap();
+      await expect(screen.tabContent).not.toBeEmpty();
+      await expectNodesBefore(conclave, 'y');
+      const half = await getHeight(conclave.details);
+      expect(Math.round(await getHeight(conclave.stage))).toBe(240);
+      await expect(new Caption(conclave).text).toBeInViewport();
+      await expect(conclave.leaderBar).toBeInViewport();
+      expect((await getPageOverflow(page)).x, 'horizontal scrolling').toBe(0);
+      await screen.expandPanel.tap();
+      await expect.poll(() => getHeight(conclave.details)).toBeGreaterThan(half);
+      await screen.shrinkPanel.tap();
+      await expect.poll(() => getHeight(conclave.details)).toBeLessThan(half);
+      await screen.closePanel.tap();
+      await expect(conclave.details).toHaveCount(0);
+    },
+  );
 
   test(
     'the rows, the legend and notifications fit, and the layout stays steady',
@@ -206,7 +208,7 @@ test.describe('on a phone', () => {
   for (const screen of [PHONE, SMALL_PHONE]) {
     test(
       `node actions have labels, touch targets are large enough, and notifications cover nothing at ${formatScreen(screen)}`,
-      tagFullUnless(screen === SMALL_PHONE),
+      FULL,
       async ({ page }) => {
         await page.setViewportSize(screen);
         const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
@@ -248,7 +250,7 @@ test.describe('on a phone', () => {
   );
 });
 
-test('on a tablet, nothing is off the screen or covered', async ({ page }) => {
+test('on a tablet, nothing is off the screen or covered', FULL, async ({ page }) => {
   await page.setViewportSize(TABLET);
   const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
   await page.keyboard.press('Space');

@@ -181,7 +181,7 @@ test('a scene shows only the controls it needs, and waits while its caption is r
   await expect(lesson.panel).toContainText('Done.');
 });
 
-test('playback says so when it pauses at a highlight', async ({ page }) => {
+test('playback says so when it pauses at a highlight', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   const point = { when: 'crashes', say: 'The leader is gone.' };
   await dropFile(page, { ...PARTITION, commands: [{ atMs: 100, do: 'crash', node: 'n5' }], point });

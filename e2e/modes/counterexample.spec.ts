@@ -55,33 +55,35 @@ test('steps through a counterexample, with the bug and with the correct rule', a
   await expect(position).toHaveText(`Step ${total - 1} of ${total}`);
 });
 
-test('keeps a corrected run’s steps in its link, and its faults in both versions', async ({
-  page,
-}) => {
-  const conclave = new ConclavePage(page);
-  const explanation = new ExplanationPanel(conclave);
-  const steps = explanation.steps.getByRole('listitem');
-  await conclave.open(await createShareLink(VOTES_TWICE));
-  await explanation.withCorrectRule.click();
-  await expect(explanation.currentStep).toContainText(/is not violated.*A server votes once/);
-  await expect(explanation.withCorrectRule).toBeFocused();
-  const shown = await steps.allTextContents();
-  await expect
-    .poll(() => conclave.getLinkInUrl())
-    .toMatchObject({ document: { view: { withoutBug: 'votes-twice' } } });
-  await page.reload();
-  await expect(steps).toHaveText(shown);
+test(
+  'keeps a corrected run’s steps in its link, and its faults in both versions',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const explanation = new ExplanationPanel(conclave);
+    const steps = explanation.steps.getByRole('listitem');
+    await conclave.open(await createShareLink(VOTES_TWICE));
+    await explanation.withCorrectRule.click();
+    await expect(explanation.currentStep).toContainText(/is not violated.*A server votes once/);
+    await expect(explanation.withCorrectRule).toBeFocused();
+    const shown = await steps.allTextContents();
+    await expect
+      .poll(() => conclave.getLinkInUrl())
+      .toMatchObject({ document: { view: { withoutBug: 'votes-twice' } } });
+    await page.reload();
+    await expect(steps).toHaveText(shown);
 
-  await explanation.explore.click();
-  await conclave.button('Crash leader').click();
-  await explanation.backToSteps.click();
-  await explanation.withBug.click();
-  await expect
-    .poll(() => conclave.getLinkInUrl())
-    .toMatchObject({
-      document: { bug: 'votes-twice', commands: [{ do: 'timeout' }, { do: 'crash' }] },
-    });
-});
+    await explanation.explore.click();
+    await conclave.button('Crash leader').click();
+    await explanation.backToSteps.click();
+    await explanation.withBug.click();
+    await expect
+      .poll(() => conclave.getLinkInUrl())
+      .toMatchObject({
+        document: { bug: 'votes-twice', commands: [{ do: 'timeout' }, { do: 'crash' }] },
+      });
+  },
+);
 
 test('shows the steps beside a link’s timeline, and on a phone', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);

@@ -36,40 +36,41 @@ test('every kind of broken link shows its error and stores nothing', FULL, async
   await conclave.expectNoLeader();
 });
 
-test('a broken link preserves the current run, its undo history and the stored run', async ({
-  page,
-  context,
-}) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  const crashed = await conclave.leader();
-  await page.keyboard.press('c');
-  await conclave.expectNoLeader();
-  await page.keyboard.press('n');
-  await conclave.leader();
-  const nodeLabels = await conclave.getNodeLabels();
-  await setUrlFragment(page, '#s=abc');
-  const error = new ErrorPage(conclave);
-  await expect(error.message('This link cannot be opened')).toContainText(
-    'Your current run has not been changed.',
-  );
-  for (const key of ['u', 'c', 'Home']) await page.keyboard.press(key);
-  await error.keepMyWork.click();
-  await expect.poll(() => conclave.getNodeLabels()).toEqual(nodeLabels);
-  await conclave.waitForUrlPosition();
-  expect(conclave.getCommands()).toMatchObject([{ do: 'crash' }]);
+test(
+  'a broken link preserves the current run, its undo history and the stored run',
+  FULL,
+  async ({ page, context }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    const crashed = await conclave.leader();
+    await page.keyboard.press('c');
+    await conclave.expectNoLeader();
+    await page.keyboard.press('n');
+    await conclave.leader();
+    const nodeLabels = await conclave.getNodeLabels();
+    await setUrlFragment(page, '#s=abc');
+    const error = new ErrorPage(conclave);
+    await expect(error.message('This link cannot be opened')).toContainText(
+      'Your current run has not been changed.',
+    );
+    for (const key of ['u', 'c', 'Home']) await page.keyboard.press(key);
+    await error.keepMyWork.click();
+    await expect.poll(() => conclave.getNodeLabels()).toEqual(nodeLabels);
+    await conclave.waitForUrlPosition();
+    expect(conclave.getCommands()).toMatchObject([{ do: 'crash' }]);
 
-  const other = new ConclavePage(await context.newPage());
-  await other.page.goto('./#l=abc');
-  const { keepMyWork } = new ErrorPage(other);
-  await expect(keepMyWork).toBeVisible();
-  await other.page.keyboard.press('ArrowRight');
-  // Longer than the delay of a URL write.
-  await other.page.waitForTimeout(500);
-  await keepMyWork.click();
-  await expect(other.node(crashed)).toHaveAccessibleName(`${crashed}: crashed`);
-  await other.page.close();
+    const other = new ConclavePage(await context.newPage());
+    await other.page.goto('./#l=abc');
+    const { keepMyWork } = new ErrorPage(other);
+    await expect(keepMyWork).toBeVisible();
+    await other.page.keyboard.press('ArrowRight');
+    // Longer than the delay of a URL write.
+    await other.page.waitForTimeout(500);
+    await keepMyWork.click();
+    await expect(other.node(crashed)).toHaveAccessibleName(`${crashed}: crashed`);
+    await other.page.close();
 
-  await page.keyboard.press('u');
-  await expect(conclave.node(crashed)).toHaveAccessibleName(/is the leader/);
-});
+    await page.keyboard.press('u');
+    await expect(conclave.node(crashed)).toHaveAccessibleName(/is the leader/);
+  },
+);

@@ -84,7 +84,7 @@ test(
   },
 );
 
-test('shows the text alternative when the cluster view cannot be drawn', async ({ page }) => {
+test('shows the text alternative when the cluster view cannot be drawn', FULL, async ({ page }) => {
   await injectRenderErrorOnLoad(page, CLUSTER_VIEW_FAULT);
   await page.goto('./');
   const { nodeStates } = new ErrorPage(new ConclavePage(page));
@@ -95,53 +95,54 @@ test('shows the text alternative when the cluster view cannot be drawn', async (
   await expect(nodeStates).toContainText('is the leader');
 });
 
-test('after a full crash, the run can be saved, retried or abandoned', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const conclave = await openRaftRun(page, 'rest');
-  const errors = new ErrorPage(conclave);
-  const crashPage = async (): Promise<void> => {
-    await conclave.closePanel();
-    await injectRenderError(page, PAGE_FAULT);
-    await conclave.openDetails();
-    await expect(errors.crashScreen).toBeVisible();
-    await clearRenderError(page);
-  };
-  const old = await conclave.leader();
-  await page.keyboard.press('c');
-  await conclave.expectCrashed(old);
-  await crashPage();
-  await expect(errors.crashButtons).toHaveText([
-    'Save run as a file',
-    'Copy link',
-    'Try again',
-    'Reload page',
-    'Start over',
-  ]);
-  const saved: unknown = JSON.parse((await errors.saveRun()).text);
-  expect(saved).toMatchObject({ v: 2, algorithm: 'raft', commands: [{ do: 'crash' }] });
-  const link = await errors.copyLink();
-  expect(link).toMatch(/#s=/);
-
-  await test.step('a retry and the copied link restore the run', async () => {
-    await errors.retry(errors.crashScreen);
+test(
+  'after a full crash, the run can be saved, retried or abandoned',
+  FULL,
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const conclave = await openRaftRun(page, 'rest');
+    const errors = new ErrorPage(conclave);
+    const crashPage = async (): Promise<void> => {
+      await conclave.closePanel();
+      await injectRenderError(page, PAGE_FAULT);
+      await conclave.openDetails();
+      await expect(errors.crashScreen).toBeVisible();
+      await clearRenderError(page);
+    };
+    const old = await conclave.leader();
+    await page.keyboard.press('c');
     await conclave.expectCrashed(old);
-    await expect(conclave.details).toBeVisible();
-    await conclave.openWithFullLoad(new URL(link).hash);
-    await conclave.expectCrashed(old);
-  });
-
-  await test.step('starting over opens the default scenario', async () => {
-    await openMoment(conclave, await findMomentInClusterState('crashed', 'bully', 5));
-    await conclave.openPanel('Overview');
     await crashPage();
-    await errors.startOver.click();
-    await expect(getAlgorithmPicker(page)).toContainText('Raft');
-    await expect(conclave.leaders).toHaveCount(1);
-  });
-});
+    await expect(errors.crashButtons).toHaveText([
+      'Save run as a file',
+      'Copy link',
+      'Try again',
+      'Reload page',
+      'Start over',
+    ]);
+    const saved: unknown = JSON.parse((await errors.saveRun()).text);
+    expect(saved).toMatchObject({ v: 2, algorithm: 'raft', commands: [{ do: 'crash' }] });
+    const link = await errors.copyLink();
+    expect(link).toMatch(/#s=/);
+
+    await test.step('a retry and the copied link restore the run', async () => {
+      await errors.retry(errors.crashScreen);
+      await conclave.expectCrashed(old);
+      await expect(conclave.details).toBeVisible();
+      await conclave.openWithFullLoad(new URL(link).hash);
+      await conclave.expectCrashed(old);
+    });
+
+    await test.step('starting over opens the default scenario', async () => {
+      await openMoment(conclave, await findMomentInClusterState('crashed', 'bully', 5));
+      await conclave.openPanel('Overview');
+      await crashPage();
+      await errors.startOver.click();
+      await expect(getAlgorithmPicker(page)).toContainText('Raft');
+      await expect(conclave.leaders).toHaveCount(1);
+    });
+  },
+);
 
 /**
  * Responds with 404 to the details panel's chunk during the first `until` page loads. Returns a
@@ -161,27 +162,29 @@ async function simulateMissingChunk(page: Page, until: number): Promise<() => nu
   return () => loads;
 }
 
-test('a chunk missing after a deployment causes one reload that keeps the run', async ({
-  page,
-}) => {
-  const countLoads = await simulateMissingChunk(page, 1);
-  const conclave = await openRun(page);
-  const old = await conclave.leader();
-  await page.keyboard.press('c');
-  await conclave.expectCrashed(old);
-  await page.keyboard.press('n');
-  const next = await conclave.leader();
-  await conclave.waitForUrlPosition();
-  const at = await conclave.ms();
-  await conclave.openDetails();
-  await expect.poll(countLoads).toBe(2);
-  await conclave.expectCrashed(old);
-  await conclave.expectLeader(next);
-  expect(await conclave.ms()).toBe(at);
-  await conclave.openDetails();
-  await expect(new FirstScreen(conclave).tabContent).not.toBeEmpty();
-  expect(countLoads()).toBe(2);
-});
+test(
+  'a chunk missing after a deployment causes one reload that keeps the run',
+  FULL,
+  async ({ page }) => {
+    const countLoads = await simulateMissingChunk(page, 1);
+    const conclave = await openRun(page);
+    const old = await conclave.leader();
+    await page.keyboard.press('c');
+    await conclave.expectCrashed(old);
+    await page.keyboard.press('n');
+    const next = await conclave.leader();
+    await conclave.waitForUrlPosition();
+    const at = await conclave.ms();
+    await conclave.openDetails();
+    await expect.poll(countLoads).toBe(2);
+    await conclave.expectCrashed(old);
+    await conclave.expectLeader(next);
+    expect(await conclave.ms()).toBe(at);
+    await conclave.openDetails();
+    await expect(new FirstScreen(conclave).tabContent).not.toBeEmpty();
+    expect(countLoads()).toBe(2);
+  },
+);
 
 test(
   'a chunk that stays missing shows an error without a second reload',

@@ -14,99 +14,103 @@ for (const { device, viewport, limit } of [
   { device: 'laptop', viewport: LAPTOP, limit: 28 },
   { device: 'phone', viewport: PHONE, limit: 18 },
 ]) {
-  test(`at most ${limit} controls and their menus offer every action on a ${device}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(viewport);
-    const conclave = await openRun(page);
-    const screen = new FirstScreen(conclave);
-    await expect(conclave.title).toHaveText('Conclave: leader election');
-    // Count the controls of lazy components too.
-    await page.waitForLoadState('networkidle');
-    if (viewport === LAPTOP)
-      await expect(conclave.details).toContainText('New to leader election?');
-    const controls = await screen.listControls();
-    expect(controls).toEqual(expect.arrayContaining(['Crash leader', 'Partition', 'Learn']));
-    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(limit);
+  test(
+    `at most ${limit} controls and their menus offer every action on a ${device}`,
+    FULL,
+    async ({ page }) => {
+      await page.setViewportSize(viewport);
+      const conclave = await openRun(page);
+      const screen = new FirstScreen(conclave);
+      await expect(conclave.title).toHaveText('Conclave: leader election');
+      // Count the controls of lazy components too.
+      await page.waitForLoadState('networkidle');
+      if (viewport === LAPTOP)
+        await expect(conclave.details).toContainText('New to leader election?');
+      const controls = await screen.listControls();
+      expect(controls).toEqual(expect.arrayContaining(['Crash leader', 'Partition', 'Learn']));
+      expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(limit);
 
-    await conclave.pause();
-    const labels = [...(await screen.listControls()), ...(await screen.listMenuItems())];
-    await screen.partition.click();
-    await expect(screen.heal).toBeVisible();
-    labels.push(...(await screen.listControls()));
-    for (const dialog of ['Settings', 'Share']) {
-      await conclave.chooseFromMenu(dialog);
-      await expectDialogLoaded(conclave);
+      await conclave.pause();
+      const labels = [...(await screen.listControls()), ...(await screen.listMenuItems())];
+      await screen.partition.click();
+      await expect(screen.heal).toBeVisible();
       labels.push(...(await screen.listControls()));
-      await conclave.closeDialog();
-    }
-    await new LearnPage(conclave).open();
-    labels.push(
-      ...(await conclave.page.locator('.learn__tools a').allInnerTexts()).map(
-        (text) => text.split('\n')[0]!,
-      ),
-    );
-    await new TeachPage(conclave).open();
-    labels.push(...(await screen.listControls()), ...(await screen.listMenuItems()));
-    await conclave.goToPage('Simulate');
-    await conclave.chooseFromMenu('Present');
-    await expect(conclave.button('Exit presentation mode')).toBeAttached();
-    labels.push(
-      ...(await page
-        .locator('.present-bar button')
-        .evaluateAll((all) => all.map((one) => one.ariaLabel ?? ''))),
-    );
-    await page.keyboard.press('f');
-    const expected = pageActionList
-      .filter(({ unlisted }) => unlisted !== true)
-      .map(({ id }) => (id === 'toggle' ? 'Play' : (pageActionTexts[`button.${id}`] ?? id)));
-    expect(expected.length).toBeGreaterThan(30);
-    expect(
-      expected.filter((label) => !labels.includes(label) && !labels.includes(`${label}…`)),
-    ).toEqual([]);
+      for (const dialog of ['Settings', 'Share']) {
+        await conclave.chooseFromMenu(dialog);
+        await expectDialogLoaded(conclave);
+        labels.push(...(await screen.listControls()));
+        await conclave.closeDialog();
+      }
+      await new LearnPage(conclave).open();
+      labels.push(
+        ...(await conclave.page.locator('.learn__tools a').allInnerTexts()).map(
+          (text) => text.split('\n')[0]!,
+        ),
+      );
+      await new TeachPage(conclave).open();
+      labels.push(...(await screen.listControls()), ...(await screen.listMenuItems()));
+      await conclave.goToPage('Simulate');
+      await conclave.chooseFromMenu('Present');
+      await expect(conclave.button('Exit presentation mode')).toBeAttached();
+      labels.push(
+        ...(await page
+          .locator('.present-bar button')
+          .evaluateAll((all) => all.map((one) => one.ariaLabel ?? ''))),
+      );
+      await page.keyboard.press('f');
+      const expected = pageActionList
+        .filter(({ unlisted }) => unlisted !== true)
+        .map(({ id }) => (id === 'toggle' ? 'Play' : (pageActionTexts[`button.${id}`] ?? id)));
+      expect(expected.length).toBeGreaterThan(30);
+      expect(
+        expected.filter((label) => !labels.includes(label) && !labels.includes(`${label}…`)),
+      ).toEqual([]);
 
-    // The command palette's remaining entries come from the node, link and message menus, and from
-    // this menu.
-    await screen.openAllLinksMenu();
-  });
+      // The command palette's remaining entries come from the node, link and message menus, and from
+      // this menu.
+      await screen.openAllLinksMenu();
+    },
+  );
 }
 
-test('the fault buttons crash, restart, partition and heal, and say why they are disabled', async ({
-  page,
-}) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const screen = new FirstScreen(conclave);
-  const first = await conclave.leader();
-  await expect(screen.heal).toBeHidden();
+test(
+  'the fault buttons crash, restart, partition and heal, and say why they are disabled',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const screen = new FirstScreen(conclave);
+    const first = await conclave.leader();
+    await expect(screen.heal).toBeHidden();
 
-  await screen.crashLeader.click();
-  await conclave.expectCrashed(first);
-  await expect(screen.crashLeader).toHaveAccessibleDescription(/no leader/);
-  await screen.crashLeader.click({ force: true });
-  await expect(conclave.notices).toContainText('There is no leader to crash');
-  await page.keyboard.press('n');
-  const second = await conclave.leader();
-  await screen.restart(first).click();
-  await expect(conclave.node(first)).toHaveAccessibleName(/follower/);
+    await screen.crashLeader.click();
+    await conclave.expectCrashed(first);
+    await expect(screen.crashLeader).toHaveAccessibleDescription(/no leader/);
+    await screen.crashLeader.click({ force: true });
+    await expect(conclave.notices).toContainText('There is no leader to crash');
+    await page.keyboard.press('n');
+    const second = await conclave.leader();
+    await screen.restart(first).click();
+    await expect(conclave.node(first)).toHaveAccessibleName(/follower/);
 
-  await screen.partition.click();
-  await expect(screen.heal, 'Partition becomes Heal').toBeFocused();
-  await conclave.expectNoLeader();
-  await page.keyboard.press('n');
-  expect(await conclave.leader(), 'the majority elects another leader').not.toBe(second);
-  await screen.heal.click();
-  await expect(screen.partition).toBeEnabled();
-  await expect
-    .poll(() => conclave.getUserCommands().map((command) => command['do']))
-    .toEqual(['crash', 'restart', 'partition', 'heal']);
+    await screen.partition.click();
+    await expect(screen.heal, 'Partition becomes Heal').toBeFocused();
+    await conclave.expectNoLeader();
+    await page.keyboard.press('n');
+    expect(await conclave.leader(), 'the majority elects another leader').not.toBe(second);
+    await screen.heal.click();
+    await expect(screen.partition).toBeEnabled();
+    await expect
+      .poll(() => conclave.getUserCommands().map((command) => command['do']))
+      .toEqual(['crash', 'restart', 'partition', 'heal']);
 
-  await test.step('the Breakpoints dialog is not cut off', async () => {
-    const { dialog } = new BreakpointsDialog(conclave);
-    await conclave.chooseFromMenu('Breakpoints and loop');
-    await expect(dialog).toBeInViewport({ ratio: 1 });
-    expect((await getOverflow(dialog)).x).toBe(0);
-  });
-});
+    await test.step('the Breakpoints dialog is not cut off', async () => {
+      const { dialog } = new BreakpointsDialog(conclave);
+      await conclave.chooseFromMenu('Breakpoints and loop');
+      await expect(dialog).toBeInViewport({ ratio: 1 });
+      expect((await getOverflow(dialog)).x).toBe(0);
+    });
+  },
+);
 
 test(
   'Partition works with two nodes and with a service, but not with one node',

@@ -136,68 +136,75 @@ test(
   },
 );
 
-test('the node menu works by keyboard, and lists every applicable action', async ({ page }) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const menus = new NodeMenus(conclave);
+test(
+  'the node menu works by keyboard, and lists every applicable action',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const menus = new NodeMenus(conclave);
 
-  await test.step('keys move through the toolbar and the menu', async () => {
-    const expectFocusAfter = async (key: string, target: Locator): Promise<void> => {
-      await page.keyboard.press(key);
-      await expect(target).toBeFocused();
-    };
-    await conclave.node('n2').focus();
-    await expectFocusAfter('Enter', menus.toolbarButton('n2', 'Crash'));
-    await expectFocusAfter(await menus.getNextButtonKey('n2'), menus.toolbarButton('n2', 'Pause'));
-    await expectFocusAfter('End', menus.toolbarButton('n2', 'More'));
-    await expectFocusAfter('Enter', getMenuItem(page, 'Crash'));
-    await expect(menus.tooltip).toHaveText('Crash (C)');
-    await expectFocusAfter('ArrowRight', getMenuItem(page, 'Pause'));
-    await expectFocusAfter('l', getMenuItem(page, 'Link to'));
-    await expectFocusAfter('ArrowRight', getMenuItem(page, 'n1'));
-    await expectFocusAfter('ArrowLeft', getMenuItem(page, 'Crash'));
-    // One Escape closes both the tooltip and the menu.
-    await expectFocusAfter('Escape', conclave.node('n2'));
-    await expect(new FirstScreen(conclave).menus).toHaveCount(0);
-    await expect(menus.tooltip).toHaveCount(0);
-    expect(conclave.getCommands()).toEqual([]);
-  });
+    await test.step('keys move through the toolbar and the menu', async () => {
+      const expectFocusAfter = async (key: string, target: Locator): Promise<void> => {
+        await page.keyboard.press(key);
+        await expect(target).toBeFocused();
+      };
+      await conclave.node('n2').focus();
+      await expectFocusAfter('Enter', menus.toolbarButton('n2', 'Crash'));
+      await expectFocusAfter(
+        await menus.getNextButtonKey('n2'),
+        menus.toolbarButton('n2', 'Pause'),
+      );
+      await expectFocusAfter('End', menus.toolbarButton('n2', 'More'));
+      await expectFocusAfter('Enter', getMenuItem(page, 'Crash'));
+      await expect(menus.tooltip).toHaveText('Crash (C)');
+      await expectFocusAfter('ArrowRight', getMenuItem(page, 'Pause'));
+      await expectFocusAfter('l', getMenuItem(page, 'Link to'));
+      await expectFocusAfter('ArrowRight', getMenuItem(page, 'n1'));
+      await expectFocusAfter('ArrowLeft', getMenuItem(page, 'Crash'));
+      // One Escape closes both the tooltip and the menu.
+      await expectFocusAfter('Escape', conclave.node('n2'));
+      await expect(new FirstScreen(conclave).menus).toHaveCount(0);
+      await expect(menus.tooltip).toHaveCount(0);
+      expect(conclave.getCommands()).toEqual([]);
+    });
 
-  await test.step('the items depend on whether the node is running', async () => {
-    expect(await menus.listItems('n2')).toEqual([
-      'Crash',
-      'Pause',
-      'Force timeout',
-      'Isolate',
-      'Send a request',
-      'Link to',
-      'One-way partition',
-      'Fire a timer',
-      'Pause and resume',
-      'Clock',
-      'Crash and wipe disk',
-      'Disk',
-      'Client request',
-      'Ask the node to',
-      'Membership',
-      'Hold events',
-      'Move with arrow keys',
-    ]);
-    await page.keyboard.press('c');
-    await conclave.expectCrashed('n2');
-    const crashed = await menus.listItems('n2');
-    expect(crashed).toContain('Restart');
-    expect(crashed, 'a crashed node can be removed').toContain('Membership');
-    expect(crashed).not.toContain('Crash');
-  });
+    await test.step('the items depend on whether the node is running', async () => {
+      expect(await menus.listItems('n2')).toEqual([
+        'Crash',
+        'Pause',
+        'Force timeout',
+        'Isolate',
+        'Send a request',
+        'Link to',
+        'One-way partition',
+        'Fire a timer',
+        'Pause and resume',
+        'Clock',
+        'Crash and wipe disk',
+        'Disk',
+        'Client request',
+        'Ask the node to',
+        'Membership',
+        'Hold events',
+        'Move with arrow keys',
+      ]);
+      await page.keyboard.press('c');
+      await conclave.expectCrashed('n2');
+      const crashed = await menus.listItems('n2');
+      expect(crashed).toContain('Restart');
+      expect(crashed, 'a crashed node can be removed').toContain('Membership');
+      expect(crashed).not.toContain('Crash');
+    });
 
-  await test.step("an item holds the node's events", async () => {
-    const pending = new PendingEvents(conclave);
-    await menus.openByRightClick('n4');
-    await getMenuItem(page, 'Hold events').click();
-    await expect(menus.holdNote('n4')).toBeVisible();
-    await expect(pending.heading).toBeVisible();
-    await expect
-      .poll(() => conclave.getUserCommands())
-      .toMatchObject([{ do: 'crash' }, { do: 'hold', nodes: 'n4' }]);
-  });
-});
+    await test.step("an item holds the node's events", async () => {
+      const pending = new PendingEvents(conclave);
+      await menus.openByRightClick('n4');
+      await getMenuItem(page, 'Hold events').click();
+      await expect(menus.holdNote('n4')).toBeVisible();
+      await expect(pending.heading).toBeVisible();
+      await expect
+        .poll(() => conclave.getUserCommands())
+        .toMatchObject([{ do: 'crash' }, { do: 'hold', nodes: 'n4' }]);
+    });
+  },
+);

@@ -48,7 +48,7 @@ async function followAllSuggestions(
   await expect(suggestions.all).toHaveCount(0);
 }
 
-test('follows all suggestions by mouse', async ({ page }) => {
+test('follows all suggestions by mouse', FULL, async ({ page }) => {
   await followAllSuggestions(page, (button) => button.click());
 });
 

@@ -8,7 +8,7 @@ import { EventsPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { chooseOption } from '../support/select';
 
-test('seeks to an event by keyboard and by mouse, and filters the list', async ({ page }) => {
+test('seeks to an event by keyboard and by mouse, and filters the list', FULL, async ({ page }) => {
   const { fragment, event } = await findMomentInClusterState('election', 'raft', 5);
   const conclave = await openRun(page, fragment);
   const events = await new EventsPanel(conclave).open();

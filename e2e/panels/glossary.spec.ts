@@ -24,7 +24,7 @@ async function openCaptionWithTerm(
   return { conclave, glossary, term, definition: glossary.definition('term') };
 }
 
-test('opens a definition and the searchable glossary by keyboard', async ({ page }) => {
+test('opens a definition and the searchable glossary by keyboard', FULL, async ({ page }) => {
   const { conclave, glossary, term, definition } = await openCaptionWithTerm(page);
 
   await test.step('focus shows the definition, Enter moves into it and Escape returns', async () => {

@@ -35,7 +35,7 @@ const LAGGING_FOLLOWER: Scenario = {
   ],
 };
 
-test("shows Figure 7's logs and who would vote for each server", async ({ page }) => {
+test("shows Figure 7's logs and who would vote for each server", FULL, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const { fragment } = await findFirstMatchingMoment(FIGURE_7, ({ us }) => us > 900_000);
   const conclave = await openRun(page, fragment);

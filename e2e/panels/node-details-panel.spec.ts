@@ -7,7 +7,7 @@ import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { findFirstMatchingStep, hasStepAppliedRule } from '../support/shareLinkToMatchingStep';
 import { chooseOption, expectChosenValue } from '../support/select';
 
-test("shows what an event changed, and predicts the node's next step", async ({ page }) => {
+test("shows what an event changed, and predicts the node's next step", FULL, async ({ page }) => {
   const candidacy = await findFirstMatchingStep(
     RAFT_FAILOVER,
     (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'E1'),

@@ -13,7 +13,7 @@ import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 const ELECTION_SAFETY = 'Election Safety: at most one leader is elected in each term.';
 
-test('lists the properties that hold, and violations before them', async ({ page }) => {
+test('lists the properties that hold, and violations before them', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');
   const checks = await new ChecksPanel(conclave).open();
 

@@ -19,7 +19,7 @@ const SPLIT_VOTE: Scenario = {
   ],
 };
 
-test('explains a vote by its rule, its conditions and its causes', async ({ page }) => {
+test('explains a vote by its rule, its conditions and its causes', FULL, async ({ page }) => {
   const vote = await findFirstMatchingStep(
     RAFT_FAILOVER,
     (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'RV4'),

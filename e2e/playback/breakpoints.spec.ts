@@ -31,7 +31,7 @@ async function expectPausedBecause(conclave: ConclavePage, reason: string): Prom
   await conclave.expectPlaying(false);
 }
 
-test('pauses each time a leader is established, at the highest speed', async ({ page }) => {
+test('pauses each time a leader is established, at the highest speed', FULL, async ({ page }) => {
   const { conclave, breakpoints } = await openPaused(page, RAFT_FAILOVER);
   await breakpoints.breakpoint('a node becomes the leader').check();
   await conclave.closeDialog();

@@ -14,7 +14,7 @@ import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
-test('another control cancels a long seek', async ({ page }) => {
+test('another control cancels a long seek', FULL, async ({ page }) => {
   const conclave = await openRun(page, await createOneHourRunLink());
   const controls = new PlaybackControls(conclave);
   await conclave.pause();

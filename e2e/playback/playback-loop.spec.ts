@@ -13,41 +13,43 @@ import { TimelinePage } from '../support/timelinePageObject';
 const countLaps = (times: readonly number[]): number =>
   times.filter((ms, index) => ms < (times[index - 1] ?? 0)).length;
 
-test('keys set the loop, playback repeats it, and Esc clears it without changing the run', async ({
-  page,
-}) => {
-  const conclave = await openRaftRun(page, 'two-leaders');
-  const controls = new PlaybackControls(conclave);
-  const { loopHandles } = new LeaderBar(conclave);
-  const position = await conclave.waitForUrlPosition();
-  const toMs = await conclave.ms();
-  await page.keyboard.press(']');
-  await pressRepeatedly(page, ',', 12);
-  await expect.poll(() => conclave.event()).toBe(position.event - 12);
-  const fromMs = await conclave.ms();
-  await page.keyboard.press('[');
-  await expect(loopHandles).toHaveCount(2);
+test(
+  'keys set the loop, playback repeats it, and Esc clears it without changing the run',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'two-leaders');
+    const controls = new PlaybackControls(conclave);
+    const { loopHandles } = new LeaderBar(conclave);
+    const position = await conclave.waitForUrlPosition();
+    const toMs = await conclave.ms();
+    await page.keyboard.press(']');
+    await pressRepeatedly(page, ',', 12);
+    await expect.poll(() => conclave.event()).toBe(position.event - 12);
+    const fromMs = await conclave.ms();
+    await page.keyboard.press('[');
+    await expect(loopHandles).toHaveCount(2);
 
-  // At this speed, a lap takes only a few frames.
-  await controls.chooseSpeed('Real time');
-  await pressRepeatedly(page, '-', 3);
-  const clock = await controls.recordClock();
-  const getTimes = async (): Promise<number[]> =>
-    (await clock.jsonValue()).map((text) => parseFirstDisplayedTimeMs(text) ?? NaN);
-  await conclave.play();
-  await expect.poll(async () => countLaps(await getTimes())).toBeGreaterThanOrEqual(2);
-  const times = await getTimes();
-  expect(Math.min(...times)).toBeGreaterThanOrEqual(fromMs - 0.1);
-  expect(Math.max(...times)).toBeLessThanOrEqual(toMs + 0.1);
+    // At this speed, a lap takes only a few frames.
+    await controls.chooseSpeed('Real time');
+    await pressRepeatedly(page, '-', 3);
+    const clock = await controls.recordClock();
+    const getTimes = async (): Promise<number[]> =>
+      (await clock.jsonValue()).map((text) => parseFirstDisplayedTimeMs(text) ?? NaN);
+    await conclave.play();
+    await expect.poll(async () => countLaps(await getTimes())).toBeGreaterThanOrEqual(2);
+    const times = await getTimes();
+    expect(Math.min(...times)).toBeGreaterThanOrEqual(fromMs - 0.1);
+    expect(Math.max(...times)).toBeLessThanOrEqual(toMs + 0.1);
 
-  await page.keyboard.press('Escape');
-  await expect(loopHandles).toHaveCount(0);
-  await expect.poll(() => conclave.ms()).toBeGreaterThan(toMs + 5);
-  await conclave.pause();
-  expect(conclave.getUserCommands()).toEqual([]);
-  await new GoToDialog(conclave).goToEvent(position.event);
-  await expect.poll(() => conclave.getLinkInUrl()?.at?.hash).toBe(position.hash);
-});
+    await page.keyboard.press('Escape');
+    await expect(loopHandles).toHaveCount(0);
+    await expect.poll(() => conclave.ms()).toBeGreaterThan(toMs + 5);
+    await conclave.pause();
+    expect(conclave.getUserCommands()).toEqual([]);
+    await new GoToDialog(conclave).goToEvent(position.event);
+    await expect.poll(() => conclave.getLinkInUrl()?.at?.hash).toBe(position.hash);
+  },
+);
 
 test('sets, moves and clears the loop by mouse', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'two-leaders');

@@ -10,7 +10,7 @@ import { GoToDialog, PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
-test('Space starts and stops the clock, and the speed can be changed', async ({ page }) => {
+test('Space starts and stops the clock, and the speed can be changed', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   const controls = new PlaybackControls(conclave);
   const startMs = await conclave.ms();
@@ -35,7 +35,7 @@ test('Space starts and stops the clock, and the speed can be changed', async ({ 
   await controls.expectSpeed('Automatic');
 });
 
-test('steps through events, and jumps to a typed event or time', async ({ page }) => {
+test('steps through events, and jumps to a typed event or time', FULL, async ({ page }) => {
   const election = await findMomentInClusterState('election', 'raft', 5);
   const conclave = await openRun(page, election.fragment);
   const goTo = new GoToDialog(conclave);

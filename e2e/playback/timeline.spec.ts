@@ -88,54 +88,58 @@ test(
   },
 );
 
-test('navigates events and nodes, selects a message and filters by keyboard', async ({ page }) => {
-  const { conclave, timeline } = await openTimeline(page);
-  const getCursor = (): Promise<string> => timeline.getCursorDescription();
+test(
+  'navigates events and nodes, selects a message and filters by keyboard',
+  FULL,
+  async ({ page }) => {
+    const { conclave, timeline } = await openTimeline(page);
+    const getCursor = (): Promise<string> => timeline.getCursorDescription();
 
-  await test.step('arrows move between events and nodes', async () => {
-    await timeline.grid.press('ArrowLeft');
-    await expect.poll(getCursor).toMatch(/^n1\. [\d,.]+ ms: /);
-    await page.keyboard.press('ArrowLeft');
-    const firstMs = parseTimeMs(await getCursor());
-    await page.keyboard.press('ArrowDown');
-    await expect.poll(getCursor).toMatch(/^n2\. /);
-    await page.keyboard.press('ArrowUp');
-    await expect.poll(getCursor).toMatch(/^n1\. /);
-    await page.keyboard.press('ArrowLeft');
-    await expect.poll(async () => parseTimeMs(await getCursor())).toBeLessThan(firstMs);
-  });
-
-  await test.step('Enter selects a delivery, and M shows its message', async () => {
-    await expect(async () => {
+    await test.step('arrows move between events and nodes', async () => {
+      await timeline.grid.press('ArrowLeft');
+      await expect.poll(getCursor).toMatch(/^n1\. [\d,.]+ ms: /);
       await page.keyboard.press('ArrowLeft');
-      expect(await getCursor()).toContain('n1 receives');
-    }).toPass({ timeout: 10_000, intervals: [0] });
-    const deliveryMs = parseTimeMs(await getCursor());
-    await page.keyboard.press('Enter');
-    await conclave.expectMs(deliveryMs * 1000);
-    await expect(timeline.selectionNote).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(timeline.selectionNote).toHaveCount(0);
-    await page.keyboard.press('m');
-    await expect(timeline.message).toContainText('term');
-    await timeline.goToSend.click();
-    await expect.poll(() => conclave.ms()).toBeLessThan(deliveryMs);
-    await timeline.followMessage.click();
-    await conclave.expectPlaying(false);
-    await conclave.expectMs(deliveryMs * 1000);
-  });
+      const firstMs = parseTimeMs(await getCursor());
+      await page.keyboard.press('ArrowDown');
+      await expect.poll(getCursor).toMatch(/^n2\. /);
+      await page.keyboard.press('ArrowUp');
+      await expect.poll(getCursor).toMatch(/^n1\. /);
+      await page.keyboard.press('ArrowLeft');
+      await expect.poll(async () => parseTimeMs(await getCursor())).toBeLessThan(firstMs);
+    });
 
-  await test.step('the filter hides heartbeats', async () => {
-    const lines = await timeline.lines();
-    await timeline.filterToggle.press('Enter');
-    await expect(timeline.heartbeatFilter).toBeChecked();
-    await timeline.heartbeatFilter.press('Space');
-    await expect(timeline.heartbeatFilter).not.toBeChecked();
-    await expect.poll(() => timeline.lines()).toBeLessThan(lines);
-    await page.keyboard.press('Escape');
-    await expect(timeline.heartbeatFilter).toHaveCount(0);
-  });
-});
+    await test.step('Enter selects a delivery, and M shows its message', async () => {
+      await expect(async () => {
+        await page.keyboard.press('ArrowLeft');
+        expect(await getCursor()).toContain('n1 receives');
+      }).toPass({ timeout: 10_000, intervals: [0] });
+      const deliveryMs = parseTimeMs(await getCursor());
+      await page.keyboard.press('Enter');
+      await conclave.expectMs(deliveryMs * 1000);
+      await expect(timeline.selectionNote).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(timeline.selectionNote).toHaveCount(0);
+      await page.keyboard.press('m');
+      await expect(timeline.message).toContainText('term');
+      await timeline.goToSend.click();
+      await expect.poll(() => conclave.ms()).toBeLessThan(deliveryMs);
+      await timeline.followMessage.click();
+      await conclave.expectPlaying(false);
+      await conclave.expectMs(deliveryMs * 1000);
+    });
+
+    await test.step('the filter hides heartbeats', async () => {
+      const lines = await timeline.lines();
+      await timeline.filterToggle.press('Enter');
+      await expect(timeline.heartbeatFilter).toBeChecked();
+      await timeline.heartbeatFilter.press('Space');
+      await expect(timeline.heartbeatFilter).not.toBeChecked();
+      await expect.poll(() => timeline.lines()).toBeLessThan(lines);
+      await page.keyboard.press('Escape');
+      await expect(timeline.heartbeatFilter).toHaveCount(0);
+    });
+  },
+);
 
 test('selects an event, pans, zooms and resizes by mouse', FULL, async ({ page }) => {
   const { conclave, timeline } = await openTimeline(page);

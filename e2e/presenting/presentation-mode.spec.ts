@@ -65,67 +65,69 @@ for (const screen of [DESKTOP, FULL_HD]) {
   );
 }
 
-test('shows only the run, and works with a remote, the keyboard and its toolbar', async ({
-  page,
-}) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const presentation = new PresentationPage(conclave);
-  const [algorithm, caption] = [getAlgorithmPicker(page), new Caption(conclave).text];
+test(
+  'shows only the run, and works with a remote, the keyboard and its toolbar',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const presentation = new PresentationPage(conclave);
+    const [algorithm, caption] = [getAlgorithmPicker(page), new Caption(conclave).text];
 
-  await test.step('shows the cluster view, legend, caption and leader bar until Esc or F exits', async () => {
-    await presentation.enterFromMenu();
-    await expect(algorithm).toBeHidden();
-    await expect(new FirstScreen(conclave).partition).toBeHidden();
-    await expect(conclave.nodes).toHaveCount(5);
-    await expect(conclave.leaderBar).toBeVisible();
-    await expect(new ClusterView(conclave).legend).toBeVisible();
-    await expect(caption).toBeVisible();
-    await expect(conclave.details).toHaveCount(0);
-    await presentation.why.click();
-    await expect(conclave.details, 'the panel opens without leaving the mode').toBeVisible();
-    await presentation.timeline.click();
-    await expect(conclave.details).toHaveCount(0);
-    await expect(algorithm).toBeHidden();
-    await page.keyboard.press('Escape');
-    await expect(algorithm).toBeVisible();
-    await presentation.enter();
-    await expect(algorithm).toBeHidden();
-    await presentation.leave();
-    await expect(algorithm).toBeVisible();
-    expect(conclave.getUserCommands(), 'the run is unchanged').toEqual([]);
-  });
+    await test.step('shows the cluster view, legend, caption and leader bar until Esc or F exits', async () => {
+      await presentation.enterFromMenu();
+      await expect(algorithm).toBeHidden();
+      await expect(new FirstScreen(conclave).partition).toBeHidden();
+      await expect(conclave.nodes).toHaveCount(5);
+      await expect(conclave.leaderBar).toBeVisible();
+      await expect(new ClusterView(conclave).legend).toBeVisible();
+      await expect(caption).toBeVisible();
+      await expect(conclave.details).toHaveCount(0);
+      await presentation.why.click();
+      await expect(conclave.details, 'the panel opens without leaving the mode').toBeVisible();
+      await presentation.timeline.click();
+      await expect(conclave.details).toHaveCount(0);
+      await expect(algorithm).toBeHidden();
+      await page.keyboard.press('Escape');
+      await expect(algorithm).toBeVisible();
+      await presentation.enter();
+      await expect(algorithm).toBeHidden();
+      await presentation.leave();
+      await expect(algorithm).toBeVisible();
+      expect(conclave.getUserCommands(), 'the run is unchanged').toEqual([]);
+    });
 
-  await test.step('a remote steps through key events, and the other shortcuts still work', async () => {
-    await presentation.enter();
-    const old = await conclave.leader();
-    await page.keyboard.press('c');
-    await conclave.expectCrashed(old);
-    const captions = new Set<string | null>();
-    for (let clicks = 0; clicks < 12; clicks += 1) {
-      await page.keyboard.press('PageDown');
-      await waitForPaint(page);
-      captions.add(await caption.textContent());
-      if ((await conclave.leaders.count()) === 1) break;
-    }
-    expect(captions.size, 'the caption changes with the clicks').toBeGreaterThan(1);
-    await expect(conclave.leaders).toHaveCount(1);
-    await page.keyboard.press('PageUp');
-    await conclave.expectNoLeader();
-    await page.keyboard.press('n');
-    await expect(conclave.leaders).toHaveCount(1);
-    await page.keyboard.press('u');
-    await conclave.expectCrashed(old, false);
-  });
+    await test.step('a remote steps through key events, and the other shortcuts still work', async () => {
+      await presentation.enter();
+      const old = await conclave.leader();
+      await page.keyboard.press('c');
+      await conclave.expectCrashed(old);
+      const captions = new Set<string | null>();
+      for (let clicks = 0; clicks < 12; clicks += 1) {
+        await page.keyboard.press('PageDown');
+        await waitForPaint(page);
+        captions.add(await caption.textContent());
+        if ((await conclave.leaders.count()) === 1) break;
+      }
+      expect(captions.size, 'the caption changes with the clicks').toBeGreaterThan(1);
+      await expect(conclave.leaders).toHaveCount(1);
+      await page.keyboard.press('PageUp');
+      await conclave.expectNoLeader();
+      await page.keyboard.press('n');
+      await expect(conclave.leaders).toHaveCount(1);
+      await page.keyboard.press('u');
+      await conclave.expectCrashed(old, false);
+    });
 
-  await test.step('the toolbar injects faults', async () => {
-    await presentation.partition.click();
-    await presentation.heal.click();
-    await presentation.crashLeader.click();
-    await expect
-      .poll(() => conclave.getUserCommands().map((command) => command['do']))
-      .toEqual(['partition', 'heal', 'crash']);
-  });
-});
+    await test.step('the toolbar injects faults', async () => {
+      await presentation.partition.click();
+      await presentation.heal.click();
+      await presentation.crashLeader.click();
+      await expect
+        .poll(() => conclave.getUserCommands().map((command) => command['do']))
+        .toEqual(['partition', 'heal', 'crash']);
+    });
+  },
+);
 
 test.describe('with a fake clock', () => {
   test.use({ isolatedContext: true });
@@ -174,31 +176,37 @@ test.describe('with a fake clock', () => {
   });
 });
 
-test('an exercise shows its question, a round per press, and then its answer', async ({ page }) => {
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await page.goto('./#scenario=bully/tanenbaum');
-  const conclave = new ConclavePage(page);
-  const [board, caption] = [
-    page.getByRole('region', { name: 'Exercise' }),
-    new Caption(conclave).text,
-  ];
-  await conclave.button('Show the answer').click();
-  await new PresentationPage(conclave).enter();
-  await expect(board).toContainText('?');
-  await expect(conclave.leaderBar).toBeHidden();
-  for (const [at, count] of [3, 8, 9, 15].entries()) {
-    await page.keyboard.press('PageDown');
-    await expect(caption).toContainText(`Round ${at + 1}:`);
-    await expect(board).toContainText(new RegExp(`^${count} messages counted so far`));
-    expect(await caption.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(3);
-  }
-  for (const press of ['the last', 'past the end']) {
-    await page.keyboard.press('PageDown');
-    await expect(board, press).toContainText(/^Winner: 615 messages.*6 ELECTION3 OK6 COORDINATOR$/);
-  }
-  await page.keyboard.press('PageUp');
-  await expect(caption).toContainText('Round 4:');
-});
+test(
+  'an exercise shows its question, a round per press, and then its answer',
+  FULL,
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await page.goto('./#scenario=bully/tanenbaum');
+    const conclave = new ConclavePage(page);
+    const [board, caption] = [
+      page.getByRole('region', { name: 'Exercise' }),
+      new Caption(conclave).text,
+    ];
+    await conclave.button('Show the answer').click();
+    await new PresentationPage(conclave).enter();
+    await expect(board).toContainText('?');
+    await expect(conclave.leaderBar).toBeHidden();
+    for (const [at, count] of [3, 8, 9, 15].entries()) {
+      await page.keyboard.press('PageDown');
+      await expect(caption).toContainText(`Round ${at + 1}:`);
+      await expect(board).toContainText(new RegExp(`^${count} messages counted so far`));
+      expect(await caption.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(3);
+    }
+    for (const press of ['the last', 'past the end']) {
+      await page.keyboard.press('PageDown');
+      await expect(board, press).toContainText(
+        /^Winner: 615 messages.*6 ELECTION3 OK6 COORDINATOR$/,
+      );
+    }
+    await page.keyboard.press('PageUp');
+    await expect(caption).toContainText('Round 4:');
+  },
+);
 
 test('a figure with steps takes one press for each', FULL, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

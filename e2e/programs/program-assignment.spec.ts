@@ -86,36 +86,40 @@ test(
   },
 );
 
-test('a laptop shows the tests, 30 lines and the failed run side by side', async ({ page }) => {
-  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await editor.openAssignment('ring');
-  await editor.replaceCode(createRing('state.leader = id;') + '\n// More'.repeat(30));
-  await editor.runTestsByKeyboard();
-  await expect(editor.runPane.getByRole('tab', { name: 'Failed run' })).toBeVisible({
-    timeout: 30_000,
-  });
-  await expect(editor.failedTest('Three nodes')).toContainText('Expected');
-  expect(await editor.countVisibleLines()).toBeGreaterThanOrEqual(30);
-  for (const part of [editor.testSummary, conclave.stage])
-    await expect(part).toBeInViewport({ ratio: 1 });
-  const cluster = (await conclave.stage.boundingBox())!;
-  expect(Math.min(cluster.width, cluster.height)).toBeGreaterThanOrEqual(360);
+test(
+  'a laptop shows the tests, 30 lines and the failed run side by side',
+  FULL,
+  async ({ page }) => {
+    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await editor.openAssignment('ring');
+    await editor.replaceCode(createRing('state.leader = id;') + '\n// More'.repeat(30));
+    await editor.runTestsByKeyboard();
+    await expect(editor.runPane.getByRole('tab', { name: 'Failed run' })).toBeVisible({
+      timeout: 30_000,
+    });
+    await expect(editor.failedTest('Three nodes')).toContainText('Expected');
+    expect(await editor.countVisibleLines()).toBeGreaterThanOrEqual(30);
+    for (const part of [editor.testSummary, conclave.stage])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    const cluster = (await conclave.stage.boundingBox())!;
+    expect(Math.min(cluster.width, cluster.height)).toBeGreaterThanOrEqual(360);
 
-  await expect(editor.runPane).toContainText(/Step (\d+) of \1/);
-  await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
-  await expect(editor.runPane).not.toContainText(/Step (\d+) of \1/);
-  await expect(editor.handlerLines).toContainText(['ELECTION(state']);
-  await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
-  await expect(editor.handlerLines).toContainText(['init:', 'onStart(state']);
+    await expect(editor.runPane).toContainText(/Step (\d+) of \1/);
+    await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
+    await expect(editor.runPane).not.toContainText(/Step (\d+) of \1/);
+    await expect(editor.handlerLines).toContainText(['ELECTION(state']);
+    await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
+    await expect(editor.handlerLines).toContainText(['init:', 'onStart(state']);
 
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(conclave.stage).toBeHidden();
-  await editor.showFailedRun('Three nodes');
-  await expect(conclave.stage).toBeInViewport({ ratio: 1 });
-  await editor.showPane('Code');
-  await expect(editor.code).toBeVisible();
-});
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(conclave.stage).toBeHidden();
+    await editor.showFailedRun('Three nodes');
+    await expect(conclave.stage).toBeInViewport({ ratio: 1 });
+    await editor.showPane('Code');
+    await expect(editor.code).toBeVisible();
+  },
+);
 
 /** Unlike the example, it keeps a list of the neighbors that it waits for, and floods the result. */
 const ECHO = `function hear(state, node, from) {

@@ -103,20 +103,24 @@ test('Code shows only a program’s run, answers shortcuts, and hands the run to
   await conclave.expectLeader('n2');
 });
 
-test('the embed links to the full page, where a program can be declined', async ({ page }) => {
-  const editor = new ProgramEditorPage(page);
-  const downloads = recordDownloads(page);
-  await page.goto(`./embed.html${createLink('for (;;);')}`);
-  await editor.leaveEmbed();
-  await editor.consent.cancel.click();
-  await expect(editor.declinedNotice).toBeVisible();
-  expect(downloads).toEqual([]);
+test(
+  'the embed links to the full page, where a program can be declined',
+  FULL,
+  async ({ page }) => {
+    const editor = new ProgramEditorPage(page);
+    const downloads = recordDownloads(page);
+    await page.goto(`./embed.html${createLink('for (;;);')}`);
+    await editor.leaveEmbed();
+    await editor.consent.cancel.click();
+    await expect(editor.declinedNotice).toBeVisible();
+    expect(downloads).toEqual([]);
 
-  await page.reload();
-  await editor.consent.edit.click();
-  await editor.expectSource('for (;;);');
-  await expect(editor.runPane).toContainText('Press Run');
-});
+    await page.reload();
+    await editor.consent.edit.click();
+    await editor.expectSource('for (;;);');
+    await expect(editor.runPane).toContainText('Press Run');
+  },
+);
 
 // The sandbox's unit tests cover the other errors. These depend on the browser's stack, memory and threads.
 test('each bad program gives a clear error, and its text stays', FULL, async ({ page }) => {

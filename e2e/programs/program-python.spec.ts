@@ -58,16 +58,20 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await expect(recipient.notices).toContainText(`reproduced exactly, up to event ${event}.`);
 });
 
-test('a reload keeps the solution open after a look at the other starter', async ({ page }) => {
-  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-  await editor.openAssignment('ring');
-  await editor.run(`${SOLUTION}# Mine`);
-  await conclave.expectLeader('24');
-  await editor.chooseLanguage('JavaScript');
-  await expect(editor.fileMenu).toHaveText(/\.js$/);
-  await conclave.expectNoLeader();
-  await editor.chooseLanguage('Python');
-  await page.reload();
-  await expect(conclave.node('24')).toBeVisible();
-  await expect(editor.fileMenu).toHaveText(/\.py$/);
-});
+test(
+  'a reload keeps the solution open after a look at the other starter',
+  FULL,
+  async ({ page }) => {
+    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+    await editor.openAssignment('ring');
+    await editor.run(`${SOLUTION}# Mine`);
+    await conclave.expectLeader('24');
+    await editor.chooseLanguage('JavaScript');
+    await expect(editor.fileMenu).toHaveText(/\.js$/);
+    await conclave.expectNoLeader();
+    await editor.chooseLanguage('Python');
+    await page.reload();
+    await expect(conclave.node('24')).toBeVisible();
+    await expect(editor.fileMenu).toHaveText(/\.py$/);
+  },
+);

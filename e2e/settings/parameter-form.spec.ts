@@ -94,31 +94,33 @@ test('explains a parameter, rejects invalid values and applies valid ones at the
   });
 });
 
-test('a fixed parameter restarts the run, and undo or Back restores the old run', async ({
-  page,
-}) => {
-  const { conclave, settings } = await openSettings(page);
-  const getParams = (): unknown => conclave.getLinkInUrl()?.document['params'];
-  await expect(settings.restart).toBeDisabled();
-  const noop = settings.flag('New leader appends a no-op entry');
-  await expect(noop).toBeHidden();
-  await settings.advanced.click();
-  await noop.check();
-  await expect(settings.apply).toHaveCount(0);
-  // Enter in a field triggers the primary button.
-  await settings.field(HEARTBEAT).press('Enter');
-  await expect(settings.dialog).toHaveCount(0);
-  await expect.poll(getParams).toEqual({ noop: true });
-  await settings.open();
-  await expect(noop, 'a changed parameter expands the advanced section').toBeChecked();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('u');
-  await expect.poll(getParams).toBeUndefined();
-  await page.keyboard.press('Shift+u');
-  await expect.poll(getParams).toEqual({ noop: true });
-  await page.goBack();
-  await expect.poll(getParams).toBeUndefined();
-});
+test(
+  'a fixed parameter restarts the run, and undo or Back restores the old run',
+  FULL,
+  async ({ page }) => {
+    const { conclave, settings } = await openSettings(page);
+    const getParams = (): unknown => conclave.getLinkInUrl()?.document['params'];
+    await expect(settings.restart).toBeDisabled();
+    const noop = settings.flag('New leader appends a no-op entry');
+    await expect(noop).toBeHidden();
+    await settings.advanced.click();
+    await noop.check();
+    await expect(settings.apply).toHaveCount(0);
+    // Enter in a field triggers the primary button.
+    await settings.field(HEARTBEAT).press('Enter');
+    await expect(settings.dialog).toHaveCount(0);
+    await expect.poll(getParams).toEqual({ noop: true });
+    await settings.open();
+    await expect(noop, 'a changed parameter expands the advanced section').toBeChecked();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('u');
+    await expect.poll(getParams).toBeUndefined();
+    await page.keyboard.press('Shift+u');
+    await expect.poll(getParams).toEqual({ noop: true });
+    await page.goBack();
+    await expect.poll(getParams).toBeUndefined();
+  },
+);
 
 test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }) => {
   const { conclave, settings } = await openSettings(page);

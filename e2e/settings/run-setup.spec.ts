@@ -42,7 +42,7 @@ test(
   },
 );
 
-test('sets a custom seed, generates a new one and undoes both', async ({ page }) => {
+test('sets a custom seed, generates a new one and undoes both', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   const seed = await conclave.openSeedField();
   const first = await seed.inputValue();

@@ -116,7 +116,7 @@ test('shortcuts work again after choosing from a dialog or a dropdown', FULL, as
   await expect(algorithm).toContainText('Bully');
 });
 
-test('a scenario shows its description and its notes for key events', async ({ page }) => {
+test('a scenario shows its description and its notes for key events', FULL, async ({ page }) => {
   const link = await createShareLink({
     v: 2,
     algorithm: 'raft',

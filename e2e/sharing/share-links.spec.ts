@@ -95,32 +95,36 @@ test(
   },
 );
 
-test('a link reports whether its run was reproduced, and stays usable if not', async ({ page }) => {
-  const { scenario, event, hash } = await findMomentInClusterState('rest', 'raft', 5);
-  const [wrong, older] = [
-    { event, hash: '0'.repeat(32) },
-    { engine: 999, algorithm: 1 },
-  ];
-  const conclave = await openRun(page, await createShareLink(scenario, wrong));
-  const expectUsable = async (): Promise<void> => {
-    await page.keyboard.press('c');
-    await conclave.expectNoLeader();
-  };
-  await expect(conclave.notices).toContainText(
-    /differs from the shared run .*although the version is the same/,
-  );
-  await expectUsable();
+test(
+  'a link reports whether its run was reproduced, and stays usable if not',
+  FULL,
+  async ({ page }) => {
+    const { scenario, event, hash } = await findMomentInClusterState('rest', 'raft', 5);
+    const [wrong, older] = [
+      { event, hash: '0'.repeat(32) },
+      { engine: 999, algorithm: 1 },
+    ];
+    const conclave = await openRun(page, await createShareLink(scenario, wrong));
+    const expectUsable = async (): Promise<void> => {
+      await page.keyboard.press('c');
+      await conclave.expectNoLeader();
+    };
+    await expect(conclave.notices).toContainText(
+      /differs from the shared run .*although the version is the same/,
+    );
+    await expectUsable();
 
-  await setUrlFragment(page, await createShareLink(scenario, { event, hash }, older));
-  await expect(conclave.notices).toContainText(
-    `This link was created by a different version of Conclave. The run was reproduced exactly, up to event ${event}.`,
-  );
-  await setUrlFragment(page, await createShareLink(scenario, wrong, older));
-  await expect(conclave.notices).toContainText(
-    `differs from the shared run at event ${event} because the link was created by a different version`,
-  );
-  await expectUsable();
-});
+    await setUrlFragment(page, await createShareLink(scenario, { event, hash }, older));
+    await expect(conclave.notices).toContainText(
+      `This link was created by a different version of Conclave. The run was reproduced exactly, up to event ${event}.`,
+    );
+    await setUrlFragment(page, await createShareLink(scenario, wrong, older));
+    await expect(conclave.notices).toContainText(
+      `differs from the shared run at event ${event} because the link was created by a different version`,
+    );
+    await expectUsable();
+  },
+);
 
 test('the browser computes the same runs and node states as Node', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
@@ -170,22 +174,24 @@ test('the browser computes the same runs and node states as Node', FULL, async (
   }
 });
 
-test('changing the scenario adds a history entry, and Back restores the previous run', async ({
-  page,
-}) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const before = await conclave.getNodeLabels();
-  await new RunSetup(conclave).chooseNodeCount(7);
-  await expect(conclave.nodes).toHaveCount(7);
-  await expect.poll(() => conclave.getLinkInUrl()?.document['nodes']).toBe(7);
-  await page.goBack();
-  await expect(conclave.nodes).toHaveCount(5);
-  await expect.poll(() => conclave.getNodeLabels()).toEqual(before);
-  await page.goForward();
-  await expect(conclave.nodes).toHaveCount(7);
-});
+test(
+  'changing the scenario adds a history entry, and Back restores the previous run',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const before = await conclave.getNodeLabels();
+    await new RunSetup(conclave).chooseNodeCount(7);
+    await expect(conclave.nodes).toHaveCount(7);
+    await expect.poll(() => conclave.getLinkInUrl()?.document['nodes']).toBe(7);
+    await page.goBack();
+    await expect(conclave.nodes).toHaveCount(5);
+    await expect.poll(() => conclave.getNodeLabels()).toEqual(before);
+    await page.goForward();
+    await expect(conclave.nodes).toHaveCount(7);
+  },
+);
 
-test('a link restores the view settings and passes them on', async ({ page }) => {
+test('a link restores the view settings and passes them on', FULL, async ({ page }) => {
   const seats = { n2: [0.2, 0.7] } as const;
   const view: SavedViewSettings = {
     pace: 200,
