@@ -97,9 +97,13 @@ export interface PageSnapshot {
  * stopped.
  */
 export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
-  return page.evaluate<PageSnapshot>(
-    `({ ...(${capturePage})(), marks: (${captureStageMarks})() })`,
+  // Playwright transfers the timeline's thousands of coordinates far more slowly than one string.
+  const { timeline, ...rest } = await page.evaluate<
+    Omit<PageSnapshot, 'timeline'> & { timeline: string }
+  >(
+    `(({ timeline, ...rest }) => ({ ...rest, timeline: JSON.stringify(timeline), marks: (${captureStageMarks})() }))((${capturePage})())`,
   );
+  return { ...rest, timeline: JSON.parse(timeline) as PageSnapshot['timeline'] };
 }
 
 /** Runs in the page and reads only what is rendered. */
