@@ -93,7 +93,7 @@ export async function runPlaywrightScript(mode) {
  * @param {string} file
  * @returns {BrowserTest[] | null}
  */
-function readTestReport(file) {
+export function readTestReport(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8')).suites.flatMap((/** @type {any} */ suite) =>
       flattenSuite(suite, []),
