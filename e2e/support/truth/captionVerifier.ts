@@ -30,10 +30,10 @@ async function loadAlgorithmClaims(
   id: string,
   variantName: string,
 ): Promise<readonly CaptionStatementCheck[]> {
-  const { getAlgorithmCaptionClaims } =
+  const { countProtocolVariants, getAlgorithmCaptionClaims } =
     await import('../../../src/narration/testing/loadCaptionClaims');
-  const claims = getAlgorithmCaptionClaims(id, variantName);
-  if (claims.length > 0 || !isRequiredToHaveAllDocsAndTests(id)) return claims;
+  if (countProtocolVariants(id) > 0 || !isRequiredToHaveAllDocsAndTests(id))
+    return getAlgorithmCaptionClaims(id, variantName);
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
