@@ -12,6 +12,7 @@ import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore'
 import { Button } from '../components/Button';
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { LazyBoundary } from '../components/LazyBoundary';
+import { LessonLoading } from '../features/lesson/LessonLoading';
 import { setInspectorOpen } from './openOverviewByDefault';
 import {
   LazyLessonDock,
@@ -19,6 +20,7 @@ import {
   LazyLessonEditorDock,
   LazyViolationPanel,
 } from './lazyComponents';
+import { useLayoutFlag } from '../lib/useLayoutFlag';
 
 export function DetailsPanelTab(): ReactNode {
   const app = useApp();
@@ -63,6 +65,7 @@ export function DetailsPanelDock(): ReactNode {
   const panel = useStore(stores.view, (state) => state.panel);
   const hasPainted = useHasPainted();
   const close = (): void => setInspectorOpen(app, false);
+  useLayoutFlag('inspector', panel !== null);
   if (panel === null) return null;
   return (
     <aside className="panel" aria-label={t('app.panels')}>
@@ -88,6 +91,8 @@ export function LessonPanelSlot(): ReactNode {
   const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
   const isShown = useStore(stores.lesson, isLessonPanelOpen);
   const isEditing = useStore(stores.lesson, isEditingLesson);
+  useLayoutFlag('lesson-panel', isShown && !isCovered && !isEditing);
+  useLayoutFlag('lesson-editor', isShown && !isCovered && isEditing);
   if (!isShown) return null;
   const close = (): void =>
     isEditing ? stores.lesson.setState({ writing: false }) : app.mode.send({ type: 'closeLesson' });
@@ -98,7 +103,7 @@ export function LessonPanelSlot(): ReactNode {
       aria-label={t(isEditing ? 'writing.frame' : 'lesson.frame')}
     >
       <SectionBoundary key={String(isEditing)} name="lesson" onClose={close}>
-        <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+        <LazyBoundary fallback={<LessonLoading />}>
           {isEditing ? <LazyLessonEditorDock /> : <LazyLessonDock />}
         </LazyBoundary>
       </SectionBoundary>

@@ -50,6 +50,7 @@ import { RunToolbar } from './RunToolbar';
 import { TopBar } from './TopBar';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
 import { openProgramEditor } from '../state/actions/editorActions';
+import { useLayoutFlag } from '../lib/useLayoutFlag';
 
 export function MainPage({ topBar }: { readonly topBar?: ReactNode }): ReactNode {
   const app = useApp();
@@ -181,6 +182,10 @@ function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   const timeline = useStore(stores.view, (state) => state.timeline);
   const messages = useStore(stores.view, (state) => state.messages);
   const present = useStore(pageStore, (state) => state.present);
+  useLayoutFlag('panel', hasPanel || hasSidePanel);
+  useLayoutFlag('timeline', timeline);
+  useLayoutFlag('lesson', lessonLayout !== undefined);
+  useLayoutFlag('focused-lesson', lessonLayout === 'focused');
   return (
     <div
       className="page"
@@ -198,6 +203,7 @@ function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
 
 function PresentationControls(): ReactNode {
   const present = useStore(pageStore, (state) => state.present);
+  useLayoutFlag('presentation', present);
   if (!present) return null;
   return (
     <SectionBoundary name="present">

@@ -11,6 +11,7 @@ import { getAlgorithmName } from '../state/context/algorithmName';
 import { useDocumentTitle } from '../lib/useDocumentTitle';
 import { isRunHidden, useIsEditorOpen, useIsStoryShown } from '../state/context/currentMode';
 import { getPageTitles } from './pageTitles';
+import { useLayoutFlag } from '../lib/useLayoutFlag';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
@@ -23,7 +24,9 @@ export function ScenarioTitle(): ReactNode {
   const isCode = useIsEditorOpen();
   useDocumentTitle(isCode ? t('page.code') : (tab ?? algorithmName));
   // These pages have a title in their toolbar.
-  if (useIsStoryShown() || isCode)
+  const hasOwnTitle = useIsStoryShown() || isCode;
+  useLayoutFlag('scenario-name', !hasOwnTitle && name !== undefined);
+  if (hasOwnTitle)
     return (
       <h1 className="visually-hidden">
         {isRunHidden(app) ? t('page.code') : (name ?? algorithmName)}

@@ -28,6 +28,7 @@ export function FaultButtons({ offersRestart, isCrashPrimary }: Props): ReactNod
   const crash = getQuickAction('crash');
   const crashed = offersRestart ? world.ids.filter((id) => !world.node(id).up) : [];
   const isPartitioned = world.groups.length > 1;
+  const hasHealButton = !isPartitioned && hasCutLinksOrBlockedMessages(session);
   const heal: FaultButtonProps = {
     label: t('button.heal'),
     tip: t('faults.healTip'),
@@ -36,7 +37,13 @@ export function FaultButtons({ offersRestart, isCrashPrimary }: Props): ReactNod
     onPress: () => controls.act({ do: 'heal' }),
   };
   return (
-    <div className="faults" role="group" aria-label={t('faults.group')}>
+    <div
+      className="faults"
+      role="group"
+      aria-label={t('faults.group')}
+      data-restart={crashed.length > 0}
+      data-crowded={hasHealButton || crashed.length > 0}
+    >
       <FaultButton
         label={t('faults.crash')}
         tip={t('faults.crashTip')}
@@ -46,7 +53,7 @@ export function FaultButtons({ offersRestart, isCrashPrimary }: Props): ReactNod
         onPress={() => controls.intervene(crash, null)}
       />
       <PartitionButton heal={isPartitioned ? heal : null} />
-      {!isPartitioned && hasCutLinksOrBlockedMessages(session) && <FaultButton {...heal} />}
+      {hasHealButton && <FaultButton {...heal} />}
       {crashed.length > 0 && (
         <FaultButton
           label={t('faults.restart', { node: crashed[0], count: crashed.length })}

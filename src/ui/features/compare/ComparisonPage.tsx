@@ -45,6 +45,7 @@ import './compare.css';
 
 export { startComparison, openRunsSideBySide } from './startComparison';
 export { GuaranteesDialog } from './GuaranteesDialog';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 registerUiTranslations(compareTexts);
 
@@ -81,6 +82,8 @@ export function ComparisonPage({
   const present = useStore(pageStore, (state) => state.present);
   const { stores } = useApp();
   const hasLesson = useStore(stores.lesson, isLessonPanelOpen);
+  useLayoutFlag('comparison');
+  useLayoutFlag('lesson', hasLesson);
   if (now === null) return null;
   const { sides } = now;
   return (

@@ -31,6 +31,7 @@ import {
   useSavedWork,
   useWithheldRun,
 } from './useHomeworkEffects';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './homework.css';
 
 registerUiTranslations(homeworkPlayerTexts);
@@ -54,6 +55,9 @@ export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   useSavedPosition(activeLesson);
   useIdOnReturn();
   useWithheldRun(isWithheld);
+  useLayoutFlag('withheld-run', isWithheld);
+  useLayoutFlag('full-page-lesson', isFullPage);
+  useLayoutFlag('task', scene?.task !== undefined);
   useNoPresentation(isStudentHomework(activeLesson));
   return (
     <div
@@ -63,9 +67,7 @@ export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
       aria-labelledby="lesson-title"
       tabIndex={-1}
       data-terms
-      data-has-task={scene?.task !== undefined}
       data-full-page={isFullPage}
-      data-withheld={isWithheld}
     >
       <InstructorTools activeLesson={activeLesson} asksForId={asksForId} />
       {asksForId ? (

@@ -105,11 +105,12 @@ export function InspectorPanels(props: {
       <Content />
     </ErrorBoundary>
   );
+  const bodyClass = `panel__body panel__body--${open}`;
   if (mode) {
     return (
       <>
         {head}
-        <div key={open} className="panel__body" data-scrolls>
+        <div key={open} className={bodyClass} data-scrolls>
           {body}
         </div>
       </>
@@ -118,7 +119,7 @@ export function InspectorPanels(props: {
   return (
     <Tabs selected={open} onSelect={show}>
       {head}
-      <TabPanel id={open} className="panel__body">
+      <TabPanel id={open} className={bodyClass}>
         {body}
       </TabPanel>
     </Tabs>

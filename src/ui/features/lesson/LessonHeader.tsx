@@ -13,6 +13,7 @@ import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { goToLessonScene } from './lessonController';
 import { exitLesson } from './lessonMode';
 import { getSectionTitleAt } from './lessonSections';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -31,6 +32,7 @@ export function LessonHeader({
   const { t } = useTranslation();
   const { scenes, title } = loaded.lesson;
   const part = getSectionTitleAt(scenes, at);
+  useLayoutFlag('lesson-bar');
   return (
     <header className="lesson__head">
       <p dir="auto" className="lesson__part">

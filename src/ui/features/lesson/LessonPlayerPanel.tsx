@@ -20,6 +20,7 @@ import { PresentedLesson } from './PresentationLessonView';
 import { answerQuestion, goToLessonScene } from './lessonController';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { LessonLoading } from './LessonLoading';
 import { LessonHeader } from './LessonHeader';
 import { AnotherOneButton, PracticeStatus } from './PracticeControls';
 import { savePracticeProgress } from './practiceUrl';
@@ -39,19 +40,19 @@ import './exerciseSheet.css';
 
 export { openLessonFromUrl, openReceipt } from './openLessonFromUrl';
 export { openCatalogLesson, openLessonFromJsonText } from './openCatalogOrFileLesson';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 registerUiTranslations(lessonPlayerTexts);
 
 export function LessonPlayerPanel(): ReactNode {
   const { stores } = useApp();
-  const { t } = useTranslation();
   const activeLesson = useStore(stores.lesson, (state) => state.active);
   const present = useStore(pageStore, (state) => state.present);
   useLessonProgress();
   useEffect(() => {
     if (activeLesson !== null && isPractice(activeLesson)) savePracticeProgress(activeLesson);
   }, [activeLesson]);
-  if (activeLesson === null) return <p className="panel__loading">{t('panel.loading')}</p>;
+  if (activeLesson === null) return <LessonLoading />;
   return present ? (
     <PresentedLesson activeLesson={activeLesson} />
   ) : (
@@ -69,6 +70,13 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   const root = useFocusOnNext(activeLesson);
   const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
+  const isFullPage = isSheetShown(activeLesson);
+  const hasQuestion = scene?.ask !== undefined;
+  useLayoutFlag('full-page-lesson', isFullPage);
+  useLayoutFlag('task', scene?.task !== undefined);
+  useLayoutFlag('question', hasQuestion);
+  useLayoutFlag('unanswered-question', hasQuestion && activeLesson.phase === 'stands');
+  useLayoutFlag('lesson-end', scene === undefined);
   return (
     <div
       ref={root}
@@ -77,10 +85,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
       aria-labelledby="lesson-title"
       tabIndex={-1}
       data-terms
-      data-has-task={scene?.task !== undefined}
-      data-end={scene === undefined}
-      data-full-page={isSheetShown(activeLesson)}
-      data-asks={scene?.ask === undefined ? undefined : activeLesson.phase}
+      data-full-page={isFullPage}
       onKeyDown={(event) => handleKeyDown(app, event)}
     >
       <LessonHeader activeLesson={activeLesson} endTitle={t('lesson.end')}>

@@ -17,6 +17,7 @@ import { getSectionTitleAt } from './lessonSections';
 import { LessonText } from './LessonText';
 import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { useFitFontSize } from './useFitFontSize';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './presentedLesson.css';
 
 /** A summary with more characters than this does not fit beside the cluster view on a small projector. */
@@ -34,6 +35,7 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const text = useFitFontSize(`${at} ${phase} ${revealed}`);
   const part = getSectionTitleAt(scenes, at);
   const isWide = scene === undefined && end.length > MAX_SIDE_SUMMARY_LENGTH;
+  useLayoutFlag('wide-summary', isWide);
   return (
     <section className="room" data-wide={isWide} aria-labelledby="room-title">
       <p className="room__place">

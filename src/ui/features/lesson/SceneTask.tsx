@@ -23,6 +23,7 @@ import { LessonText } from './LessonText';
 import { scrollLessonTo } from './PlaySceneButton';
 import { isHomework, isVaryingScene } from './sceneDisplayRules';
 import { AnswerVerdict } from './AnswerVerdict';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -36,6 +37,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const [isHinted, setHinted] = useState(false);
   const [isSubmitting, setSubmitting] = useState(false);
   useSessionTick();
+  useLayoutFlag('task-controls');
   const { acts: count = 0, met = false } = getLessonTaskState(app) ?? {};
   const { phase, solved, loaded } = activeLesson;
   const { hint, atMost: most } = task;
@@ -59,7 +61,7 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   }, [hasStarted, isDone, isOver, met, isHinted]);
   return (
     <>
-      <div className="lesson__task" data-task>
+      <div className="lesson__task">
         <p dir="auto" className="lesson__ask" id="lesson-task">
           <LessonText text={run.fill(task.text)} />
         </p>

@@ -10,6 +10,7 @@ import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;
@@ -23,6 +24,7 @@ const NARROW_PAGE_PX = 1024;
 export function ToastNotices(): ReactNode {
   const { t } = useTranslation();
   const notices = useStore(noticeStore, (state) => state.notices);
+  useLayoutFlag('notice', notices.length > 0);
   return (
     <div className="notices" role="log" aria-label={t('notice.region')}>
       {notices.map((notice) => (

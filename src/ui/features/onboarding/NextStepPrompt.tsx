@@ -21,6 +21,7 @@ import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { Button } from '../../components/Button';
 import { formatPhrase } from '../../../narration/phraseFormat';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | null }): ReactNode {
   const app = useApp();
@@ -32,6 +33,12 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
     findUnfinishedLesson(places),
   );
   const done = useStore(suggestionStore, (state) => state.done);
+  const invitation =
+    inLesson || end !== null
+      ? null
+      : getCurrentOnboardingPrompt(done, session, unfinishedLesson !== null);
+  useLayoutFlag('remedy', !inLesson && end !== null);
+  useLayoutFlag('invitation', invitation !== null);
 
   if (inLesson) return <div className="next" />;
   if (end !== null) {
@@ -44,7 +51,6 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
       </div>
     );
   }
-  const invitation = getCurrentOnboardingPrompt(done, session, unfinishedLesson !== null);
   if (invitation === null) return <div className="next" />;
   const label =
     invitation.id === 'lesson' && unfinishedLesson !== null

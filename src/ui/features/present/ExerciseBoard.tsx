@@ -14,12 +14,14 @@ import { formatDuration } from '../../../session/exerciseTime';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeQuestion } from '../inspector/describeQuestion';
 import { isAtQuestion, isPlainExercise } from './exerciseRounds';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 registerUiTranslations(exerciseAnswerTexts);
 
 function Question(): ReactNode {
   const { scenario, algorithm } = useApp().session;
   const question = useMemo(() => describeQuestion(scenario, algorithm), [scenario, algorithm]);
+  useLayoutFlag('exercise-question');
   return (
     <p dir="auto" className="exercise-board__question">
       {question}
@@ -60,7 +62,9 @@ export function ExerciseBoard(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   useSessionTick();
-  if (!isPlainExercise(app)) return null;
+  const isShown = isPlainExercise(app);
+  useLayoutFlag('exercise-board', isShown);
+  if (!isShown) return null;
   return (
     <section className="exercise-board" aria-label={t('exerciseAnswer.question')}>
       {isAtQuestion(app.session) ? <Question /> : <Counts />}

@@ -172,9 +172,8 @@ export function PresentationToolbar(): ReactNode {
   useHidePointerWhenIdle();
   return (
     <>
-      <IdleStatus />
       <ExerciseBoard />
-      <header className="floating present-bar">
+      <header className="floating present-bar" data-dark={dark}>
         <h1 className="visually-hidden">{t('app.name')}</h1>
         <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
           <StepButtons />
@@ -186,6 +185,7 @@ export function PresentationToolbar(): ReactNode {
         </div>
         {dark && <div className="present-dark" role="status" aria-label={t('present.dark')} />}
       </header>
+      <IdleStatus />
     </>
   );
 }

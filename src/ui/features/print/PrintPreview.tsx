@@ -5,6 +5,7 @@
 import type { AnyNode } from 'domhandler';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './print.css';
 
 const HTML_NAMESPACE = 'http://www.w3.org/1999/xhtml';
@@ -30,6 +31,7 @@ interface Props<T> {
 
 export function PrintPreview<T>({ label, content, build, buildPreview }: Props<T>): ReactNode {
   const preview = useRef<HTMLElement>(null);
+  useLayoutFlag('print-sheet');
   useEffect(() => {
     const tree = build(content);
     preview.current?.replaceChildren(
@@ -39,11 +41,7 @@ export function PrintPreview<T>({ label, content, build, buildPreview }: Props<T
     sheet.className = 'print-sheet';
     sheet.append(createDomNode(tree, HTML_NAMESPACE));
     document.body.append(sheet);
-    document.body.dataset['printSheet'] = 'true';
-    return () => {
-      sheet.remove();
-      delete document.body.dataset['printSheet'];
-    };
+    return () => sheet.remove();
   }, [content, build, buildPreview]);
   return <section ref={preview} className="print-preview" aria-label={label} tabIndex={0} />;
 }

@@ -28,6 +28,7 @@ import { useRevealRun } from './useRevealRun';
 import './codePage.css';
 
 export { UnappliedCodeWarning } from './UnappliedCodeWarning';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 registerUiTranslations({ ...programEditorTexts, ...assignmentTexts });
 
@@ -59,6 +60,7 @@ export function CodePage({ details, timeline, ...runParts }: Props): ReactNode {
   useEffect(() => openLinkedAssignment(app), [app, linked]);
   useEffect(() => followProgram(program, name), [program, name]);
   useRevealRun();
+  useLayoutFlag('code');
 
   const handleKey = (event: KeyboardEvent): void => {
     if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;

@@ -17,6 +17,7 @@ import {
 import { useStoryPlayback } from '../counterexample/useStoryPlayback';
 import { useStoryPosition } from '../counterexample/useStoryPosition';
 import { StateChanges } from './StateChanges';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 interface Props {
   readonly failure: TestFailure;
@@ -39,6 +40,7 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
   useStoryPlayback(position);
   const { current } = position;
   const hasRun = story.steps.some(({ event }) => event === session.playhead.event - 1);
+  useLayoutFlag('failure-steps');
   return (
     <div className="failure-steps">
       <p role="status">{current >= 0 && getMoment(story, current).text}</p>

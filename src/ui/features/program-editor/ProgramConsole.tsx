@@ -9,6 +9,7 @@ import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useTimeSlicedScan } from '../../lib/useTimeSlicedScan';
 import { useDraftLanguage } from './useDraftLanguage';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 const LINES_BEFORE = 100;
 const LINES_AFTER = 50;
@@ -55,6 +56,7 @@ export function ProgramConsole(): ReactNode {
   useEffect(() => {
     latest.current?.scrollIntoView({ block: 'nearest' });
   }, [passed]);
+  useLayoutFlag('console-output', lines.length > 0);
   if (lines.length === 0)
     return <p className="editor__hint">{translateApiNames(t('editor.console.empty'), language)}</p>;
   return (

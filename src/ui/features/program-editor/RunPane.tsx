@@ -84,7 +84,12 @@ export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps)
     </>
   );
   return (
-    <section className="code-pane run-pane" aria-label={label} data-explained={isExplained}>
+    <section
+      className="code-pane run-pane"
+      aria-label={label}
+      data-explained={isExplained}
+      data-stage={hasRun && Panel === null}
+    >
       <h2 className="visually-hidden">{label}</h2>
       <Tabs selected={selected} onSelect={showRunTab}>
         <div className="code-pane__head">
@@ -99,7 +104,10 @@ export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps)
             />
           )}
         </div>
-        <TabPanel id={selected} className={Panel === null ? 'run-pane__run' : 'panel__body'}>
+        <TabPanel
+          id={selected}
+          className={Panel === null ? 'run-pane__run' : `panel__body panel__body--${selected}`}
+        >
           <SectionBoundary name="panel">{content}</SectionBoundary>
         </TabPanel>
       </Tabs>

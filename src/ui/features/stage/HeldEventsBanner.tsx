@@ -10,6 +10,7 @@ import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 /** Returns the nodes named by the last hold command, or null if the hold applies to all nodes. */
 function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null {
@@ -27,6 +28,7 @@ export function HeldEventsBanner(): ReactNode {
   const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
   useSessionTick();
   const { holding } = session.world;
+  useLayoutFlag('held-events', holding.length > 0);
   if (holding.length === 0) return null;
   const nodes = getHeldNodes(session);
   const kinds = holding.map((kind) => t(`choosing.kind.${kind}`)).join(', ');

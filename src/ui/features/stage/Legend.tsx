@@ -24,6 +24,7 @@ import type { LegendRow } from './fullLegendStore';
 import { openFullLegend } from './fullLegendStore';
 import { useLegendEntries } from './legendEntries';
 import { useWorkloadMetrics } from './useWorkloadMetrics';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 registerUiTranslations(legendTexts);
 
@@ -88,16 +89,16 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
     ),
   ];
   const fitting = new Set(layoutLegendEntries(widths, space).map(({ index }) => index));
+  const shownMetrics = metrics.filter((_, at) => fitting.has(at));
+  useLayoutFlag('metrics', shownMetrics.length > 0);
   return (
     <div className="legend">
       <ul ref={list} aria-label={t('legend.region')}>
-        {metrics
-          .filter((_, at) => fitting.has(at))
-          .map(({ name, words: text, alarm }) => (
-            <li key={name} className={alarm ? 'figures is-alarm' : 'figures'}>
-              {text}
-            </li>
-          ))}
+        {shownMetrics.map(({ name, words: text, alarm }) => (
+          <li key={name} className={alarm ? 'figures is-alarm' : 'figures'}>
+            {text}
+          </li>
+        ))}
         {rows
           .filter((_, at) => fitting.has(metrics.length + at))
           .map(({ icon, text }) => (

@@ -222,11 +222,16 @@ export function ClusterStage({ banner }: { readonly banner?: ReactNode }): React
   const { sceneStore } = stage;
   const isPartitionTool = useStore(stores.tool, (store) => store.tool === 'knife');
   const selected = useStore(stores.selection, (store) => store.node);
+  const isMoving = useStore(stores.tool, (store) => store.moving !== null);
+  const isDrawing = useStore(sceneStore, ({ scene }) => Boolean(scene?.stroke));
   useRovingTabIndex(stage, selected);
   useStageGestures(svg, stage);
 
   return (
-    <div className={isPartitionTool ? 'stage is-knife' : 'stage'}>
+    <div
+      className={isPartitionTool ? 'stage is-knife' : 'stage'}
+      data-hint={isPartitionTool || isDrawing || isMoving}
+    >
       {banner}
       <div className="stage-frame">
         <svg

@@ -22,6 +22,7 @@ import { TimelineStatusBar } from './TimelineStatusBar';
 import { TimelineToolbar } from './TimelineToolbar';
 import { TimelineEventList } from './TimelineEventList';
 import { TimelinePlot } from './TimelinePlot';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './timelineRangeBracket.css';
 import './timeline.css';
 
@@ -44,6 +45,7 @@ export function Timeline(): ReactNode {
   const { height, most: maxHeight, zoom } = useHeight(region);
   const list = useStore(app.stores.timeline, (state) => state.list);
   useExclusiveWithPanel();
+  useLayoutFlag('full-timeline', (maxHeight - height) * zoom < MIN_STAGE_HEIGHT_PX);
   return (
     <section
       ref={region}
@@ -52,7 +54,6 @@ export function Timeline(): ReactNode {
       aria-label={t('timeline.region')}
       style={{ height }}
       data-tall={height > TALL_FRACTION * maxHeight}
-      data-full={(maxHeight - height) * zoom < MIN_STAGE_HEIGHT_PX}
     >
       <h2 className="visually-hidden">{t('timeline.title')}</h2>
       <TimelineResizeHandle region={region} height={height} maxHeight={maxHeight} />

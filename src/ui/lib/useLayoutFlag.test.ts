@@ -1,0 +1,48 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+
+const SOURCE = join(import.meta.dirname, '../..');
+const files = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' });
+
+function findAll(extension: string, pattern: RegExp): string[] {
+  const matches = files
+    .filter((file) => file.endsWith(extension))
+    .flatMap((file) => readFileSync(join(SOURCE, file), 'utf8').match(pattern) ?? []);
+  return [...new Set(matches)].toSorted();
+}
+
+/** Nothing inside these elements animates. For any other element, use `useLayoutFlag`. */
+const STILL_ELEMENTS = [
+  '.act-menu__title',
+  '.answer-field__option',
+  '.choice',
+  '.dialog--solution',
+  '.dialog--worksheet',
+  '.exercise-sheet',
+  '.knife-line',
+  '.lesson__head',
+  '.menu-popover',
+  '.menu:not(.menu--algorithms)',
+  '.notice--watch',
+  '.scorm-bar .note',
+  '.step-controls',
+  '.step-controls .button',
+  '.story-steps li',
+  '.story-steps__details',
+  '.timeline__zoom',
+  '.topic__more',
+  '.worksheet__problem',
+  '.writing__mark',
+  '.writing__ways',
+];
+
+it('uses :has() only on elements in which nothing animates', () => {
+  expect(findAll('.css', /(?<=^ *)(\S.*)?(?=:has\()/gm)).toEqual(STILL_ELEMENTS);
+});
+
+it('sets exactly the layout flags that the style sheets read', () => {
+  const flags = findAll('.tsx', /(?<=useLayoutFlag\(')[\w-]+/g);
+  expect(flags).toContain('timeline');
+  expect(findAll('.css', /(?<=\[data-shows-)[\w-]+/g)).toEqual(flags);
+});
