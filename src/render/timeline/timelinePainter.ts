@@ -83,8 +83,12 @@ export class TimelinePainter {
     paintPlaybackLoopMarkers(context, scene, colors);
     this.paintPlayhead(scene, colors);
     context.restore();
+    let fontPx = 0;
     for (const name of scene.names) {
-      context.font = `${name.small === true ? TIMELINE_FONT_PX : 15}px ${colors.font}`;
+      const px = name.small === true ? TIMELINE_FONT_PX : 15;
+      // Setting the font is slow, even to the same value.
+      if (px !== fontPx) context.font = `${px}px ${colors.font}`;
+      fontPx = px;
       paintTimelineLabel(context, name, colors);
     }
   }

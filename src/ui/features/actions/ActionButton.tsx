@@ -4,9 +4,10 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import type { PageActionId } from '../../state/actions/pageActions';
 import { getPageAction, getActionShortcut } from '../../state/actions/pageActions';
-import { useApp, useSessionTick } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
 import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
 
@@ -30,9 +31,9 @@ export function ActionButton({
 }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  useSessionTick();
   const { icon, blocked, go, keys } = getPageAction(id);
-  const blockedReason = blocked?.(app) ?? null;
+  // Every tick of playback checks the reason, but only a new reason renders the button.
+  const blockedReason = useStore(app.stores.player, () => blocked?.(app) ?? null);
   const label = overrides.label ?? t(`button.${id}`);
   return (
     <Button

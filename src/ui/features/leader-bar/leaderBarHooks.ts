@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
 import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
+import { CachedSvgElement, roundToTenth } from '../../../render/cachedSvgElements';
 import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
 import {
   getLeaderBarSpanUs,
@@ -135,22 +136,22 @@ export function usePlayheadRefs(spanUs: number, widthPx: number) {
   const known = useRef<SVGRectElement>(null);
   const pale = useRef<SVGRectElement>(null);
   const head = useRef<SVGGElement>(null);
-  useEffect(
-    () =>
-      frames.on(
-        'picture',
-        () => {
-          const scale = widthPx / spanUs;
-          const at = Math.min(widthPx, session.playhead.us * scale);
-          const end = Math.min(widthPx, getKnownUs(session, spanUs) * scale);
-          known.current?.setAttribute('width', String(end));
-          pale.current?.setAttribute('x', String(at));
-          pale.current?.setAttribute('width', String(Math.max(0, widthPx - at)));
-          head.current?.setAttribute('transform', `translate(${at} 0)`);
-        },
-        fail,
-      ),
-    [session, frames, spanUs, widthPx, fail],
-  );
+  useEffect(() => {
+    const [knownRect, paleRect, headGroup] = [known, pale, head].map(
+      ({ current }) => current && new CachedSvgElement(current),
+    );
+    return frames.on(
+      'picture',
+      () => {
+        const scale = widthPx / spanUs;
+        const at = Math.min(widthPx, session.playhead.us * scale);
+        const end = Math.min(widthPx, getKnownUs(session, spanUs) * scale);
+        knownRect?.set('width', end);
+        paleRect?.set('x', at).set('width', widthPx - at);
+        headGroup?.set('transform', `translate(${roundToTenth(at)} 0)`);
+      },
+      fail,
+    );
+  }, [session, frames, spanUs, widthPx, fail]);
   return { known, pale, head };
 }

@@ -271,19 +271,20 @@ export class TimelineController {
     const { session } = this.app;
     const { event, cursor } = this.stores.timeline.getState();
     const { playhead, frontier } = session;
+    const { playing, tick } = this.stores.player.getState();
+    const times = [view.window.fromUs, playhead.us, frontier.us];
+    const halfPixelUs = view.window.spanUs / (2 * view.width * this.scale);
+    // During playback, a move of less than half a pixel waits for the next update of the panels.
+    const progress = playing
+      ? [...times.map((us) => Math.round(us / halfPixelUs)), tick]
+      : [...times, playhead.event, frontier.event, this.index.events, this.kinds.known];
     return [
-      view.window.fromUs,
+      ...progress,
       view.window.spanUs,
       view.width,
       view.height,
       view.hiddenKey,
-      playhead.us,
-      playhead.event,
-      frontier.us,
-      frontier.event,
       session.revision,
-      this.index.events,
-      this.kinds.known,
       view.message,
       view.selectedNode,
       event?.event,
