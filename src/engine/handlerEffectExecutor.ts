@@ -88,7 +88,8 @@ function findMessageType(
   { types }: ProtocolLayerInstance,
   name: string,
 ): CompiledMessageType | undefined {
-  for (const type of types) if (type.name === name) return type;
+  // An index keeps the function small enough for V8 to inline.
+  for (let at = 0; at < types.length; at++) if (types[at]?.name === name) return types[at];
   return undefined;
 }
 

@@ -66,13 +66,13 @@ const NO_ACTOR = 255;
 
 type Column = Float64Array | Int32Array | Uint32Array | Uint8Array;
 
-/** Columns double in size up to this length, and then grow by a quarter to limit unused memory. */
+/** Columns double in size up to this length, and then grow by half to limit unused memory. */
 const MAX_DOUBLING_LENGTH = 65_536;
 
 function growColumn<C extends Column>(column: C, size: number): C {
   const { length } = column;
   if (size <= length) return column;
-  const newLength = length < MAX_DOUBLING_LENGTH ? 2 * length : length + (length >> 2);
+  const newLength = length < MAX_DOUBLING_LENGTH ? 2 * length : length + (length >> 1);
   const resized = new (column.constructor as new (n: number) => C)(Math.max(1024, newLength));
   resized.set(column as never);
   return resized;

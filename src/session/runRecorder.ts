@@ -206,13 +206,17 @@ export class RunRecorder {
     const { deviations, texts } = this.spec.algorithm.presentation;
     if (deviations === undefined) return;
     for (const { key, appliesTo, isRoutine = false } of deviations) {
-      if (this.deviations.some((one) => one.key === key) || !appliesTo(step, this.facts)) continue;
+      if (this.hasDeviation(key) || !appliesTo(step, this.facts)) continue;
       const { number: event, us } = step.event;
       this.deviations = [
         ...this.deviations,
         { key, text: texts.en[key] ?? key, isRoutine, event, us },
       ];
     }
+  }
+
+  private hasDeviation(key: string): boolean {
+    return this.deviations.length > 0 && this.deviations.some((one) => one.key === key);
   }
 
   private takeKeyframe(): void {

@@ -196,9 +196,6 @@ export function computeMultipleEffectiveLeadersUs(
   return computeOverlapUs(mergeSpansByNode(spans, endUs), endUs);
 }
 
-/** Duplicates are made by the network and do not count as sends. */
-const isDuplicate = (name: string): boolean => name.endsWith('b');
-
 function toCounts(counts: Iterable<readonly [string, number]>): MessageCounts {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -214,8 +211,9 @@ export function countSendsBetween(
   const first = trace.event(Math.min(from, trace.length - 1)).sends[0];
   const last = to === null ? trace.sends : trace.event(Math.min(to, trace.length - 1)).sends[1];
   for (let index = first; index < last; index++) {
-    const { name, type } = trace.sent(index);
-    if (isDuplicate(name)) continue;
+    // Duplicates are made by the network and do not count as sends.
+    if (trace.isCopy(index)) continue;
+    const type = trace.typeOf(index);
     counts.set(type, (counts.get(type) ?? 0) + 1);
   }
   return toCounts(counts);
@@ -226,8 +224,8 @@ function countMessages(trace: TraceView): Summary['messages'] {
   let delivered = 0;
   let dropped = 0;
   for (let index = 0; index < trace.sends; index++) {
-    const { name, fate } = trace.sent(index);
-    if (!isDuplicate(name)) sent += 1;
+    const fate = trace.fateOf(index);
+    if (!trace.isCopy(index)) sent += 1;
     if (fate === 'delivered') delivered += 1;
     else if (fate !== 'flying' && fate !== 'waiting') dropped += 1;
   }

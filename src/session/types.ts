@@ -46,6 +46,8 @@ export interface TraceView {
   sent(index: number): SentMessageRecord;
   /** Returns the message type of a send. Cheaper than `sent`. */
   typeOf(sent: number): string;
+  /** Returns the delivery status of a send. Cheaper than `sent`. */
+  fateOf(sent: number): SentMessageRecord['fate'];
   /** True for the second copy of a duplicated message. */
   isCopy(sent: number): boolean;
   /** True if the algorithm counts this message as an election message. */

@@ -91,8 +91,9 @@ function checkTimerWasSet(memory: CheckerState, step: NodeStep): Violation | nul
 
 function trackTimers(memory: CheckerState, step: NodeStep): void {
   for (const effect of step.effects) {
-    if (effect.do === 'setTimer') setArmed(memory, step, effect, true);
-    if (effect.do === 'cancelTimer') setArmed(memory, step, effect, false);
+    const { do: kind } = effect;
+    if (kind === 'setTimer' || kind === 'cancelTimer')
+      setArmed(memory, step, effect, kind === 'setTimer');
   }
 }
 
@@ -200,7 +201,7 @@ export const cleanRestartProperty: Property = {
     };
     return createStatefulChecker(Object.values(memory) as readonly Rewindable[], {
       see: (step, facts) => {
-        trackCommands(memory, step, facts);
+        if (facts.length > 0) trackCommands(memory, step, facts);
         if (!isNodeStep(step)) return null;
         const found = checkTimerWasSet(memory, step) ?? checkDurableState(memory, step);
         trackTimers(memory, step);

@@ -86,7 +86,7 @@ export const fifoDeliveryOrderProperty: Property = {
     };
     return createStatefulChecker([latest, ...rules.memory], {
       see: (step, facts) => {
-        rules.see(step, facts);
+        if (facts.length > 0) rules.see(step, facts);
         return checkOrder(step);
       },
     });

@@ -63,8 +63,10 @@ export const deliveryMatchesSendProperty: Property = {
           }
         }
         sendLog.record(step);
-        rules.see(step, facts);
-        excuseManipulatedMessages(sendLog, facts);
+        if (facts.length > 0) {
+          rules.see(step, facts);
+          excuseManipulatedMessages(sendLog, facts);
+        }
         return why === ''
           ? null
           : createViolation(step, why, step.node === null ? [] : [step.node]);
@@ -126,7 +128,8 @@ export const messageConservationProperty: Property = {
   start: (run) => {
     const sendLog = new PendingSendLog();
     const explainMisnumberedSend = (step: Step): string => {
-      const [first, end] = step.event.sends;
+      const first = step.event.sends[0];
+      const end = step.event.sends[1];
       let next = sendLog.length;
       for (const effect of step.effects) {
         if (effect.do !== 'send' || effect.sent < 0) continue;
@@ -149,9 +152,11 @@ export const messageConservationProperty: Property = {
       see: (step, facts) => {
         const why = explainMisnumberedSend(step);
         sendLog.record(step);
-        rules.see(step, facts);
-        excuseManipulatedMessages(sendLog, facts);
-        for (const { fact } of facts) if (fact === 'holding') releasedUs.now = step.event.us;
+        if (facts.length > 0) {
+          rules.see(step, facts);
+          excuseManipulatedMessages(sendLog, facts);
+          for (const { fact } of facts) if (fact === 'holding') releasedUs.now = step.event.us;
+        }
         const found = why || explainLateMessage(step.world);
         return found === '' ? null : createViolation(step, found, []);
       },

@@ -10,12 +10,16 @@ import { getLastIndex } from './log';
 import { isWithinMinElectionTimeout } from './timers';
 import type { ActiveConfiguration, AppendTime, Ctx, RaftState } from './types';
 
+/** Faster than `getOwnProperty`, and as safe, because no inherited member is a number. */
+const toIndex = (value: unknown, fallback: number): number =>
+  typeof value === 'number' ? value : fallback;
+
 export function getMatchIndex(s: RaftState, peer: NodeId): number {
-  return getOwnProperty(s.matchIndex, peer) ?? 0;
+  return toIndex(s.matchIndex[peer], 0);
 }
 
 export function getNextIndex(s: RaftState, peer: NodeId): number {
-  return getOwnProperty(s.nextIndex, peer) ?? 1;
+  return toIndex(s.nextIndex[peer], 1);
 }
 
 /** True if the peer is a cluster member and the leader has log entries left to send it. */
