@@ -22,10 +22,10 @@ const SCENARIO = {
   commands: [{ atMs: 500, do: 'crash', node: 'n4' }],
 };
 
-/** Fails only on some rings, so that a verdict that reaches the wrong test shows. */
+/** Passes the first tests and fails a later one, so that a repeated verdict shows. */
 const PROGRAM = readFileSync(join(ROOT, 'examples/programs/chang_roberts.py'), 'utf8').replace(
   'if candidate > self.id:',
-  'if candidate > self.id and len(self.all) != 3:',
+  'if candidate > self.id and len(self.all) != 7:',
 );
 
 /**
@@ -125,6 +125,8 @@ async function checkVerdicts(page) {
     editor?.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
   }, PROGRAM);
   await find(page, '.code-toolbar', /ring\.py/);
+  // One worker then runs all tests, in order.
+  await page.evaluate(() => Reflect.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
   await click(page, 'button', /^Run tests/);
   await find(page, '.assignment [role=status]', /./);
   const shown = await page.evaluate(() =>
@@ -161,6 +163,8 @@ async function checkBatch(page) {
     };
   });
   await chooseCommand(page, 'Run many times');
+  // The properties are a chunk that shares code with the rest of the worker.
+  await click(page, 'label', /properties/);
   await click(page, 'button', /^Run$/);
   await click(page, 'button', /^Save as CSV/);
   await waitFor('the CSV file', () => page.evaluate(() => Reflect.get(window, 'seen').csv));
