@@ -1,10 +1,11 @@
 /** Measures the longest main-thread block while 1,000 runs are simulated and plotted. */
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
-import { expect, test } from '../support/playwrightFixtures';
-import { reportBenchmarkResult } from './frameTiming';
+import { test } from '../support/playwrightFixtures';
+import { measureReferenceTaskMs } from './references';
+import { median, reportResult, reportTime } from './report';
 
-const MAX_BLOCKED_MS = 50;
+const MAX_RATIO = 3;
 const ROUNDS = 5;
 
 /** Runs in the page. Tracks the longest gap between two ticks of a zero-delay interval. */
@@ -19,7 +20,7 @@ function trackLongestBlock(): { longestMs: number } {
   return result;
 }
 
-test('the page stays responsive during 1,000 runs', async ({ page }) => {
+test('the page stays responsive during 1,000 runs', async ({ browser, page }) => {
   const conclave = new ConclavePage(page);
   const commands = [{ atMs: 1000, do: 'crash', node: 'leader' }] as const;
   const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3', commands });
@@ -40,9 +41,7 @@ test('the page stays responsive during 1,000 runs', async ({ page }) => {
     await page.waitForTimeout(300);
     longest.push((await tracker.jsonValue()).longestMs);
   }
-  const ms = longest.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? NaN;
   const name = 'many/1000 runs, longest task';
-  reportBenchmarkResult(`${name}, median`, ms, 'ms', `<= ${MAX_BLOCKED_MS}`, ms <= MAX_BLOCKED_MS);
-  reportBenchmarkResult(`${name}, worst of ${ROUNDS}`, Math.max(...longest), 'ms', '', null);
-  expect(ms).toBeLessThanOrEqual(MAX_BLOCKED_MS);
+  reportTime(name, median(longest), await measureReferenceTaskMs(browser), MAX_RATIO);
+  reportResult(`${name}, worst of ${ROUNDS}`, Math.max(...longest), 'ms');
 });

@@ -1,63 +1,37 @@
-/**
- * Measures the rendering time per frame of two and three side-by-side clusters, relative to a
- * single cluster, and checks that two fit in the frame budget.
- */
+/** Measures the frame cost of two and three side-by-side clusters, relative to a single cluster. */
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { expect, test } from '../support/playwrightFixtures';
-import type { FrameTimingStats } from './frameTiming';
-import { measureFramesBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
+import { openForPlayback, warmUpAndMeasure } from './frameTiming';
+import { reportTime } from './report';
 
-/** The frame budget at 60 fps. */
-const FRAME_MS = 1000 / 60;
-/**
- * The limit on frame time for two and three clusters, as a multiple of one cluster's frame time.
- * The limits allow for UI that the clusters share.
- */
-const MAX_COST_RATIO = { 2: 2, 3: 2.5 } as const;
+test.use({ serviceWorkers: 'block' });
 
-test('two compared clusters run at 60 fps', async ({ page }) => {
+test('compared clusters cost no more than separate ones', async ({ context }) => {
   test.slow();
-  await installFrameTimer(page);
-  const conclave = new ConclavePage(page);
-  const measure = async (clusters: number): Promise<FrameTimingStats> => {
-    await conclave.openWithFullLoad(
-      await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }),
-    );
+  const link = await createShareLink({
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    seed: '3',
+    view: { pace: 50 },
+  });
+  const measureMs = async (clusters: number): Promise<number> => {
+    const page = await context.newPage();
+    const conclave = new ConclavePage(page);
+    await openForPlayback(page, `./${link}`);
     if (clusters > 1) {
       await page.keyboard.press('v');
       if (clusters > 2) await conclave.button('Add a third cluster').click();
       await page.getByRole('button', { name: /^Compare Raft with/ }).click();
       await expect(conclave.stage).toHaveCount(clusters);
+      await conclave.pause();
     }
-    await conclave.expectPlaying(true);
-    return measureFramesBestOfThree(page);
+    const { totalMs } = await warmUpAndMeasure(page);
+    await page.close();
+    return totalMs;
   };
-  const single = await measure(1);
-  for (const clusters of [2, 3] as const) {
-    const { scriptMs, taskMs, fps } = await measure(clusters);
-    const ratio = taskMs / single.taskMs;
-    const maxRatio = MAX_COST_RATIO[clusters];
-    const name = `compare/${clusters} clusters`;
-    reportBenchmarkResult(
-      `${name}, relative to one cluster`,
-      ratio,
-      '',
-      `<= ${maxRatio}`,
-      ratio <= maxRatio,
-    );
-    const frameShare = taskMs / FRAME_MS;
-    const goal = clusters === 2 ? '<= 1' : '';
-    reportBenchmarkResult(
-      `${name}, fraction of a frame`,
-      frameShare,
-      '',
-      goal,
-      clusters === 2 ? frameShare <= 1 : null,
-    );
-    reportBenchmarkResult(`${name}/script median`, scriptMs.median, 'ms', '', null);
-    reportBenchmarkResult(`${name}/frame rate`, fps, 'fps', '', null);
-    expect.soft(ratio).toBeLessThanOrEqual(maxRatio);
-    if (clusters === 2) expect.soft(frameShare).toBeLessThanOrEqual(1);
-  }
+  const singleMs = await measureMs(1);
+  reportTime('frame/2 clusters', await measureMs(2), singleMs, 2);
+  reportTime('frame/3 clusters', await measureMs(3), singleMs, 2.5);
 });

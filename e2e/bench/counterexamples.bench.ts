@@ -3,10 +3,11 @@ import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
-import { reportBenchmarkResult } from './frameTiming';
+import { measureReferenceTaskMs } from './references';
+import { median, reportResult, reportTime } from './report';
 
-const MAX_SECONDS = 10;
-const MAX_MEDIAN_SECONDS = 2;
+const MAX_RATIO = 250;
+const MAX_MEDIAN_RATIO = 60;
 
 const SETTINGS: readonly Pick<Scenario, 'algorithm' | 'params' | 'network'>[] = [
   { algorithm: 'raft' },
@@ -16,7 +17,7 @@ const SETTINGS: readonly Pick<Scenario, 'algorithm' | 'params' | 'network'>[] = 
   { algorithm: 'zookeeper' },
 ];
 
-test('every switch is found quickly on the page', async ({ page }) => {
+test('every switch is found quickly on the page', async ({ browser, page }) => {
   test.setTimeout(600_000);
   const conclave = new ConclavePage(page);
   const buttons = conclave.dialog.getByRole('button', { name: /^Find a counterexample/ });
@@ -32,13 +33,12 @@ test('every switch is found quickly on the page', async ({ page }) => {
       const startMs = performance.now();
       await buttons.nth(index).click();
       await conclave.button('With the bug').waitFor({ timeout: 30_000 });
-      const seconds = (performance.now() - startMs) / 1000;
-      times.push(seconds);
-      const isMet = seconds <= MAX_SECONDS;
-      reportBenchmarkResult(question, seconds, 's', `<= ${MAX_SECONDS}`, isMet);
+      const ms = performance.now() - startMs;
+      times.push(ms);
+      reportResult(question, ms / 1000, 's');
     }
   }
-  const median = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? NaN;
-  const isMet = median <= MAX_MEDIAN_SECONDS;
-  reportBenchmarkResult('counterexamples/median', median, 's', `<= ${MAX_MEDIAN_SECONDS}`, isMet);
+  const referenceMs = await measureReferenceTaskMs(browser);
+  reportTime('counterexamples/median', median(times), referenceMs, MAX_MEDIAN_RATIO);
+  reportTime('counterexamples/slowest', Math.max(...times), referenceMs, MAX_RATIO);
 });

@@ -10,8 +10,9 @@ import {
   timeLeaderBarSeeks,
   seekToEndOfHour,
 } from '../support/oneHourRunHelpers';
-import { expect, test } from '../support/playwrightFixtures';
-import { reportBenchmarkResult } from './frameTiming';
+import { test } from '../support/playwrightFixtures';
+import { measureReferenceTaskMs } from './references';
+import { reportResult, reportTime } from './report';
 
 /** Starts recording tasks longer than 50 ms. */
 async function recordLongTasks(page: Page): Promise<void> {
@@ -32,7 +33,7 @@ async function takeLongestTaskMs(page: Page): Promise<number> {
   });
 }
 
-test('a one-hour run stays responsive and within the heap budget', async ({ page }) => {
+test('a one-hour run stays responsive and within the heap budget', async ({ browser, page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open(await createOneHourRunLink());
   await conclave.pause();
@@ -50,21 +51,13 @@ test('a one-hour run stays responsive and within the heap budget', async ({ page
   const seeking = await takeLongestTaskMs(page);
   const end = await measureHeapMb(page);
 
-  reportBenchmarkResult('hour/heap before', before.all, 'MB', '', null);
-  reportBenchmarkResult('hour/time to simulate', seconds, 's', '', null);
-  reportBenchmarkResult(
-    'hour/longest task simulating',
-    computing,
-    'ms',
-    '<= 200',
-    computing <= 200,
-  );
-  reportBenchmarkResult('hour/objects', after.objects, 'MB', '', null);
-  reportBenchmarkResult('hour/heap', after.all, 'MB', '<= 200', after.all <= 200);
-  reportBenchmarkResult('hour/slowest of 10 seeks', Math.max(...seekTimesMs), 'ms', '', null);
-  reportBenchmarkResult('hour/longest task seeking', seeking, 'ms', '<= 100', seeking <= 100);
-  reportBenchmarkResult('hour/heap after seeks', end.all, 'MB', '<= 200', end.all <= 200);
-  expect(computing).toBeLessThanOrEqual(200);
-  expect(seeking).toBeLessThanOrEqual(100);
-  expect(Math.max(after.all, end.all)).toBeLessThanOrEqual(200);
+  reportResult('hour/heap before', before.all, 'MB');
+  reportResult('hour/time to simulate', seconds, 's');
+  const referenceMs = await measureReferenceTaskMs(browser);
+  reportTime('hour/longest task simulating', computing, referenceMs, 8);
+  reportResult('hour/objects', after.objects, 'MB');
+  reportResult('hour/heap', after.all, 'MB', 200);
+  reportResult('hour/slowest of 10 seeks', Math.max(...seekTimesMs), 'ms');
+  reportTime('hour/longest task seeking', seeking, referenceMs, 4);
+  reportResult('hour/heap after seeks', end.all, 'MB', 200);
 });

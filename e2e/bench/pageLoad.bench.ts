@@ -1,9 +1,7 @@
 /**
- * Measures page load: the initial download size, the time to interactive relative to a minimal
- * React page, the time to open the scenario list, and layout shifts.
+ * Measures page load: the time to interactive relative to a minimal React page, the time to open
+ * the scenario list, and layout shifts. `npm run size` checks the size of the download.
  */
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright/test';
 import { preview } from 'vite';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -12,10 +10,9 @@ import { Library } from '../support/libraryPageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 import { buildBaselinePage } from './baselinePage';
-import { reportBenchmarkResult } from './frameTiming';
+import { median, reportResult } from './report';
 
 const LOADS = 9;
-const MAX_KB = 320;
 /**
  * The limit is 1% of the layout shift score that Web Vitals rates as good. A digit that changes
  * width passes, but a panel that jumps fails.
@@ -68,9 +65,6 @@ async function measureTimeToInteractive(browser: Browser, url: string): Promise<
   }
 }
 
-const median = (values: readonly number[]): number =>
-  [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
-
 /** Starts a preview server, so that both pages are served in the same way. */
 async function serve(root: string): Promise<{ readonly url: string; close(): Promise<void> }> {
   const server = await preview({
@@ -104,16 +98,9 @@ test('time to interactive stays within budget relative to a minimal React page',
     }
     const [baselineMs, appMs] = [median(times.bare), median(times.ours)];
     const ratio = appMs / baselineMs;
-    reportBenchmarkResult('load/interactive, bare React', baselineMs, 'ms', '', null);
-    reportBenchmarkResult('load/interactive, Conclave', appMs, 'ms', '', null);
-    reportBenchmarkResult(
-      'load/ratio to bare React',
-      ratio,
-      '',
-      `<= ${MAX_BASELINE_RATIO}`,
-      ratio <= MAX_BASELINE_RATIO,
-    );
-    expect(ratio).toBeLessThanOrEqual(MAX_BASELINE_RATIO);
+    reportResult('load/interactive, bare React', baselineMs, 'ms');
+    reportResult('load/interactive, Conclave', appMs, 'ms');
+    reportResult('load/ratio to bare React', ratio, '', MAX_BASELINE_RATIO);
   } finally {
     await Promise.all([bare.close(), ours.close()]);
   }
@@ -154,21 +141,10 @@ for (const [name, open] of Object.entries(LISTS)) {
     for (let load = 0; load < 5; load += 1) loads.push(await measureList(browser, baseURL!, open));
     const ratio = median(loads.map((load) => load.ratio));
     const scripts = median(loads.map((load) => load.scripts));
-    reportBenchmarkResult(`${name}/ratio to first screen`, ratio, '', '<= 1', ratio <= 1);
-    const isFew = scripts <= MAX_LIST_SCRIPTS;
-    reportBenchmarkResult(`${name}/scripts`, scripts, '', `<= ${MAX_LIST_SCRIPTS}`, isFew);
-    expect([ratio <= 1, isFew]).toEqual([true, true]);
+    reportResult(`${name}/ratio to first screen`, ratio, '', 1);
+    reportResult(`${name}/scripts`, scripts, '', MAX_LIST_SCRIPTS);
   });
 }
-
-test('the initial download stays within the size budget', async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, [
-    'scripts/checkBundleSize.mjs',
-  ]).catch((failed: { stdout: string }) => failed);
-  const kB = Number(/([\d.]+) kB\s+[\d.]+ kB\s+first load/.exec(stdout)?.[1]);
-  reportBenchmarkResult('load/scripts, gzip', kB, 'kB', `<= ${MAX_KB}`, kB <= MAX_KB);
-  expect(kB).toBeLessThanOrEqual(MAX_KB);
-});
 
 interface Shift {
   readonly value: number;
@@ -202,17 +178,12 @@ async function recordLayoutShifts(page: Page): Promise<() => Promise<readonly Sh
   return () => page.evaluate(() => (window as unknown as { shifts: Shift[] }).shifts.splice(0));
 }
 
-/**
- * Reports the layout shifts that were not caused by user input. Returns true if their total score
- * is within the limit.
- */
-function reportLayoutShifts(id: string, shifts: readonly Shift[]): boolean {
+/** Reports the layout shifts that were not caused by user input. */
+function reportLayoutShifts(id: string, shifts: readonly Shift[]): void {
   const unexpected = shifts.filter(({ asked }) => !asked);
   const total = unexpected.reduce((all, { value }) => all + value, 0);
   for (const { value, what } of unexpected) console.log(`  ${value.toPrecision(2)} ${what}`);
-  const isStill = total <= MAX_LAYOUT_SHIFT;
-  reportBenchmarkResult(id, total, '', `<= ${MAX_LAYOUT_SHIFT}`, isStill);
-  return isStill;
+  reportResult(id, total, '', MAX_LAYOUT_SHIFT);
 }
 
 /** Waits for pending requests and two more frames. */
@@ -229,7 +200,7 @@ test('the layout does not shift after loading', async ({ page }) => {
   await conclave.open();
   await conclave.expectPlaying(true);
   await settle(page);
-  const isStill = [reportLayoutShifts('layout shift/load', await shifts())];
+  reportLayoutShifts('layout shift/load', await shifts());
   await conclave.pause();
   await settle(page);
   await shifts();
@@ -244,13 +215,11 @@ test('the layout does not shift after loading', async ({ page }) => {
   await conclave.openPanel('Why');
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
-  isStill.push(reportLayoutShifts('layout shift/panel changes', await shifts()));
+  reportLayoutShifts('layout shift/panel changes', await shifts());
   const after = await getNodePositions();
   const moved = after.filter((place, index) => place !== before[index]).length;
   await new TimelinePage(conclave).open();
   await settle(page);
-  isStill.push(reportLayoutShifts('layout shift/timeline open', await shifts()));
-  reportBenchmarkResult('layout shift/nodes moved by the panel', moved, '', '<= 0', moved === 0);
-  expect(isStill).toEqual([true, true, true]);
-  expect(moved).toBe(0);
+  reportLayoutShifts('layout shift/timeline open', await shifts());
+  reportResult('layout shift/nodes moved by the panel', moved, '', 0);
 });

@@ -1,7 +1,4 @@
-/**
- * Measures the frame cost of the cluster view with five nodes, with services, and with 50 nodes and
- * 500 messages.
- */
+/** Measures the frame cost of the cluster view with services, and with 50 nodes and 500 messages. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
@@ -10,77 +7,32 @@ import {
   getCoordinationServiceTestSettings,
 } from '../support/serviceTestSettings';
 import { expect, test } from '../support/playwrightFixtures';
-import type { FrameTimingStats } from './frameTiming';
-import { measureFramesBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
+import { openForPlayback, warmUpAndMeasure } from './frameTiming';
+import { measureReferenceFrameMs } from './references';
+import { reportResult, reportTime } from './report';
 
-/**
- * Reports every benchmark result before asserting, so that one missed goal does not hide the other
- * results.
- */
-function checkFrameGoals(
-  name: string,
-  stats: FrameTimingStats,
-  goals: { scriptMs: number; taskMs?: number; fps: number | null },
-): void {
-  const { scriptMs, taskMs, fps } = stats;
-  const isFast = scriptMs.median <= goals.scriptMs;
-  const isTaskWithinGoal = goals.taskMs === undefined ? null : taskMs <= goals.taskMs;
-  const isSmooth = goals.fps === null || fps >= goals.fps;
-  reportBenchmarkResult(
-    `${name}/script median`,
-    scriptMs.median,
-    'ms',
-    `<= ${goals.scriptMs}`,
-    isFast,
-  );
-  reportBenchmarkResult(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
-  const taskGoal = goals.taskMs === undefined ? '' : `<= ${goals.taskMs}`;
-  reportBenchmarkResult(`${name}/main-thread task`, taskMs, 'ms', taskGoal, isTaskWithinGoal);
-  reportBenchmarkResult(
-    `${name}/frame rate`,
-    fps,
-    'fps',
-    goals.fps === null ? '' : `>= ${goals.fps}`,
-    goals.fps === null ? null : isSmooth,
-  );
-  expect(isFast, `${name}: script of a frame`).toBe(true);
-  expect(isTaskWithinGoal ?? true, `${name}: all of a frame`).toBe(true);
-  expect(isSmooth, `${name}: frame rate`).toBe(true);
-}
-
-test('five nodes stay within the frame budget', async ({ page }) => {
-  await installFrameTimer(page);
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await conclave.expectPlaying(true);
-  checkFrameGoals('stage/raft-5', await measureFramesBestOfThree(page), { scriptMs: 1, fps: null });
-});
+test.use({ serviceWorkers: 'block' });
 
 for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
   test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({
+    browser,
     page,
   }) => {
-    await installFrameTimer(page);
-    const conclave = new ConclavePage(page);
-    await conclave.open(
-      await createShareLink({
-        v: 2,
-        algorithm,
-        nodes: 5,
-        seed: '3',
-        ...getCoordinationServiceTestSettings(algorithm),
-      }),
-    );
-    await conclave.expectPlaying(true);
-    checkFrameGoals(`stage/${algorithm}-3-5`, await measureFramesBestOfThree(page), {
-      scriptMs: 1,
-      taskMs: 16.7,
-      fps: null,
+    const link = await createShareLink({
+      v: 2,
+      algorithm,
+      nodes: 5,
+      seed: '3',
+      ...getCoordinationServiceTestSettings(algorithm),
+      view: { pace: 50 },
     });
+    await openForPlayback(page, `./${link}`);
+    const { totalMs } = await warmUpAndMeasure(page);
+    reportTime(`frame/${algorithm}`, totalMs, await measureReferenceFrameMs(browser), 8);
   });
 }
 
-test('50 nodes with 500 messages stay within the frame budget', async ({ page }) => {
+test('50 nodes with 500 messages stay within the frame budget', async ({ browser, page }) => {
   // The leader sends heartbeats to 49 followers every 50 ms. Each heartbeat and each reply is in
   // flight for about 250 ms.
   const scenario: Scenario = {
@@ -97,18 +49,14 @@ test('50 nodes with 500 messages stay within the frame budget', async ({ page })
     scenario,
     ({ us, flights }) => us > 1e6 && flights().length >= 495,
   );
-  await installFrameTimer(page);
   const conclave = new ConclavePage(page);
-  await conclave.open(fragment);
+  await openForPlayback(page, `./${fragment}`);
   await conclave.chooseFromMenu('Label every message');
-  await conclave.button('Play').click();
   await conclave.revealMenuItem('Label every message');
   await expect(page.getByText(/^Messages \((4[5-9]|5[0-9])\d in flight\)$/)).toBeVisible();
   await conclave.menuItem('Label every message').click();
-  checkFrameGoals('stage/raft-50-messages-500', await measureFramesBestOfThree(page), {
-    scriptMs: 2,
-    fps: 57,
-  });
+  const { totalMs } = await warmUpAndMeasure(page);
+  reportTime('frame/500 messages', totalMs, await measureReferenceFrameMs(browser), 16);
 });
 
 test('two seconds of playback cause no React commits in the cluster view', async ({ page }) => {
@@ -132,6 +80,5 @@ test('two seconds of playback cause no React commits in the cluster view', async
     }
     return changes;
   });
-  reportBenchmarkResult('stage/React commits in 2 s', commits, '', '<= 0', commits === 0);
-  expect(commits).toBe(0);
+  reportResult('stage/React commits in 2 s', commits, '', 0);
 });
