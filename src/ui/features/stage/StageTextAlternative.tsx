@@ -5,7 +5,7 @@
  */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { WorldView } from '../../../engine/protocol';
@@ -23,6 +23,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { describeRecords } from './describeRecords';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
+import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 import {
   createAlgorithmTranslator,
   describeNode,
@@ -33,6 +34,21 @@ registerUiTranslations(screenReaderTexts);
 /** Maximum lines per list. The rest are summarized as a count. */
 const MAX_LINES = 40;
 
+interface NodeLineProps {
+  readonly node: NodeSummary;
+  readonly words: ReturnType<typeof createAlgorithmTranslator>;
+  readonly neighbors: string;
+}
+
+/** Translating is slow, and few nodes of a large cluster change between two updates. */
+const NodeLine = memo(
+  function NodeLine({ node, words, neighbors }: NodeLineProps): ReactNode {
+    const { t } = useTranslation();
+    return <li>{[describeNode(t, words, node), neighbors].filter(Boolean).join('. ')}</li>;
+  },
+  (before, now) => before.words === now.words && JSON.stringify(before) === JSON.stringify(now),
+);
+
 interface Props {
   readonly visible?: boolean;
   /** Names the cluster when several are shown. */
@@ -42,7 +58,8 @@ interface Props {
 export function StageTextAlternative({ visible = false, clusterName }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, stores } = useApp();
-  const words = useMemo(() => createAlgorithmTranslator(t, () => session.algorithm), [t, session]);
+  const { algorithm } = session;
+  const words = useMemo(() => createAlgorithmTranslator(t, () => algorithm), [t, algorithm]);
   const playing = useStore(stores.player, (state) => state.playing);
   const messages = useStore(stores.view, (state) => state.messages);
   const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
@@ -68,11 +85,12 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
       </p>
       <ul aria-label={t('stage.twin')}>
         {getNodeSummaries(session).map((node) => (
-          <li key={node.id}>
-            {[describeNode(t, words, node), describeNeighbors(session, node.id, t).join(' ')]
-              .filter((text) => text !== '')
-              .join('. ')}
-          </li>
+          <NodeLine
+            key={node.id}
+            node={node}
+            words={words}
+            neighbors={describeNeighbors(session, node.id, t).join(' ')}
+          />
         ))}
       </ul>
       {records.length > 0 && (
