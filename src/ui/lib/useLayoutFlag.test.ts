@@ -1,3 +1,4 @@
+/** Checks that the style sheets use layout flags, and not `:has()`, above what animates. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
