@@ -5,7 +5,7 @@ import { test } from '../support/playwrightFixtures';
 import { measureReferenceTaskMs } from './references';
 import { median, reportResult, reportTime } from './report';
 
-const MAX_RATIO = 3;
+const MAX_RATIO = 2;
 const ROUNDS = 5;
 
 /** Runs in the page. Tracks the longest gap between two ticks of a zero-delay interval. */

@@ -15,8 +15,9 @@ import { reportResult, reportTime } from './report';
 
 const BASELINE = process.env['BENCH_BASELINE'];
 const ROUNDS = 3;
-const MAX_STYLE_SHARE = 0.15;
-const MAX_RATIO = { 5: 6, 50: 12 } as const;
+/** A rule that restyles the whole page raises the share to more than half. */
+const MAX_STYLE_SHARE = 0.2;
+const MAX_RATIO = { 5: 5, 50: 12 } as const;
 /** Builds may reach the chosen speed a few frames apart. */
 const MAX_DRIFT_US = 3000;
 

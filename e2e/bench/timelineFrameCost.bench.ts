@@ -43,10 +43,10 @@ test('the timeline stays within the frame budget with 100,000 events', async ({
   await timeline.open();
   await timeline.button('Run').click();
   await expect.poll(() => timeline.lines()).toBe(0);
-  reportTime('frame/timeline bars', (await warmUpAndMeasure(page)).totalMs, referenceMs, 10);
+  reportTime('frame/timeline bars', (await warmUpAndMeasure(page)).totalMs, referenceMs, 7);
   await timeline.button('Detail').click();
   for (let step = 0; step < 4; step++) await timeline.button('Zoom out').click();
   await expect.poll(() => timeline.lines()).toBeGreaterThan(3000);
   reportResult('timeline/lines', await timeline.lines(), '');
-  reportTime('frame/timeline lines', (await warmUpAndMeasure(page)).totalMs, referenceMs, 20);
+  reportTime('frame/timeline lines', (await warmUpAndMeasure(page)).totalMs, referenceMs, 14);
 });
