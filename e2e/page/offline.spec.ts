@@ -13,7 +13,7 @@ import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { getNoticeButton } from '../support/firstScreenPageObject';
 import { CACHING_TIMEOUT_MS, deployNewVersion, getSiteUrl, visit } from '../support/deployments';
 import { test } from '../support/testServers';
-import { expect, FULL } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED } from '../support/playwrightFixtures';
 
 /** These tests use their own origin, and update checks fail once its server has stopped. */
 const TOLERATED = [
@@ -21,7 +21,7 @@ const TOLERATED = [
 ];
 
 // Each test needs its own browser context, because service worker caches belong to the context.
-test.use({ isolatedContext: true, tolerated: TOLERATED, runsIdleCallbacks: true });
+test.use({ ...PAUSED, isolatedContext: true, tolerated: TOLERATED, runsIdleCallbacks: true });
 
 test.beforeEach(() => test.slow());
 
