@@ -75,7 +75,9 @@ export function isNewlyElected(run: RunView, node: NodeId, events: number): bool
   }
   const isNewest = connected.every((id) => {
     const { leader, attempt } = history.node(id).belief.after(events);
-    return leader === node || (attempt ?? -1) < (claim.attempt ?? 0);
+    // A voter may already be in the winner's term, without knowing who won it.
+    const awaitsResult = leader === null && attempt === claim.attempt;
+    return leader === node || awaitsResult || (attempt ?? -1) < (claim.attempt ?? 0);
   });
   return isNewest && isNewsInFlight(run, claim.since, events);
 }

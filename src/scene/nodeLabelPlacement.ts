@@ -18,6 +18,7 @@ import {
 import type { NodeLayout } from './nodeLayout';
 import { CROWN_REACH, getNodeIdFontPx } from './nodeSizes';
 import type { Box, NodeLabelMark, Point } from './types';
+import { listRimArrowTips } from './watchArrows';
 
 /** A label's position relative to its node, so that the label follows when the node moves. */
 export interface NodeLabelPlacement {
@@ -44,6 +45,9 @@ const SMALL_GAP = 2;
 const PARTITION_MARGIN = 12;
 const RIM_SAMPLES = 180;
 const RIM_COST = 3;
+/** A label that is closer than this to an arrow's tip touches the arrowhead, in px. */
+const ARROWHEAD_REACH = 14;
+const ARROWHEAD_COST = 10;
 /** The widths to try for a small label: for a value with its name, and for the value alone. */
 const SMALL_LABEL_WIDTHS = [54, 20];
 /**
@@ -128,6 +132,7 @@ interface PlacementContext {
   readonly height: number;
   readonly links: readonly (readonly [Point, Point])[];
   readonly rim: readonly Point[];
+  readonly arrowTips: readonly Point[];
   /** The default position of each small node label, used unless something is in the way. */
   readonly small: ReadonlyMap<NodeId, Box>;
 }
@@ -194,6 +199,8 @@ function computePlacementCost(
   for (const [a, b] of context.plan.partitionGap?.lines ?? [])
     if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
   for (const point of context.rim) if (containsPoint(box, point)) sum += RIM_COST;
+  for (const tip of context.arrowTips)
+    if (distanceToBox(tip, box) < ARROWHEAD_REACH) sum += ARROWHEAD_COST;
   if (context.plan.detail === 'dots' && isInMessageArea(context.plan, box)) sum += 400;
   const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
   return sum + 24 * (1 - (place.ux * out.x + place.uy * out.y));
@@ -325,6 +332,7 @@ export function placeNodeLabels(
     height,
     links: getVisibleLinks(plan),
     rim: sampleCircleOutline(plan),
+    arrowTips: plan.hasRimArrows ? listRimArrowTips(plan) : [],
     small: getSmallLabelBoxes(plan, form === 'small' ? [...named, ...small] : small),
   };
   const places = new Map<NodeId, NodeLabelPlacement>();

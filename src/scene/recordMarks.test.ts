@@ -4,7 +4,7 @@ import { fillTemplate } from '../narration/testing/testTranslator';
 import type { Command, Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
-import { distance, doBoxesOverlap, isBoxWithinBounds } from './geometry';
+import { distance, distanceToBox, doBoxesOverlap, isBoxWithinBounds } from './geometry';
 import { getNodeLabelBoxes } from './nodeLabelLayout';
 import { getSceneBoundingBoxes } from './testing/boundingBoxes';
 import { findLayoutProblems } from './testing/findLayoutProblems';
@@ -71,6 +71,38 @@ it.each([5, 6])('keeps the labeled messages of %i nodes off the eyes', async (no
     }
   }
   expect(labeled).toBeGreaterThan(30);
+});
+
+it.each([LAPTOP, { width: 900, height: 500 }])(
+  'keeps labels off the arrowheads at $width px',
+  async (size) => {
+    const { nodes, ties } = draw(await runUntil({ algorithm: 'successor-watch' }, 100), size);
+    expect(ties).toHaveLength(4);
+    for (const box of nodes.flatMap(getNodeLabelBoxes))
+      for (const { end } of ties) expect(distanceToBox(end, box)).toBeGreaterThan(13);
+  },
+);
+
+it.each([LAPTOP, PHONE])(
+  'counts a candidate’s own vote at once, and always names the master, at $width px',
+  async (size) => {
+    const run = await runUntil(VOTING, 2000);
+    const master = run.world.leaderships[0]!.node;
+    const labels = Array.from({ length: run.playhead.event }, (_, event) => {
+      run.seekEvent(event);
+      return { role: run.world.node(master).role, lines: readLabel(draw(run, size), master) };
+    });
+    expect(labels.find(({ role }) => role === 'candidate')!.lines).toContain('1 vote, needs 3');
+    const inOffice = labels.filter(({ role }) => role === 'master').map(({ lines }) => lines);
+    expect(inOffice).toContainEqual(['Master', '1 vote, needs 3']);
+    expect(inOffice.filter(([title]) => title !== 'Master')).toEqual([]);
+  },
+);
+
+it('calls a watcher elected once it has a majority of ACKs', async () => {
+  const run = await runUntil({ ...WATCH, params: { variant: 'majority' } }, 3000);
+  run.seekUs(run.selfBeliefs.find(({ node }) => node === '32')!.fromUs + 1);
+  expect(readLabel(draw(run), '32')).toEqual(['Elected', 'epoch 2']);
 });
 
 it('counts down to the instant at which the node acts', async () => {

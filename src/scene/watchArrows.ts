@@ -63,6 +63,17 @@ export function listRimEyeBoxes(chain: readonly NodeId[], plan: NodeLayout): rea
   });
 }
 
+/** Returns the points at which arrows along the rim can end, which labels keep clear of. */
+export function listRimArrowTips(plan: NodeLayout): readonly Point[] {
+  const getAngle = ({ x, y }: Point): number => Math.atan2(x - plan.table.x, plan.table.y - y);
+  const points = [...plan.positions.values()].sort(
+    (a, b) => normalizeAngle(getAngle(a)) - normalizeAngle(getAngle(b)),
+  );
+  return points
+    .slice(1)
+    .flatMap((to, at) => followRim(points[at] as Point, to, points, plan)?.end ?? []);
+}
+
 /** Bends toward the center, to stay clear of the nodes in between. */
 function crossDisc(from: Point, to: Point, { nodeRadius, center }: NodeLayout): Curve {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };

@@ -126,7 +126,10 @@ export function computeExpectedLeadership(
     const { have, need } = countQuorum(id, reached);
     const isEnough = leadershipRule !== 'majority' || (have >= need && !hasLed(id, belief.attempt));
     const isNewest = reached.every(
-      (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
+      (one) =>
+        one.belief.leader === id ||
+        (one.belief.leader === null && one.belief.attempt === belief.attempt) ||
+        (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
     );
     return isEnough && isNewest ? 'elected' : 'claims';
   };

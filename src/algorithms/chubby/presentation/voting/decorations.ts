@@ -5,8 +5,13 @@ import type { Params, ReplicaState } from '../../protocol/types';
 import { createVoteRing } from '../decorations';
 import { ANNOUNCEMENT_ROUND } from './replicas';
 
-function listCountedVotes(s: ReplicaState, world: WorldView): ReplicaState['votes'] | null {
-  if (s.role === 'candidate') return s.votes;
+function listCountedVotes(
+  s: ReplicaState,
+  world: WorldView,
+  self: NodeId,
+): ReplicaState['votes'] | null {
+  // A candidate sends its own vote to itself, so `votes` gets it one event later.
+  if (s.role === 'candidate') return [{ node: self, granted: true }, ...s.votes];
   const open = s.rounds.at(-1);
   if (open === undefined || open.acks.length >= getMajoritySize(world.candidates.length))
     return null;
@@ -17,7 +22,8 @@ function listCountedVotes(s: ReplicaState, world: WorldView): ReplicaState['vote
 
 function listCountdowns(s: ReplicaState, world: WorldView, node: NodeId): NodeDecoration[] {
   const untilUs = s.promiseUntil ?? s.waitUntil;
-  if (untilUs === null) return [];
+  // The card shows the master's lease. Its label needs the space for its title and its votes.
+  if (untilUs === null || s.role === 'master') return [];
   const to = s.promiseUntil === null ? null : s.promisedTo;
   const title =
     to === null
@@ -32,7 +38,7 @@ export function getVotingDecorations(
   world: WorldView,
   node: NodeId,
 ): readonly NodeDecoration[] {
-  const votes = listCountedVotes(s, world);
+  const votes = listCountedVotes(s, world, node);
   const rings = votes === null ? [] : [{ ...createVoteRing(votes, world), hasLines: true }];
   return [...rings, ...listCountdowns(s, world, node)];
 }
