@@ -309,6 +309,8 @@ export interface Presentation {
   readonly mainSteps?: readonly string[];
   /** Like `mainSteps`, for heartbeats and renewals. Playback waits at them only after an election. */
   readonly routineSteps?: readonly string[];
+  /** True if "Next key event" also stops at the main and routine steps, which it would otherwise miss. */
+  readonly stopsAtMainSteps?: true;
   /**
    * Short descriptions of a step for the summary of a round, such as "forwards ID 24", by rule ID.
    * `RULE.variant` selects one variant of the rule's caption. A string is short for `{ text }`.

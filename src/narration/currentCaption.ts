@@ -8,7 +8,7 @@ import { describeInitiallyDown } from './initiallyDownCaption';
 import type { KeyEvent } from './keyEvent';
 import { getKeyEvents, scenarioHighlightHooks } from './keyEventList';
 import type { MainStep } from './mainSteps';
-import { isMainStepInRun } from './mainSteps';
+import { isMainStepInRun, isStopCaption } from './mainSteps';
 import { getStartEvent } from './rounds';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';
@@ -111,7 +111,8 @@ export function formatCaptionText(
   const join = (first: string, second: string): string | undefined =>
     joinSentences(first, second, run.world.ids, maxLength);
   if (more !== null) return join(text, formatText(more)) ?? text;
-  const isNotable = (): boolean => isNotableEvent(run, run.playhead.event - 1);
+  const isNotable = (): boolean =>
+    isNotableEvent(run, run.playhead.event - 1) || isStopCaption(run, phrase);
   if (leaderConflict !== null) {
     const full = formatText(leaderConflict.full);
     if (!isNotable()) return join(text, full) ?? full;

@@ -35,6 +35,22 @@ const searches = new WeakMap<RunView, Search>();
 export const hasMainSteps = (run: RunView): boolean =>
   run.algorithm.presentation.mainSteps !== undefined && !hasRounds(run);
 
+export const stopsAtMainSteps = (run: RunView): boolean =>
+  hasMainSteps(run) && run.algorithm.presentation.stopsAtMainSteps === true;
+
+function findStepName(names: readonly string[], phrase: TranslatablePhrase): string | undefined {
+  const key = phrase.key.replace(/^say\./, '');
+  return names.find((one) => `${key}.`.startsWith(`${one}.`));
+}
+
+/** True if a clicker can stop at a step with this caption, so that it must not be left out. */
+export function isStopCaption(run: RunView, phrase: TranslatablePhrase): boolean {
+  const { mainSteps = [], routineSteps = [] } = run.algorithm.presentation;
+  return (
+    stopsAtMainSteps(run) && findStepName([...mainSteps, ...routineSteps], phrase) !== undefined
+  );
+}
+
 /** Returns the first main step among the simulated events [from, to), or null if there is none. */
 export function findMainStep(run: RunView, from: number, to: number): MainStep | null {
   const { mainSteps = [], routineSteps = [] } = run.algorithm.presentation;
@@ -50,8 +66,7 @@ export function findMainStep(run: RunView, from: number, to: number): MainStep |
     const phrase = describeEvent(run, search.next);
     const us = run.trace.timeUs(search.next);
     const names = isAfterElection(run, start, us) ? [...mainSteps, ...routineSteps] : mainSteps;
-    const key = phrase.key.replace(/^say\./, '');
-    const name = names.find((one) => `${key}.`.startsWith(`${one}.`));
+    const name = findStepName(names, phrase);
     if (name !== undefined && !search.found.has(name))
       search.found.set(name, { revision: run.revision, event: search.next, us, phrase });
   }

@@ -29,6 +29,7 @@ const common: PresentationOptions = {
   chain: listAscending,
   centerText: { title: 'center.title', detail: 'center.detail' },
   hasCountdowns: true,
+  stopsAtMainSteps: true,
   keyVariables: ['watches'],
   getCaptionValues,
   explainNoLeader,

@@ -53,12 +53,12 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
   CK2: {
     group: CHECKING,
     source: OURS,
-    if: 'i has skipped an ID',
-    lines: ['  send PING to every ID that i has skipped'],
+    if: 'i has skipped or replaced an ID',
+    lines: ['  send PING to every ID that i has skipped or replaced'],
     caption: {
       by: 'skips',
-      1: '{{node}} checks whether {{other}}, which it skipped, is back.',
-      other: '{{node}} checks whether the {{skips}} nodes that it skipped are back.',
+      1: '{{node}} checks whether {{other}}, which went silent, is back.',
+      other: '{{node}} checks whether the {{skips}} nodes that went silent are back.',
     },
     getValues({ values }) {
       const skipped = values['skipped'] as readonly NodeId[];
@@ -90,10 +90,10 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
   AL2: {
     group: ALIVE,
     source: OURS,
-    if: 'i has skipped j',
+    if: 'i has skipped or replaced j',
     do: 'successor := j',
     priority: -1,
-    caption: '{{node}} hears from {{from}}, which it had skipped, and watches it again.',
+    caption: '{{node}} hears from {{from}}, which had gone silent, and watches it again.',
   },
   TO1: { group: TIMEOUT, source: COURSE, if: 'the successor was the leader', do: 'take over' },
   TO2: {

@@ -92,6 +92,7 @@ export const voting: SpecialCaseDefinition = {
     routine: isRoutine,
     bookkeeping,
     stopsAtEveryMessage: true,
+    stopsAtMainSteps: true,
     mainSteps: [
       'PR1',
       'EL1',

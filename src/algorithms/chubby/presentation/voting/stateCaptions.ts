@@ -30,7 +30,7 @@ export const stateTexts = {
   'state.announced':
     'A majority knows that {{node}} is the master. Its lease is running down, and only a majority can renew it.',
   'state.renewing':
-    '{{node}} asks for votes again before its lease runs out. It needs {{needed}} of {{total}} replicas to renew their promises.',
+    '{{node}} needs {{needed}} of {{total}} replicas to renew their promises before its lease runs out.',
   'state.renewed':
     '{{node}} is the master. It keeps its lease by winning a majority again for each renewal.',
   'state.holdout':
