@@ -10,6 +10,7 @@ import { Library } from '../support/libraryPageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 import { buildBaselinePage } from './baselinePage';
+import { openForPlayback } from './frameTiming';
 import { median, reportResult } from './report';
 
 const LOADS = 9;
@@ -121,8 +122,12 @@ async function measureList(browser: Browser, url: string, open: OpenList) {
     const page = await context.newPage();
     await page.addInitScript(() => void (window.requestIdleCallback = () => 0));
     await page.addInitScript(recordFirstResponse);
-    await page.goto(url, { waitUntil: 'networkidle' });
-    const firstMs = Number(await page.locator('html').getAttribute('data-answered-ms'));
+    await page.goto(url);
+    // The inspector is the last part of the first screen to load.
+    await page.getByRole('tabpanel').waitFor();
+    const firstMs = Number(
+      await page.locator('html[data-answered-ms]').getAttribute('data-answered-ms'),
+    );
     let scripts = 0;
     page.on('request', (request) => (scripts += Number(request.url().endsWith('.js'))));
     const fromMs = performance.now();
@@ -197,13 +202,10 @@ async function settle(page: Page): Promise<void> {
 test('the layout does not shift after loading', async ({ page }) => {
   const shifts = await recordLayoutShifts(page);
   const conclave = new ConclavePage(page);
-  await conclave.open();
-  await conclave.expectPlaying(true);
+  // The run stays paused, because playback changes the caption and the legend on purpose.
+  await openForPlayback(page, './');
   await settle(page);
   reportLayoutShifts('layout shift/load', await shifts());
-  await conclave.pause();
-  await settle(page);
-  await shifts();
   const getNodePositions = (): Promise<readonly string[]> =>
     conclave.nodes.evaluateAll((all) =>
       all.map((node) => {
