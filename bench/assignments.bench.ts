@@ -1,8 +1,9 @@
-/** The time to test one correct solution and with `--class`, to grade a class. As in the CLI, each submission starts a new thread. */
+/** The CPU time to test one correct solution and with `--class`, to grade a class. As in the CLI, each submission starts a new thread. */
 import { findAssignment } from '../src/assignments/assignmentCatalog';
 import { readSolution } from '../src/assignments/testing/sampleSolutions';
 import { testUnderWatchdog } from '../src/cli/testUnderWatchdog';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../src/programs/examples';
+import { getCpuSeconds } from './measure';
 import type { Bench, BenchResult } from './types';
 
 /** By result ID, an assignment and a correct solution. One that polls the clock defeats the sandbox's cache. */
@@ -39,9 +40,9 @@ async function measureGradingMs(
       if (!report.passed) throw new Error(`A solution to '${name}' fails`);
     }
   };
-  const startMs = performance.now();
+  const startSeconds = getCpuSeconds();
   await Promise.all(Array.from({ length: JOBS }, work));
-  return performance.now() - startMs;
+  return 1000 * (getCpuSeconds() - startSeconds);
 }
 
 export const bench: Bench = {
@@ -50,25 +51,34 @@ export const bench: Bench = {
   async run(args) {
     const results: BenchResult[] = [];
     for (const id of Object.keys(SOLUTIONS) as (keyof typeof SOLUTIONS)[]) {
-      const atMost = id.endsWith('polling') ? 30_000 : 10_000;
+      const atMost = id.endsWith('polling') ? 500e6 : 130e6;
       const value = await measureGradingMs(SOLUTIONS[id]);
-      results.push({ id: `assignments/${id}`, value, unit: 'ms', goal: { atMost } });
+      results.push({ id: `assignments/${id}`, value, unit: 'ms', atMost });
     }
+    const getMs = (name: string): number =>
+      results.find(({ id }) => id === `assignments/${name}`)?.value ?? NaN;
     for (const [name, example] of Object.entries(PYTHON_SOLUTIONS)) {
       const pythonMs = await measureGradingMs([name, PYTHON_EXAMPLES[example]]);
-      const value = pythonMs / (await measureGradingMs([name, PROGRAM_EXAMPLES[example]]));
-      const goal = { atMost: MAX_PYTHON_RATIO };
-      results.push({ id: `assignments/${name}-python-to-javascript`, value, unit: 'ratio', goal });
+      const value = pythonMs / getMs(name);
+      results.push({
+        id: `assignments/${name}-python-to-javascript`,
+        value,
+        unit: 'ratio',
+        atMost: MAX_PYTHON_RATIO,
+      });
     }
     if (!args.includes('--class')) return results;
     const value = await measureGradingMs(SOLUTIONS['raft-election'], CLASS_SIZE);
+    const id = `assignments/raft-election-${CLASS_SIZE}`;
+    const singleMs = getMs('raft-election');
     return [
       ...results,
+      { id, value, unit: 'ms' },
       {
-        id: `assignments/raft-election-${CLASS_SIZE}`,
-        value,
-        unit: 'ms',
-        goal: { atMost: 360_000 },
+        id: `${id}/each-to-single`,
+        value: value / CLASS_SIZE / singleMs,
+        unit: 'ratio',
+        atMost: 2,
       },
     ];
   },

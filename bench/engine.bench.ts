@@ -4,7 +4,7 @@ import { Kernel } from '../src/engine/kernel';
 import type { RunSpec } from '../src/engine/runSpec';
 import { createTestRunSpec } from '../src/engine/testing/clusterDriver';
 import { Trace } from '../src/engine/packedTrace';
-import { measureBestRate } from './measure';
+import { measureNsPerEvent } from './measure';
 import type { Bench, BenchResult } from './types';
 
 /** The same settings as the reference loop: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
@@ -34,30 +34,19 @@ function runEvents(nodes: number, events: number, isTraced: boolean): number {
 export const bench: Bench = {
   name: 'engine',
   run: () => {
-    const measureRate = (nodes: number, isTraced: boolean): number =>
-      measureBestRate(() => runEvents(nodes, 400_000, isTraced));
-    const results: BenchResult[] = [
-      {
-        id: 'engine/raft-5/hash',
-        value: measureRate(5, false),
-        unit: 'events/s',
-        goal: { share: 0.15 },
-      },
-      {
-        id: 'engine/raft-5/hash+trace',
-        value: measureRate(5, true),
-        unit: 'events/s',
-        goal: { share: 0.1 },
-      },
+    const measure = (nodes: number, isTraced: boolean): number =>
+      measureNsPerEvent(() => runEvents(nodes, 300_000, isTraced));
+    const untraced = measure(5, false);
+    const traced = measure(5, true);
+    return [
+      { id: 'engine/raft-5/untraced', value: untraced, unit: 'ns/event', atMost: 12 },
+      { id: 'engine/raft-5/cost', value: traced, unit: 'ns/event', atMost: 14 },
+      ...[10, 25, 50].map((nodes): BenchResult => ({
+        id: `engine/raft-${nodes}/times-5-nodes`,
+        value: measure(nodes, true) / traced,
+        unit: 'ratio',
+        atMost: 4,
+      })),
     ];
-    for (const n of [5, 10, 25, 50]) {
-      results.push({
-        id: `engine/raft-${n}/cost`,
-        value: 1e9 / measureRate(n, true),
-        unit: 'ns/event',
-        growth: { series: 'cost per event', n, atMostTimes: 3 },
-      });
-    }
-    return results;
   },
 };

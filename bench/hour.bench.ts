@@ -3,20 +3,19 @@
  * time to simulate, to seek and to find the key events. Needs `--expose-gc`.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { RandomStream } from '../src/lib/seededRandomStream';
 import { getKeyEvents } from '../src/narration/keyEventList';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';
 import type { Session } from '../src/session/types';
-import { measureSeconds } from './measure';
+import { measureCpuMs } from './measure';
+import { measureSeekP95Ms } from './seek.bench';
 import type { Bench, BenchResult } from './types';
 
 const MINUTE_US = 60_000_000;
 const MINUTES = 60;
 /** Events per call. The page also simulates in batches. */
 const BATCH_EVENTS = 1000;
-const SEEKS = 400;
 
 /** A 30 ms heartbeat gives a million events. A crash and a restart every 30 s give 119 leadership periods. */
 const SCENARIO: Scenario = {
@@ -53,13 +52,11 @@ const sum = ({ objects, arrays }: MemoryUsage): number => objects + arrays;
 
 function createMemoryResult(name: string, value: number, atMost?: number): BenchResult {
   const id = `hour/raft-5/${name}`;
-  return { id, value, unit: 'MB', ...(atMost !== undefined && { goal: { atMost } }) };
+  return { id, value, unit: 'MB', ...(atMost !== undefined && { atMost }) };
 }
 
-function createTimeResult(name: string, seconds: number, atMost?: number): BenchResult {
-  const id = `hour/raft-5/${name}`;
-  const goal = atMost !== undefined && { goal: { atMost } };
-  return { id, value: 1000 * seconds, unit: 'ms', ...goal };
+function createTimeResult(name: string, value: number, atMost?: number): BenchResult {
+  return { id: `hour/raft-5/${name}`, value, unit: 'ms', ...(atMost !== undefined && { atMost }) };
 }
 
 /** Simulates up to `minute`, and returns the peak memory in MB, including garbage. */
@@ -72,25 +69,14 @@ function compute(session: Session, minute: number): number {
   return peak;
 }
 
-/** The 95th percentile of the time for a random seek, in seconds. */
-function measureSeekP95(session: Session): number {
-  const positions = new RandomStream('places');
-  const durations = Array.from({ length: SEEKS }, () => {
-    const us = positions.between(0, MINUTES * MINUTE_US);
-    return measureSeconds(() => session.seekUs(us));
-  });
-  const sorted = durations.slice(SEEKS / 4).sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length * 0.95)] ?? Infinity;
-}
-
 function measure(): BenchResult[] {
   const before = sum(measureMemory(true));
   const session = createSession(SCENARIO, raft);
   const results: BenchResult[] = [];
-  let seconds = 0;
+  let ms = 0;
   let peak = 0;
   for (const minute of [1, 10, MINUTES]) {
-    seconds += measureSeconds(() => {
+    ms += measureCpuMs(() => {
       peak = Math.max(peak, compute(session, minute));
     });
     const now = measureMemory(true);
@@ -102,22 +88,22 @@ function measure(): BenchResult[] {
   if (session.leadershipPeriods.length < 100)
     throw new Error(`the hour has only ${session.leadershipPeriods.length} leadership periods`);
   results.push(createMemoryResult('peak while simulating', peak - before));
-  results.push(createTimeResult('time to simulate', seconds));
+  results.push(createTimeResult('time to simulate', ms));
   results.push({
-    id: 'hour/raft-5/checked',
-    value: length / seconds,
-    unit: 'events/s',
-    goal: { share: 0.03 },
+    id: 'hour/raft-5/checked event',
+    value: (1e6 * ms) / length,
+    unit: 'ns/event',
+    atMost: 70,
   });
-  results.push(createTimeResult('seek p95', measureSeekP95(session), 10));
+  results.push(createTimeResult('seek p95', measureSeekP95Ms(session), 120_000));
   const beforeKeyEvents = sum(measureMemory(true));
   let keyEvents = 0;
-  const keyEventSeconds = measureSeconds(() => {
+  const keyEventMs = measureCpuMs(() => {
     keyEvents = getKeyEvents(session).all.length;
   });
   if (keyEvents < 300) throw new Error(`the hour has only ${keyEvents} key events`);
   const total = sum(measureMemory(true));
-  results.push(createTimeResult('time to find key events', keyEventSeconds, 100));
+  results.push(createTimeResult('time to find key events', keyEventMs, 1.5e6));
   results.push(createMemoryResult('memory of key events', total - beforeKeyEvents));
   results.push(createMemoryResult('total without the UI', total, 200));
   // Using the session here also keeps it from being garbage collected before the last measurement.

@@ -5,8 +5,9 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isPoolWorkerThread, listenForWorkerJobs } from '../src/cli/worker';
+import { measureReferenceNs } from './reference.bench';
 import { createReport } from './report';
-import type { Bench, BenchResult } from './types';
+import type { Bench, MeasuredResult } from './types';
 
 const RESULTS_FOLDER = '.bench';
 
@@ -28,13 +29,25 @@ function loadPreviousResults(commit: string): ReadonlyMap<string, number> {
 async function main(filters: readonly string[], commit: string): Promise<void> {
   const benches = Object.values(modules)
     .map(({ bench }) => bench)
-    // The reference loop always runs, and runs first, because other rates are relative to it.
-    .sort((a, b) => Number(b.name === 'reference') - Number(a.name === 'reference'))
-    .filter((bench) => bench.name === 'reference' || isSelected(bench, filters));
-  const results: BenchResult[] = [];
+    .filter((bench) => isSelected(bench, filters));
+  if (benches.length === 0) {
+    const names = Object.values(modules).map(({ bench }) => bench.name);
+    console.error(`No benchmark matches '${filters.join(' ')}'. Use ${names.join(', ')}.`);
+    process.exitCode = 1;
+    return;
+  }
+  const results: MeasuredResult[] = [];
+  // The first measurement includes compiling the loop.
+  measureReferenceNs();
+  // The speed of a shared machine drifts, so the reference loop runs before and after each benchmark.
+  let beforeNs = measureReferenceNs();
   for (const bench of benches) {
     console.error(`Measuring ${bench.name}...`);
-    results.push(...(await bench.run(filters)));
+    const measured = await bench.run(filters);
+    const afterNs = measureReferenceNs();
+    const referenceNs = (beforeNs + afterNs) / 2;
+    results.push(...measured.map((result) => ({ ...result, referenceNs })));
+    beforeNs = afterNs;
   }
   const { text, missed } = createReport(results, loadPreviousResults(commit));
   console.log(text);

@@ -136,7 +136,7 @@ async function measureSlowdown(name: keyof typeof PROGRAM_EXAMPLES): Promise<Ben
     if (round > 0) ratios.push(sandboxed.cpuUs / native.cpuUs);
   }
   const median = ratios.sort((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? Infinity;
-  return { id: `program/${name}/slowdown`, value: median, unit: 'ratio', goal: { atMost: 3 } };
+  return { id: `program/${name}/slowdown`, value: median, unit: 'ratio', atMost: 3 };
 }
 
 export const bench: Bench = {

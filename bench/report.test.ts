@@ -1,63 +1,37 @@
-/** Every kind of benchmark goal can be missed. */
-import { describe, expect, it } from 'vitest';
+/** Every kind of benchmark goal can be missed, and none depends on the speed of the machine. */
+import { expect, it } from 'vitest';
 import { createReport } from './report';
-import type { BenchResult } from './types';
+import type { MeasuredResult } from './types';
 
-const reference: BenchResult = { id: 'reference', value: 10_000_000, unit: 'events/s' };
-const noPreviousResults = new Map<string, number>();
+const isMissed = (result: Omit<MeasuredResult, 'id'>): boolean =>
+  createReport([{ id: 'metric', ...result }], new Map()).missed.includes('metric');
 
-describe('the benchmark report', () => {
-  it('shows a rate relative to the reference loop and checks its goal', () => {
-    const engine = (value: number): BenchResult => ({
-      id: 'engine',
-      value,
-      unit: 'events/s',
-      goal: { share: 0.15 },
-    });
-    expect(createReport([reference, engine(1_500_000)], noPreviousResults).missed).toEqual([]);
-    const slow = createReport([reference, engine(1_400_000)], noPreviousResults);
-    expect(slow.missed).toEqual(['engine']);
-    expect(slow.text).toMatch(/engine +1\.40 M events\/s +0\.140 +vs\. reference >= 0\.15 +MISSED/);
-  });
+it.each([
+  ['ns/event', 500, 5],
+  ['ms', 2, 20_000],
+] as const)('judges a time in %s relative to the reference loop', (unit, value, atMost) => {
+  expect(isMissed({ unit, atMost, value, referenceNs: 100 })).toBe(false);
+  expect(isMissed({ unit, atMost, value: 1.1 * value, referenceNs: 100 })).toBe(true);
+  expect(isMissed({ unit, atMost, value: 10 * value, referenceNs: 1000 })).toBe(false);
+  expect(isMissed({ unit, atMost, value, referenceNs: NaN })).toBe(true);
+});
 
-  it('misses a relative goal if the reference loop was not measured', () => {
-    const engine: BenchResult = { id: 'engine', value: 1, unit: 'events/s', goal: { share: 0.1 } };
-    expect(createReport([engine], noPreviousResults).missed).toEqual(['engine']);
-  });
-
-  it('checks absolute limits and compares with the previous commit', () => {
-    const seek: BenchResult = { id: 'seek', value: 6, unit: 'ms', goal: { atMost: 4 } };
-    const { text, missed } = createReport([seek], new Map([['seek', 3]]));
-    expect(missed).toEqual(['seek']);
-    expect(text).toContain('x 2.00');
-    const fps: BenchResult = { id: 'fps', value: 60, unit: 'fps', goal: { atLeast: 57 } };
-    expect(createReport([fps], noPreviousResults).missed).toEqual([]);
-  });
-
-  it.each([
-    ['lower', [5, 11.9], 12.1],
-    ['higher', [20, 8.1], 7.9],
-  ] as const)(
-    'flags only a regression of more than 20%% when %s is better',
-    (better, fine, bad) => {
-      const findMissed = (value: number) =>
-        createReport(
-          [{ id: 'ratio', value, unit: 'ratio', baseline: { value: 10, better } }],
-          noPreviousResults,
-        ).missed;
-      expect(fine.flatMap(findMissed)).toEqual([]);
-      expect(findMissed(bad)).toEqual(['ratio']);
-    },
+it.each(['ratio', 'count', 'MB'] as const)('judges the unit %s by its value', (unit) => {
+  const missed = [3, 3.1, NaN].map((value) =>
+    isMissed({ unit, value, atMost: 3, referenceNs: 100 }),
   );
+  expect(missed).toEqual([false, true, true]);
+});
 
-  it('measures growth against the smallest n', () => {
-    const cost = (n: number, value: number): BenchResult => ({
-      id: `cost/${n}`,
-      value,
-      unit: 'ns/event',
-      growth: { series: 'cost', n, atMostTimes: 3 },
-    });
-    expect(createReport([cost(50, 290), cost(5, 100)], noPreviousResults).missed).toEqual([]);
-    expect(createReport([cost(50, 310), cost(5, 100)], noPreviousResults).missed).toEqual(['cost']);
-  });
+it('shows the change since the previous commit, the ratio and the goal', () => {
+  const seek: MeasuredResult = {
+    id: 'seek',
+    value: 6,
+    unit: 'ms',
+    atMost: 40_000,
+    referenceNs: 100,
+  };
+  expect(createReport([seek], new Map([['seek', 3]])).text).toMatch(
+    /seek +6 ms +x 2\.00 +60\.0 k +<= 40\.0 k +MISSED/,
+  );
 });

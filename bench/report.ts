@@ -1,95 +1,51 @@
 /** Formats benchmark results as tables, and compares them with their goals, the reference loop and the previous commit. */
-import type { BenchResult } from './types';
+import type { BenchResult, MeasuredResult } from './types';
 
 export interface BenchReport {
   readonly text: string;
   readonly missed: readonly string[];
 }
 
+const NS_PER_UNIT: Partial<Record<BenchResult['unit'], number>> = { 'ns/event': 1, ms: 1e6 };
+
 /** @param previous the results of an earlier commit by ID; may be empty */
 export function createReport(
-  results: readonly BenchResult[],
+  results: readonly MeasuredResult[],
   previous: ReadonlyMap<string, number>,
 ): BenchReport {
-  const reference = results.find(({ id }) => id === 'reference')?.value ?? null;
-  const rows = results.map((result) => formatRow(result, reference, previous));
-  const growth = formatGrowthRows(results);
-  const tables = [
-    formatTable(['metric', 'value', 'vs. reference', 'vs. previous', 'goal', ''], rows),
-  ];
-  if (growth.length > 0) {
-    tables.push(formatTable(['scaling', 'n', 'value', 'vs. smallest n', 'goal', ''], growth));
-  }
-  const missed = [...rows, ...growth].filter((cells) => cells[5] === MISSED);
-  return { text: tables.join('\n\n'), missed: missed.map((cells) => cells[0] ?? '') };
+  const rows = results.map((result) => formatRow(result, previous.get(result.id)));
+  return {
+    text: formatTable(['metric', 'value', 'vs. previous', 'vs. reference', 'goal', ''], rows),
+    missed: results.filter((result) => !meetsGoal(result)).map(({ id }) => id),
+  };
 }
 
-const MISSED = 'MISSED';
-const MAX_REGRESSION = 0.2;
+/** Returns null if the result is not a time. */
+function getRatioToReference({ value, unit, referenceNs }: MeasuredResult): number | null {
+  const ns = NS_PER_UNIT[unit];
+  return ns === undefined ? null : (value * ns) / referenceNs;
+}
 
-function formatRow(
-  result: BenchResult,
-  reference: number | null,
-  previous: ReadonlyMap<string, number>,
-): string[] {
-  const { id, value, unit, goal, baseline } = result;
-  const share = unit === 'events/s' && reference !== null ? value / reference : null;
-  const earlier = previous.get(id);
-  const goals: [label: string, met: boolean][] = [];
-  if (goal?.atLeast !== undefined)
-    goals.push([`>= ${formatNumber(goal.atLeast)}`, value >= goal.atLeast]);
-  if (goal?.atMost !== undefined)
-    goals.push([`<= ${formatNumber(goal.atMost)}`, value <= goal.atMost]);
-  if (goal?.share !== undefined) {
-    goals.push([
-      `vs. reference >= ${goal.share.toFixed(2)}`,
-      share !== null && share >= goal.share,
-    ]);
-  }
-  if (baseline !== undefined) {
-    const regression = (value / baseline.value - 1) * (baseline.better === 'lower' ? 1 : -1);
-    goals.push([
-      `at most ${100 * MAX_REGRESSION}% worse than ${baseline.value}`,
-      regression <= MAX_REGRESSION,
-    ]);
-  }
+function meetsGoal(result: MeasuredResult): boolean {
+  return (getRatioToReference(result) ?? result.value) <= (result.atMost ?? Infinity);
+}
+
+function formatRow(result: MeasuredResult, earlier: number | undefined): string[] {
+  const { id, value, unit, atMost } = result;
+  const ratio = getRatioToReference(result);
+  const verdict = meetsGoal(result) ? 'ok' : 'MISSED';
   return [
     id,
     `${formatNumber(value)} ${unit}`,
-    share === null ? '' : share.toFixed(3),
     earlier === undefined ? '' : `x ${(value / earlier).toFixed(2)}`,
-    goals.map(([label]) => label).join(', '),
-    formatVerdict(goals.map(([, met]) => met)),
+    ratio === null ? '' : formatNumber(ratio),
+    ...(atMost === undefined ? ['', ''] : [`<= ${formatNumber(atMost)}`, verdict]),
   ];
 }
 
-function formatGrowthRows(results: readonly BenchResult[]): string[][] {
-  const series = [...new Set(results.flatMap(({ growth }) => growth?.series ?? []))];
-  return series.flatMap((name) => {
-    const members = results
-      .flatMap((result) =>
-        result.growth?.series === name ? [{ ...result.growth, value: result.value }] : [],
-      )
-      .sort((a, b) => a.n - b.n);
-    const first = members[0]?.value ?? 1;
-    return members.map(({ n, value, atMostTimes }) => [
-      name,
-      String(n),
-      formatNumber(value),
-      (value / first).toFixed(2),
-      atMostTimes === undefined ? '' : `<= ${atMostTimes}`,
-      formatVerdict(atMostTimes === undefined ? [] : [value / first <= atMostTimes]),
-    ]);
-  });
-}
-
-function formatVerdict(met: readonly boolean[]): string {
-  if (met.length === 0) return '';
-  return met.every(Boolean) ? 'ok' : MISSED;
-}
-
-/** Three significant digits, with k for thousands and M for millions. */
+/** Three significant digits, with k for thousands, M for millions and G for billions. */
 function formatNumber(value: number): string {
+  if (value >= 1e9) return `${(value / 1e9).toPrecision(3)} G`;
   if (value >= 1e6) return `${(value / 1e6).toPrecision(3)} M`;
   if (value >= 1e4) return `${(value / 1e3).toPrecision(3)} k`;
   return Number(value.toPrecision(3)).toString();

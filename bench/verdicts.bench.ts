@@ -94,7 +94,7 @@ function summarize(group: string, outcomes: readonly Outcome[], hasGoal: boolean
       id: `verdicts/${group}/missed-share`,
       value: count('larger budget') / Math.max(1, rejected),
       unit: 'ratio',
-      ...(hasGoal && { goal: { atMost: MAX_MISSED_SHARE } }),
+      ...(hasGoal && { atMost: MAX_MISSED_SHARE }),
     },
   ];
 }
