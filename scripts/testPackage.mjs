@@ -1,6 +1,6 @@
 /**
  * `npm run test:packed`: checks that the released artifacts work without the repository. It installs the npm package
- * in an empty folder and uses its library, CLI and web app, then opens the single-file build from disk.
+ * in an empty folder and uses its library, CLI and web app, and opens the single-file build from disk.
  */
 import './lib/checkNodeVersion.mjs';
 import assert from 'node:assert/strict';
@@ -17,6 +17,7 @@ const { checkAutograder } = await import('./lib/checkAutograder.mjs');
 const { chromium } = await import('playwright');
 
 const TEXT_FONT = '@fontsource-variable/atkinson-hyperlegible-next';
+const PAGE_PACKAGES = ['react', TEXT_FONT, '@fontsource-variable/atkinson-hyperlegible-mono'];
 
 const SCENARIO = {
   v: 2,
@@ -77,7 +78,7 @@ async function checkLibraryAndCli(folder) {
   );
   assert.equal(labReport.perRun.length, 60);
   await checkPrograms(command, folder);
-  checkAutograder(command, join(folder, 'autograder'));
+  await checkAutograder(command, join(folder, 'autograder'));
 }
 
 /**
@@ -152,7 +153,7 @@ async function withServer(folder, options, check) {
 }
 
 /**
- * Opens a lesson. In a second tab, crashes the leader, changes the algorithm and runs 100 simulations in workers.
+ * Opens a lesson. In a new tab, crashes the leader, changes the algorithm and runs 100 simulations in workers.
  * @param {import('playwright').Browser} browser
  * @param {string} url
  */
@@ -163,6 +164,11 @@ async function checkWebApp(browser, url) {
   context.on('weberror', (problem) => errors.push(String(problem.error())));
   context.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
+  });
+  // An election plays for about 20 s at automatic speed, so the page's clock runs faster.
+  await context.addInitScript(() => {
+    const requestFrame = window.requestAnimationFrame.bind(window);
+    window.requestAnimationFrame = (callback) => requestFrame((ms) => callback(6 * ms));
   });
   await openLesson(await context.newPage(), url);
   await changeRun(await context.newPage(), url);
@@ -181,6 +187,7 @@ async function openLesson(page, url) {
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await lesson.getByText(/2 of \d/).waitFor();
+  await page.close();
 }
 
 /**
@@ -190,7 +197,6 @@ async function openLesson(page, url) {
 async function changeRun(page, url) {
   await page.goto(url);
   const leader = page.getByRole('button', { name: /is the leader/ });
-  // An election plays for about 20 s at automatic speed.
   const timeout = 90_000;
   await leader.waitFor({ timeout });
   await page.keyboard.press('c');
@@ -221,6 +227,7 @@ async function runStarters(page, url) {
   await page.getByRole('menuitemradio', { name: 'Python', exact: true }).click();
   await page.getByText('class Ring(Node):').waitFor();
   await isRunning.waitFor();
+  await page.close();
 }
 
 /**
@@ -238,17 +245,18 @@ function checkLicenses(file, packages) {
   }
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'conclave-packed-'));
-const browser = await chromium.launch({ executablePath: await ensureBrowser(), args: LAUNCH_ARGS });
-try {
+/**
+ * @param {import('playwright').Browser} browser
+ * @param {string} folder
+ */
+async function checkPackage(browser, folder) {
   await installPackage(folder);
   const installed = join(folder, 'node_modules/conclave');
-  const pagePackages = ['react', TEXT_FONT, '@fontsource-variable/atkinson-hyperlegible-mono'];
   checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), [
-    ...pagePackages,
+    ...PAGE_PACKAGES,
     '@fontsource-variable/figtree',
   ]);
-  checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
+  checkLicenses(join(installed, 'dist/embed.html'), PAGE_PACKAGES);
   checkLicenses(join(installed, 'dist-cli/THIRD-PARTY-LICENSES.txt'), [
     'commander',
     TEXT_FONT,
@@ -262,15 +270,37 @@ try {
     assert.match(headers.get('location') ?? '', /^\/index\.html#s=./);
   });
   console.log('The installed package works: CLI, library and web app.');
+}
+
+/**
+ * @param {import('playwright').Browser} browser
+ * @param {string} folder
+ */
+async function checkSingleFile(browser, folder) {
   mkdirSync(join(folder, 'file'));
   const file = ['build', '--mode', 'file', '--outDir', join(folder, 'file')];
   await runOrThrow(process.execPath, [resolveTool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
-  checkLicenses(join(folder, 'file/conclave.html'), pagePackages);
+  checkLicenses(join(folder, 'file/conclave.html'), PAGE_PACKAGES);
   const fileUrl = pathToFileURL(join(folder, 'file/conclave.html')).href;
   await checkWebApp(browser, fileUrl);
   await runStarters(await browser.newPage(), fileUrl);
   console.log('The single-file build works from disk.');
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'conclave-packed-'));
+const browser = await chromium.launch({ executablePath: await ensureBrowser(), args: LAUNCH_ARGS });
+try {
+  // Both must end before the folder is removed.
+  const results = await Promise.allSettled([
+    checkPackage(browser, folder),
+    checkSingleFile(browser, folder),
+  ]);
+  for (const result of results) {
+    if (result.status === 'fulfilled') continue;
+    console.error(result.reason);
+    process.exitCode = 1;
+  }
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });
