@@ -57,7 +57,7 @@ export const bench: Bench = {
   run: async () => {
     await loadProperties('raft');
     const speeds = [
-      ['auto', null, 250, 1000],
+      ['auto', null, 500, 1000],
       ['1:10', 100, 400, 1800],
       ['1:1', 1000, 1200, 3500],
     ] as const;
