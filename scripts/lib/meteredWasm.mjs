@@ -123,10 +123,12 @@ export function createMeteredWasmPlugin() {
   return {
     name: 'conclave:metered-wasm',
     enforce: 'pre',
-    load(id) {
-      if (!id.endsWith(QUERY)) return null;
-      const binary = addFuel(readFileSync(id.slice(0, -QUERY.length)));
-      return `export default '${deflateRawSync(binary, { level: 9 }).toString('base64')}';`;
+    load: {
+      filter: { id: /\?metered$/ },
+      handler(id) {
+        const binary = addFuel(readFileSync(id.slice(0, -QUERY.length)));
+        return `export default '${deflateRawSync(binary, { level: 9 }).toString('base64')}';`;
+      },
     },
   };
 }

@@ -4,20 +4,24 @@
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { normalizePath } from 'vite';
 import { bundle } from './bundle.mjs';
+import { ROOT } from './project.mjs';
+
+/** @typedef {Record<string, Record<string, unknown>>} Modules the exports of each module, by its path from the root */
 
 /**
- * @param {string} file
- * @returns {Promise<Record<string, unknown>>} its exports
+ * The modules share most of their code, so they are bundled and loaded together.
+ * @returns {Promise<Modules>}
  */
-async function evaluate(file) {
+async function evaluateAll() {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-'));
   try {
-    const output = join(folder, 'module.mjs');
-    await bundle(file, output);
-    return await import(pathToFileURL(output).href);
+    const output = join(folder, 'modules.mjs');
+    await bundle('scripts/lib/precomputedModules.mjs', output);
+    return (await import(pathToFileURL(output).href)).modules;
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -40,14 +44,20 @@ function requireJson(key, value) {
 
 /** @returns {import('vite').Plugin} */
 export function createPrecomputePlugin() {
+  /** @type {Promise<Modules> | undefined} */
+  let modules;
   return {
     name: 'conclave:precompute',
     apply: 'build',
     load: {
       filter: { id: /\.precomputed\.ts$/ },
       async handler(file) {
+        const values = (await (modules ??= evaluateAll()))[
+          `/${normalizePath(relative(ROOT, file))}`
+        ];
+        if (values === undefined) throw new Error(`${file} is not in src/.`);
         // Browsers parse JSON faster than the same data as code.
-        const lines = Object.entries(await evaluate(file)).map(
+        const lines = Object.entries(values).map(
           ([name, value]) =>
             `export const ${name} = /* @__PURE__ */ JSON.parse(${JSON.stringify(JSON.stringify(value, requireJson))});`,
         );

@@ -1,0 +1,2 @@
+/** The entry point that `precompute.mjs` bundles. */
+export const modules = import.meta.glob('/src/**/*.precomputed.ts', { eager: true });
