@@ -538,7 +538,8 @@ export class EffectExecutor implements KernelHandlerApi {
     else {
       const name = actor.parts[part]?.name ?? '';
       const rule = part === 0 ? reason.rule : `${name}:${reason.rule}`;
-      this.world.reasons?.push({ ...reason, rule, part: name });
+      const { as, holds, values } = reason;
+      this.world.reasons?.push({ rule, as, holds, values, part: name });
     }
   }
 

@@ -17,6 +17,8 @@ import type { RunView } from '../session/types';
 /** English is the only language so far. */
 const LANGUAGE = 'en';
 
+const UI_TEXTS = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
+
 export interface ExportTextFormatter {
   /** Translates a UI text key. */
   readonly t: StageViewOptions['words'];
@@ -36,13 +38,12 @@ export function createExportTextFormatter(
 ): ExportTextFormatter {
   const language = getRunLanguage(scenario, LANGUAGE);
   const i18n = createInstance().use(timeUnitPostProcessor);
-  const uiTexts = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
   void i18n.init({
     ...TIME_UNIT_OPTIONS,
     lng: language,
     resources: {
       [LANGUAGE]: {
-        page: uiTexts,
+        page: UI_TEXTS,
         face: { ...presentation.texts.en, ...lazyTexts },
         [NARRATION_NAMESPACE]: applyLeaderWord(narration, presentation.texts.en['leaderWord']),
       },

@@ -192,7 +192,7 @@ function listLabelPlaces(
       for (const angle of [upright, 0]) {
         for (const side of [direction - Math.PI / 2, direction + Math.PI / 2]) {
           for (const gap of [4, 8, 12, 17]) {
-            const size = { ...point, width, height, angle };
+            const size = { x: point.x, y: point.y, width, height, angle };
             const isPreferred = (angle === 0) === prefersHorizontal || upright === 0;
             const cost =
               Math.abs(t - 0.5) * 40 +
@@ -202,8 +202,8 @@ function listLabelPlaces(
               (angle === 0 ? 0 : Math.max(0, width - length) * 0.6) +
               (hasEdgeOnRight && side > direction ? 30 : 0) +
               (Math.sin(side) > 0 ? 1 : 0);
-            const center = movePoint(point, side, getReach(size, side) + gap);
-            places.push({ ...size, ...center, lines, cost });
+            const { x, y } = movePoint(point, side, getReach(size, side) + gap);
+            places.push({ x, y, width, height, angle, lines, cost });
           }
         }
       }
