@@ -56,6 +56,8 @@ export function verifyCaptionClaims(
   const wrong: string[] = [];
   let found = 0;
   for (const { words, holds } of claims) {
+    // `matchAll` copies its pattern, which costs more than the search.
+    if (text.search(words) < 0) continue;
     for (const match of text.matchAll(words)) {
       found++;
       const [, ...groups] = match;

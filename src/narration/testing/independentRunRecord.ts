@@ -114,8 +114,7 @@ export class IndependentRunRecord {
       if (snapshot.leader === id && (was?.leader !== id || was.attempt !== snapshot.attempt)) {
         push(this.claimedAt, id, event.number);
       }
-      if (was === undefined || JSON.stringify(was) !== JSON.stringify(snapshot))
-        nodes.set(id, snapshot);
+      nodes.set(id, snapshot);
       this.logs(world.node(id));
     }
     const { leaderships } = world;
