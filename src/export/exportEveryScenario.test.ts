@@ -1,5 +1,5 @@
 /**
- * Runs every library scenario through every subcommand that takes a scenario, and every format that the CLI exports.
+ * Runs library scenarios of every kind through every subcommand that takes a scenario, and every format that the CLI exports.
  *
  * @module-tag full
  */
@@ -13,6 +13,8 @@ import { EXPORTABLE_VIEWS } from './renderRunSvg';
 import { loadScenarioFile } from '../scenario/loadScenario';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { getCandidateIds } from '../scenario/expandNodeList';
+import type { Scenario } from '../scenario/types';
+import { hasRounds } from '../narration/rounds';
 import * as headless from '../session/runToEnd';
 import type { Summary } from '../session/runSummary';
 import type { Session } from '../session/types';
@@ -82,6 +84,19 @@ beforeAll(() => {
 });
 afterAll(() => vi.restoreAllMocks());
 
+/** Returns what a subcommand or format may treat in its own way. */
+function listFeatures(scenario: Scenario): readonly string[] {
+  const { algorithm, params, workload, commands = [], nodes } = scenario;
+  return [
+    JSON.stringify([algorithm, params?.['variant'], workload?.kind, hasRounds({ scenario })]),
+    `${getCandidateIds(nodes).length} nodes`,
+    ...Object.keys(scenario),
+    ...commands.map((command) => `${command.do} with ${Object.keys(command).join()}`),
+  ];
+}
+
+const coveredFeatures = new Set<string>();
+
 describe.each(await loadScenarioLibrary())('$id', (entry) => {
   const loaded = entry.load();
   if (!loaded.ok) throw new Error(`${entry.id} is invalid: ${JSON.stringify(loaded.problems)}`);
@@ -93,6 +108,18 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
     expect(result.code, result.stderr).toBe(0);
     return result;
   }
+
+  it('link and open', async () => {
+    const { link } = JSON.parse((await runOnScenario('link')).stdout) as { link: string };
+    const opened = await runCli(['open', link]);
+    expect(opened).toMatchObject({ code: 0, stderr: '' });
+    const read = await loadScenarioFile(opened.stdout);
+    expect(read.ok && read.value.scenario).toMatchObject(scenario);
+  });
+
+  const features = listFeatures(scenario);
+  if (features.every((feature) => coveredFeatures.has(feature))) return;
+  for (const feature of features) coveredFeatures.add(feature);
 
   it.each(Object.keys(EVENT_FORMAT_EXTENSIONS) as EventLogFormat[])(
     'events --format %s',
@@ -109,14 +136,6 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
 
   it.each(EXPORTABLE_VIEWS)('picture --what %s', async (subject) => {
     checkSvg((await runOnScenario('picture', '--what', subject)).stdout);
-  });
-
-  it('link and open', async () => {
-    const { link } = JSON.parse((await runOnScenario('link')).stdout) as { link: string };
-    const opened = await runCli(['open', link]);
-    expect(opened).toMatchObject({ code: 0, stderr: '' });
-    const read = await loadScenarioFile(opened.stdout);
-    expect(read.ok && read.value.scenario).toMatchObject(scenario);
   });
 
   it('run', async () => {
