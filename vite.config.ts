@@ -9,6 +9,7 @@ import type { ViteUserConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
 import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
 import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
+import { listFullTestFiles } from './scripts/lib/fullTestFiles.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
 import { createMeteredWasmPlugin } from './scripts/lib/meteredWasm.mjs';
 import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
@@ -132,6 +133,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
   worker: { format: 'es', plugins: () => [createMeteredWasmPlugin(), scorm.worker] },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
+    exclude: process.env['CONCLAVE_TEST_SET'] === 'quick' ? listFullTestFiles() : [],
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
     server: { deps: { inline: [/\?metered$/] } },

@@ -19,12 +19,13 @@ const { runUnitTests } = await import('./lib/vitest.mjs');
 
 /** @typedef {import('./lib/testStages.mjs').Stage} Stage */
 
-/** Static checks are independent of each other, so they run in two parallel lanes. */
+/** The static checks and the build are independent of each other, so they run in two parallel lanes. */
 const STATIC_CHECKS = [
   [
     createNodeStage('format', resolveTool('oxfmt/bin/oxfmt'), '--check'),
     createNodeStage('lint', resolveTool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
     createNodeStage('lint Python', join(ROOT, 'scripts/lintPython.mjs')),
+    createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
   ],
   [
     createNodeStage(
@@ -55,7 +56,6 @@ const PARTIAL_STAGES = [
 function listQuickStages() {
   return [
     { name: 'unit', run: () => runUnitTests('quick') },
-    createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
     createNodeStage('bundle size', join(ROOT, 'scripts/checkBundleSize.mjs')),
     { name: 'browser', run: () => runBrowserTests('quick') },
   ];

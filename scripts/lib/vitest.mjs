@@ -20,16 +20,19 @@ export async function runUnitTests(set, files = []) {
   if (set !== 'quick') await ensureParallel();
   const report = join(ROOT, `test-results/unit-${set}.json`);
   rmSync(report, { force: true });
-  const result = await runNode([
-    resolveTool('vitest/vitest.mjs'),
-    'run',
-    '--allowOnly=false',
-    '--reporter=dot',
-    '--reporter=json',
-    `--outputFile.json=${report}`,
-    ...SET_ARGS[set],
-    ...files,
-  ]);
+  const result = await runNode(
+    [
+      resolveTool('vitest/vitest.mjs'),
+      'run',
+      '--allowOnly=false',
+      '--reporter=dot',
+      '--reporter=json',
+      `--outputFile.json=${report}`,
+      ...SET_ARGS[set],
+      ...files,
+    ],
+    { env: { CONCLAVE_TEST_SET: set } },
+  );
   if (!existsSync(report)) return { ...result, code: result.code || 1 };
   /** @type {{ testResults: { assertionResults: { status: string, tags: string[] }[] }[] }} */
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
