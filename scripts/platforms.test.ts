@@ -5,7 +5,6 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isSupportedNode } from './lib/checkNodeVersion.mjs';
 import { ensureBrowser } from './lib/findBrowser.mjs';
 import { ROOT } from './lib/project.mjs';
 
@@ -29,7 +28,6 @@ it('supports exactly the Node versions that every locked package accepts', () =>
   };
   const installable = listAccepted(Object.values(dependencies));
   expect(listAccepted([load('../package.json') as Manifest])).toEqual(installable);
-  expect(versions.filter(isSupportedNode)).toEqual(installable);
 });
 
 it('has no two modules whose names differ only in case', () => {

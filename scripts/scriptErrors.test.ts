@@ -74,7 +74,7 @@ describe('script errors', () => {
     const { code, output } = await runScript(`scripts/${script}.mjs`, [], {}, old);
     expect(code).toBe(1);
     expect(output).toMatch(
-      /^Conclave requires Node\.js 20 \(from 20\.19\), .+ and later, but found 18\.20\.1\. .+\.$/,
+      /^Conclave requires Node\.js 20\.19 or later, but found 18\.20\.1\. .+\.$/,
     );
   });
 
