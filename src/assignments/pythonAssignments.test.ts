@@ -1,4 +1,8 @@
-/** Assignments in Python: their starters, their verdicts and the explanations of failures. */
+/**
+ * Assignments in Python: their starters, their verdicts and the explanations of failures.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { listStepDetails } from '../explanation/formatDetails';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../programs/examples';
@@ -122,29 +126,25 @@ it.each([
   ['echo-election', 'echo-election'],
   ['bully', 'bully'],
   ['raft-election', 'raft-election'],
-] as const)('the Python example passes %s', { tags: ['full'] }, async (id, example) => {
+] as const)('the Python example passes %s', async (id, example) => {
   const report = await runAssignment(getAssignment(id), PYTHON_EXAMPLES[example]);
   expect(report.tests.filter((test) => !test.passed || test.warnings)).toEqual([]);
 });
 
-it(
-  'the search finds the lost vote, and explains it with the lines of Python',
-  { tags: ['full'] },
-  async () => {
-    const assignment = getAssignment('raft-election');
-    const program = PYTHON_EXAMPLES['raft-with-bug'];
-    const result = await runAssignmentTest({
-      assignment,
-      program,
-      test: assignment.tests.length - 1,
-    });
-    const cause = result.passed ? undefined : result.cause;
-    expect(cause?.conclusions[0]?.text).toMatch(/voted twice.*`voted_for` went from \d to None/);
-    const findLine = (text: string): number =>
-      program.split('\n').findIndex((line) => line.includes(text)) + 1;
-    expect(cause?.steps.flatMap(listStepDetails)).toContainEqual(
-      expect.stringMatching(`^Saves \\{term: \\d\\} \\(line ${findLine('self.persist(')}\\)`),
-    );
-    expect(cause?.code).toContainEqual({ line: findLine('def save'), text: '    def save(self):' });
-  },
-);
+it('the search finds the lost vote, and explains it with the lines of Python', async () => {
+  const assignment = getAssignment('raft-election');
+  const program = PYTHON_EXAMPLES['raft-with-bug'];
+  const result = await runAssignmentTest({
+    assignment,
+    program,
+    test: assignment.tests.length - 1,
+  });
+  const cause = result.passed ? undefined : result.cause;
+  expect(cause?.conclusions[0]?.text).toMatch(/voted twice.*`voted_for` went from \d to None/);
+  const findLine = (text: string): number =>
+    program.split('\n').findIndex((line) => line.includes(text)) + 1;
+  expect(cause?.steps.flatMap(listStepDetails)).toContainEqual(
+    expect.stringMatching(`^Saves \\{term: \\d\\} \\(line ${findLine('self.persist(')}\\)`),
+  );
+  expect(cause?.code).toContainEqual({ line: findLine('def save'), text: '    def save(self):' });
+});

@@ -1,4 +1,8 @@
-/** Tests what the steps of a test check, and that they follow a program's own pace. */
+/**
+ * Tests what the steps of a test check, and that they follow a program's own pace.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { findAssignment } from './assignmentCatalog';
@@ -186,7 +190,7 @@ describe.each([
     'A majority is',
   ],
 ])('%s, %s', (id, test, correct, buggy, text) => {
-  it('reaches its situation if the program sleeps first', { tags: ['full'] }, async () => {
+  it('reaches its situation if the program sleeps first', async () => {
     expect(await runTest(id, test, withSleep(buggy))).toMatchObject(failure(text));
     expect(await runTest(id, test, withSleep(correct))).toEqual(cleanPass);
   });

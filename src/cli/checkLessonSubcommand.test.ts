@@ -1,4 +1,8 @@
-/** Tests the `lesson` subcommand with a passing lesson, a failing lesson and invalid input. */
+/**
+ * Tests the `lesson` subcommand with a passing lesson, a failing lesson and invalid input.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import type { CliIo } from './stdioAndFileAccess';
 import { encodeLessonLink } from '../lessons/index';

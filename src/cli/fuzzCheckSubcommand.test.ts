@@ -1,6 +1,8 @@
 /**
  * Tests the `check` subcommand in the current thread: its output, its failure reports and its exit
  * codes.
+ *
+ * @module-tag full
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';

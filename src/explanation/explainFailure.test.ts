@@ -1,4 +1,8 @@
-/** Tests the explanations of small runs. The programs use names that no pattern could know. */
+/**
+ * Tests the explanations of small runs. The programs use names that no pattern could know.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { edit } from '../assignments/testing/editProgram';
 import { CORRECT_SOLUTIONS } from '../assignments/testing/sampleSolutions';
@@ -443,7 +447,7 @@ it('lists the steps before an error, and escapes control characters', async () =
   expect(texts).not.toMatch(/[\p{Cc}\p{Cf}]/u);
 });
 
-it('blames no vote or count in random runs of a correct program', { tags: ['full'] }, async () => {
+it('blames no vote or count in random runs of a correct program', async () => {
   // The node's own vote takes the detour of a message to itself.
   const program = edit(RAFT, [
     'countVote(state, node, node.id);',

@@ -1,4 +1,8 @@
-/** Tests that exported diagrams and logs match the run, and that user text is escaped in them. */
+/**
+ * Tests that exported diagrams and logs match the run, and that user text is escaped in them.
+ *
+ * @module-tag full
+ */
 import fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';

@@ -1,4 +1,8 @@
-/** Scans the generated sentences of every algorithm for wording that reads oddly. */
+/**
+ * Scans the generated sentences of every algorithm for wording that reads oddly.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { createExportTextFormatter } from './exportTextFormatter';
 import { formatNarratedLog } from './narratedLog';
@@ -68,7 +72,7 @@ it('recognizes each oddity', () => {
 });
 
 describe.each(variants)('$name', ({ base, algorithm }) => {
-  it('reads well with numeric IDs and faults', { tags: ['full'] }, async () => {
+  it('reads well with numeric IDs and faults', async () => {
     const phaseMs = await getPhaseMs(base);
     const run = await runScenarioDocument({
       ...base,
@@ -102,37 +106,33 @@ describe.each(variants)('$name', ({ base, algorithm }) => {
     });
   }
 
-  it(
-    'never claims saved data after a wipe, and mentions the disk at most once otherwise',
-    { tags: ['full'] },
-    async () => {
-      const atMs = await getPhaseMs(base);
-      const { world } = await openScenarioDocument({ ...base, nodes: 3 });
-      for (const node of new Set(['n3', world.ids.find((id) => id === 's1') ?? 'n3'])) {
-        const [wiped, crashed] = await Promise.all(
-          ['wipe', 'crash'].map(async (fault) => {
-            const commands = [
-              { atMs, do: fault, node },
-              { atMs: atMs + 1, do: 'restart', node },
-            ];
-            const run = await runScenarioDocument({
-              ...base,
-              nodes: 3,
-              untilMs: atMs + 2,
-              commands,
-            });
-            const us = (atMs + 1) * 1000;
-            return formatNarratedLog(run, { fromUs: us, toUs: us }, true).filter((line) =>
-              /disk|saved|stored/.test(line),
-            );
-          }),
-        );
-        expect(wiped?.[0]).toContain(`${node} restarts with an empty disk`);
-        expect(wiped?.join(' ')).not.toMatch(/intact|recovers|loads|its saved state/);
-        expect(crashed?.length).toBeLessThanOrEqual(1);
-      }
-    },
-  );
+  it('never claims saved data after a wipe, and mentions the disk at most once otherwise', async () => {
+    const atMs = await getPhaseMs(base);
+    const { world } = await openScenarioDocument({ ...base, nodes: 3 });
+    for (const node of new Set(['n3', world.ids.find((id) => id === 's1') ?? 'n3'])) {
+      const [wiped, crashed] = await Promise.all(
+        ['wipe', 'crash'].map(async (fault) => {
+          const commands = [
+            { atMs, do: fault, node },
+            { atMs: atMs + 1, do: 'restart', node },
+          ];
+          const run = await runScenarioDocument({
+            ...base,
+            nodes: 3,
+            untilMs: atMs + 2,
+            commands,
+          });
+          const us = (atMs + 1) * 1000;
+          return formatNarratedLog(run, { fromUs: us, toUs: us }, true).filter((line) =>
+            /disk|saved|stored/.test(line),
+          );
+        }),
+      );
+      expect(wiped?.[0]).toContain(`${node} restarts with an empty disk`);
+      expect(wiped?.join(' ')).not.toMatch(/intact|recovers|loads|its saved state/);
+      expect(crashed?.length).toBeLessThanOrEqual(1);
+    }
+  });
 });
 
 it('does not begin a sentence with a one-letter name', async () => {

@@ -1,6 +1,8 @@
 /**
  * Tests that answers are graded by replaying their runs, regardless of link metadata, and that
  * known solutions are accepted.
+ *
+ * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packScenarioFragment, unpackScenarioFragment } from '../scenario/shareLink';

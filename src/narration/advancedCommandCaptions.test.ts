@@ -1,6 +1,8 @@
 /**
  * Tests the captions of commands that affect single messages, clocks, disks, network settings or
  * the event order. Each command must get its own accurate caption.
+ *
+ * @module-tag full
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -2,6 +2,8 @@
  * Tests that the Auto speed is a pure function of the run and the time, slows down for notable
  * events, and plays an election in the intended duration. Wall-clock time is computed, not
  * measured.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';

@@ -1,4 +1,8 @@
-/** Tests the playback captions that explain what blocks a leader or an election. */
+/**
+ * Tests the playback captions that explain what blocks a leader or an election.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';

@@ -1,6 +1,8 @@
 /**
  * Tests that every event of a complete run has a sentence, and that no sentence claims anything its
  * step does not show.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';

@@ -1,6 +1,8 @@
 /**
  * Tests the engine's self-checks. They must pass on runs with every kind of fault, and each must
  * fail on a tampered step.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';

@@ -2,6 +2,8 @@
  * Tests the engine's self-checks under user commands: dropped, duplicated, sped-up and delayed
  * messages, clock changes, disk wipes, network changes and holds. The checks must pass on random
  * runs, and each must fail on a tampered step.
+ *
+ * @module-tag full
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,8 @@
 /**
  * Tests the SVG painter of the cluster view against fake elements, including that it writes only
  * what changed.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageScene, createStageSceneCache } from '../scene/buildScene';

@@ -1,6 +1,8 @@
 /**
  * Tests how a leader's supporter count and crown are drawn, and how a node is labeled after voting
  * but before it knows the leader.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from './buildLegend';

@@ -1,6 +1,8 @@
 /**
  * Tests that each kind of dropped message gets the right icon, at the right place and time, whether
  * playing forward or backward.
+ *
+ * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { getMessageAnchor } from './messageRoutes';

@@ -1,4 +1,8 @@
-/** Tests the recorder's error handling, its independence from observers, and its keyframe limit. */
+/**
+ * Tests the recorder's error handling, its independence from observers, and its keyframe limit.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, ProtocolLayer } from '../engine/protocol';

@@ -1,4 +1,8 @@
-/** Sentences of worked solutions and logs that once misled or repeated themselves. */
+/**
+ * Sentences of worked solutions and logs that once misled or repeated themselves.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 import { formatNarratedLog } from '../narratedLog';

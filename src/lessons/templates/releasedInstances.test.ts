@@ -1,4 +1,8 @@
-/** Pins the instances that students get, for every key of `vary`. */
+/**
+ * Pins the instances that students get, for every key of `vary`.
+ *
+ * @module-tag full
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { withFirstReleaseAlgorithm } from '../../scenario/firstRelease';

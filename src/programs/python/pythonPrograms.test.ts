@@ -1,4 +1,8 @@
-/** Python programs behave like JavaScript ones, and keep their values between events. */
+/**
+ * Python programs behave like JavaScript ones, and keep their values between events.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { translateApiNames } from '../../lib/programApiNames';
 import { findLanguage } from '../../lib/programLanguage';

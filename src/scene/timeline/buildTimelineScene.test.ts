@@ -1,6 +1,8 @@
 /**
  * Tests that the timeline matches the trace and shows nothing beyond the simulated time. Also
  * covers label overlaps, markers, highlighting and hit testing.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../scenario/types';

@@ -1,6 +1,8 @@
 /**
  * Tests the computed causal past and future of events against vector clocks, on random runs. Also
  * checks that a lost message has no causal effect.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../session/types';

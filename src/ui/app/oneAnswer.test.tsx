@@ -1,4 +1,8 @@
-/** Every place that shows an exercise's winner, messages and time shows the same ones. */
+/**
+ * Every place that shows an exercise's winner, messages and time shows the same ones.
+ *
+ * @module-tag full
+ */
 import { selectAll } from 'css-select';
 import type { AnyNode, Element } from 'domhandler';
 import { textContent } from 'domutils';
@@ -371,11 +375,6 @@ const VARIANTS = listExerciseAlgorithms().flatMap(({ id, variants }) =>
   (variants.length > 0 ? variants : [null]).map((variant) => ({ id, variant })),
 );
 
-it.each(VARIANTS)(
-  'random exercises for $id $variant have one answer',
-  { tags: ['full'] },
-  async ({ id, variant }) => {
-    for (const seed of listSeeds(4, 30))
-      await expectOneAnswer(await drawExercise(id, variant, seed));
-  },
-);
+it.each(VARIANTS)('random exercises for $id $variant have one answer', async ({ id, variant }) => {
+  for (const seed of listSeeds(4, 30)) await expectOneAnswer(await drawExercise(id, variant, seed));
+});

@@ -1,4 +1,8 @@
-/** Tests that each built-in Consul scenario behaves as its description says. */
+/**
+ * Tests that each built-in Consul scenario behaves as its description says.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';

@@ -1,6 +1,8 @@
 /**
  * Checks Kubernetes leader election against published numbers and test cases. Each test is named
  * after the ID of the result it checks.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';

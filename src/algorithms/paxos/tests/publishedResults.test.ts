@@ -2,6 +2,8 @@
  * Checks single-decree Paxos and Multi-Paxos against published and derived results: latency,
  * message counts, dueling proposers and classic replicated log cases. The message delay is a
  * constant 10 ms unless a test overrides it.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';

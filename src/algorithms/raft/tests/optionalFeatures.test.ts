@@ -1,6 +1,8 @@
 /**
  * Tests PreVote, CheckQuorum, leases and leadership transfer with the test cases of etcd and
  * hashicorp/raft. Messages are delivered one at a time.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { createRaftTestCluster } from './testCluster';

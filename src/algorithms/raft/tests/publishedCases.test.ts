@@ -2,6 +2,8 @@
  * Reproduces etcd's Raft election tests and Figure 8 of the paper, one message at a time. Some
  * original cases start in term 0 with entries from term 1, which cannot happen in Raft, so their
  * terms are one higher here.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';

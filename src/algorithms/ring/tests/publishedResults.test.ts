@@ -1,6 +1,8 @@
 /**
  * Checks the ring elections against published and derived message counts and election times. Delays
  * are constant so that results are exact, and are varied where the source says they do not matter.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';

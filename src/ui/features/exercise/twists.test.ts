@@ -1,4 +1,8 @@
-/** Exercises with twists, from the form's rows to the answer. The answers were calculated on paper. */
+/**
+ * Exercises with twists, from the form's rows to the answer. The answers were calculated on paper.
+ *
+ * @module-tag full
+ */
 import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';

@@ -1,6 +1,8 @@
 /**
  * Tests that any draft exports as a valid lesson and round-trips, that each suggested question has
  * exactly one correct answer, and that suggested tasks exist.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { LessonScene } from '../../../lessons';

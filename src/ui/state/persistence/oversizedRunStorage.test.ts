@@ -1,5 +1,7 @@
 /**
  * Tests storing runs that are too large for a share link, and the warnings shown for opened files.
+ *
+ * @module-tag full
  */
 import i18next from 'i18next';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';

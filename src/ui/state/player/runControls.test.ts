@@ -1,4 +1,8 @@
-/** Tests the controls against a real run: stepping, skipping, acting in the past and undo. */
+/**
+ * Tests the controls against a real run: stepping, skipping, acting in the past and undo.
+ *
+ * @module-tag full
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';

@@ -1,4 +1,8 @@
-/** Checks that each Garcia-Molina scenario behaves as its description (`watch` text) says. */
+/**
+ * Checks that each Garcia-Molina scenario behaves as its description (`watch` text) says.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/seededRandomStream';
