@@ -84,16 +84,15 @@ export function distanceToBox(p: Point, box: Box): number {
 
 /** True if the segment from `a` to `b` crosses or touches the box. */
 export function doesSegmentIntersectBox(a: Point, b: Point, box: Box): boolean {
+  if (Math.max(a.x, b.x) < box.x || Math.min(a.x, b.x) > box.x + box.w) return false;
+  if (Math.max(a.y, b.y) < box.y || Math.min(a.y, b.y) > box.y + box.h) return false;
   let low = 0;
   let high = 1;
   for (const [start, delta, lo, size] of [
     [a.x, b.x - a.x, box.x, box.w],
     [a.y, b.y - a.y, box.y, box.h],
   ] as const) {
-    if (delta === 0) {
-      if (start < lo || start > lo + size) return false;
-      continue;
-    }
+    if (delta === 0) continue;
     const t0 = (lo - start) / delta;
     const t1 = (lo + size - start) / delta;
     low = Math.max(low, Math.min(t0, t1));

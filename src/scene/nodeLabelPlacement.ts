@@ -165,17 +165,22 @@ function isInMessageArea({ table, positions }: NodeLayout, { x, y, w, h }: Box):
 
 /**
  * Scores a label position (lower is better), penalizing clipping, overlaps and not facing outward.
+ * Gives up with Infinity once the score cannot stay below `limit`.
  */
 function computePlacementCost(
   id: NodeId,
   place: Candidate,
   placed: ReadonlyMap<NodeId, Box>,
   context: PlacementContext,
+  limit: number,
 ): number {
   const node = context.plan.positions.get(id) as Point;
   const box = getLabelBox(node, place);
   let sum = isBoxWithinBounds(box, context.width, context.height) ? 0 : 5000;
   if (context.plan.reserved && doBoxesOverlap(context.plan.reserved, box)) sum += 5000;
+  const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
+  const facing = 24 * (1 - (place.ux * out.x + place.uy * out.y));
+  if (sum + facing >= limit) return Infinity;
   const own = distanceToBox(node, box);
   for (const at of context.plan.positions.values()) {
     const apart = distanceToBox(at, box);
@@ -189,6 +194,7 @@ function computePlacementCost(
   for (const [other, taken] of context.small) {
     if (other !== id && getOverlapArea(taken, box) > 0) sum += 60;
   }
+  if (sum + facing >= limit) return Infinity;
   for (const [a, b] of context.links) if (doesSegmentIntersectBox(a, b, box)) sum += 40;
   const wide = {
     x: box.x - PARTITION_MARGIN,
@@ -198,12 +204,12 @@ function computePlacementCost(
   };
   for (const [a, b] of context.plan.partitionGap?.lines ?? [])
     if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
+  if (sum + facing >= limit) return Infinity;
   for (const point of context.rim) if (containsPoint(box, point)) sum += RIM_COST;
   for (const tip of context.arrowTips)
     if (distanceToBox(tip, box) < ARROWHEAD_REACH) sum += ARROWHEAD_COST;
   if (context.plan.detail === 'dots' && isInMessageArea(context.plan, box)) sum += 400;
-  const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
-  return sum + 24 * (1 - (place.ux * out.x + place.uy * out.y));
+  return sum + facing;
 }
 
 /**
@@ -275,7 +281,7 @@ function findBestPlacement(
   let minCost = context.plan.detail === 'dots' ? WRONG_NODE_COST : Infinity;
   for (const usual of choices) {
     const choice = context.plan.narrow ? slideIntoView(id, usual, context) : usual;
-    const sum = computePlacementCost(id, choice, boxes, context);
+    const sum = computePlacementCost(id, choice, boxes, context, minCost);
     if (sum < minCost) {
       minCost = sum;
       best = choice;
