@@ -11,7 +11,8 @@ import { BatchRunDialog } from '../support/batchRunPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { downloadFile } from '../support/fileTransfer';
 
-test.use(PAUSED);
+// A faster clock would also shorten the time in which typed letters count as one word.
+test.use({ ...PAUSED, speedFactor: 1 });
 
 test('picks an algorithm by keyboard, and plots its formulas against n', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);

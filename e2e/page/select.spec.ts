@@ -8,6 +8,9 @@ import { chooseOption, expectChosenValue, getOpenList } from '../support/select'
 import { SettingsDialog } from '../support/settingsPageObject';
 import { findFirstMatchingStep } from '../support/shareLinkToMatchingStep';
 
+// A faster clock would also shorten the time in which typed letters count as one word.
+test.use({ speedFactor: 1 });
+
 test(
   'a select works by keyboard, and gives the keys back after a choice',
   FULL,
