@@ -4,7 +4,6 @@ import { getCurrentCaption } from '../../../narration/currentCaption';
 import { getEntryById } from '../../../scenario/algorithmEntries';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { createFrameLoop } from '../../lib/frameLoop';
-import { DEFAULT_SCENARIO } from '../persistence/defaultScenario';
 import { createRunStores } from '../stores/createRunStores';
 import { editScenario } from './editScenario';
 import { createPlaybackDriver } from './playbackDriver';
@@ -66,7 +65,10 @@ async function startPlayback(document: object) {
 it.each([
   [{ algorithm: 'bully' }, 'SU1 ER1 OK1 WN1 CO1 PI1'],
   [{ algorithm: 'raft' }, 'E1 RV4 RVR3 L3'],
-  [editScenario(DEFAULT_SCENARIO, getEntryById('ring')), 'SU1 HI3 HI2 PA3 HI4 HI5 PI1'],
+  [
+    editScenario({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, getEntryById('ring')),
+    'SU1 HI3 HI2 PA3 HI4 HI5 PI1',
+  ],
   [{ algorithm: 'chubby', params: { clients: 0 } }, 'PR1 EL1 VR2 VO3 RN2 RN1 RN3'],
   [{ algorithm: 'successor-watch' }, 'CK4 LD1 LD2 CK1 CK2'],
 ])('tells each step of a failover once in %j', async (document, rules) => {
