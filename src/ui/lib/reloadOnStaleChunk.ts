@@ -4,7 +4,7 @@
  */
 import { readSessionStorage, removeSessionStorage, writeSessionStorage } from './browserStorage';
 import { isScormPackage, isSingleFileBuild } from './detectHosting';
-import { isAssetGone } from './offline/isAssetGone';
+import { isAssetGone } from './isAssetGone';
 
 let isPrefetching = false;
 

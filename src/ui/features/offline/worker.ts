@@ -7,7 +7,7 @@
 
 import { fetchWithCacheFallback, getHostedFilesCacheName } from '../../lib/offline/hostedFileCache';
 import { getCacheName } from '../../lib/offline/cacheNames';
-import { isAssetGone } from '../../lib/offline/isAssetGone';
+import { isAssetGone } from '../../lib/isAssetGone';
 
 /** Describes this version of the app. The build injects the values. */
 interface BuildManifest {
