@@ -19,7 +19,7 @@ export function countAgreement(
     history.linked(id, node, events);
   const counted =
     run.algorithm.leadershipRule === 'majority' ? candidates : candidates.filter(isReachable);
-  const among = counted.length < candidates.length ? 'amongReachable' : 'amongAll';
+  const among = counted.length < candidates.length ? 'nodeGroupReachable' : 'nodeGroupAll';
   return {
     node,
     count: counted.filter((id) => history.node(id).belief.after(events).leader === node).length,

@@ -91,8 +91,8 @@ const stateTexts = {
   hasWonIn:
     '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',
   stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
-  amongAll: 'nodes',
-  amongReachable: 'reachable nodes',
+  nodeGroupAll: 'nodes',
+  nodeGroupReachable: 'reachable nodes',
   stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} {{among}} agree.',
   stateUnheardIn:
     '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agree.',

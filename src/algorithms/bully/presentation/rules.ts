@@ -280,7 +280,7 @@ export const rules: TypedRuleTable<State, Params> = {
       by: 'case',
       asks: '{{node}} replies OK to {{from}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
       wins: '{{node}} replies OK to {{from}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
-      busy: '{{node}} replies OK to {{from}}. ELECTION also makes a node start its own election, but {{node}} has already started one.',
+      busy: '{{node}} replies OK to {{from}}. A node that gets ELECTION also runs its own election, and {{node}} is already holding one.',
     },
     getValues: ({ step }) => ({ case: getOutcome(step) }),
   },

@@ -83,7 +83,7 @@ const electionClaims: readonly CaptionStatementCheck[] = [
     holds: (context, node = '') => getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: globalRegex('is already holding an election|has already started one'),
+    words: globalRegex('is already holding (?:an election|one)'),
     holds: (context) => ['electing', 'waiting'].includes(before(context).status),
   },
   {
