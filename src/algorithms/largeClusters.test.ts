@@ -1,4 +1,8 @@
-/** Every algorithm elects a leader in a fault-free run of the largest cluster, within the run limits. */
+/**
+ * Every algorithm elects a leader in a fault-free run of the largest cluster, within the run limits.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';

@@ -1,4 +1,8 @@
-/** Tests that a program that does too much work is stopped, and that the remaining tests are skipped. */
+/**
+ * Tests that a program that does too much work is stopped, and that the remaining tests are skipped.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { findAssignment } from './assignmentCatalog';
 import { runAssignment } from './runAssignment';

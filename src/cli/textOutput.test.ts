@@ -1,6 +1,8 @@
 /**
  * Tests the CLI's human-readable output: help, library IDs, summaries, the narrated log and the
  * progress bar.
+ *
+ * @module-tag full
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,8 @@
 /**
  * The watchdog counts CPU time, and a test that it stops for any reason but a hang gets no grade. The threads run
  * inline code, so no build is needed.
+ *
+ * @module-tag full
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -43,19 +45,15 @@ it('waits for a call on a busy machine', async () => {
   expect(await runSlowCall(false, false)).toBe('done');
 });
 
-it(
-  'stops a call that hangs, but can leave one that takes steps to the step limit',
-  { tags: ['full'] },
-  async () => {
-    setCpuShare(1);
-    const timeout = { details: { kind: 'timeout' } };
-    await expect(runSlowCall(false, true)).rejects.toMatchObject(timeout);
-    await expect(runSlowCall(true, false)).rejects.toMatchObject(timeout);
-    expect(await runSlowCall(true, true)).toBe('done');
-  },
-);
+it('stops a call that hangs, but can leave one that takes steps to the step limit', async () => {
+  setCpuShare(1);
+  const timeout = { details: { kind: 'timeout' } };
+  await expect(runSlowCall(false, true)).rejects.toMatchObject(timeout);
+  await expect(runSlowCall(true, false)).rejects.toMatchObject(timeout);
+  expect(await runSlowCall(true, true)).toBe('done');
+});
 
-it('allows more time for a job that makes many calls', { tags: ['full'] }, async () => {
+it('allows more time for a job that makes many calls', async () => {
   setCpuShare(1);
   const run = (calls: number) => {
     const start = () =>

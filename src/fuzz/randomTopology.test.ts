@@ -1,4 +1,8 @@
-/** Tests the fuzzer and the shrinker on an algorithm for general graphs. */
+/**
+ * Tests the fuzzer and the shrinker on an algorithm for general graphs.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../engine/protocol';
 import { getCandidateIds } from '../scenario/expandNodeList';

@@ -1,4 +1,8 @@
-/** Measured message counts equal each exact formula and stay within each bound. */
+/**
+ * Measured message counts equal each exact formula and stay within each bound.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
@@ -42,7 +46,7 @@ const CASES = listExerciseAlgorithms()
   )
   .filter((scenario) => listPlottedFormulas(scenario).length > 0);
 
-describe('a sweep against the formulas', { tags: ['full'] }, () => {
+describe('a sweep against the formulas', () => {
   it.each(CASES)('agrees for $algorithm $params $counting', async (scenario) => {
     const series = await sweep(scenario, NODE_COUNTS);
     expect(series).toHaveLength(listPlottedFormulas(scenario).length);

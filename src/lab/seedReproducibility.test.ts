@@ -1,6 +1,8 @@
 /**
  * Tests that each run in a batch has the same trace hash as `sim run --seed`, even when the seed
  * affects the cluster's setup.
+ *
+ * @module-tag full
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';

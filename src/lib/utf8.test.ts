@@ -1,5 +1,7 @@
 /**
  * Tests UTF-8 decoding against the platform's strict decoder, on valid text and on random bytes.
+ *
+ * @module-tag full
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

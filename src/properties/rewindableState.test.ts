@@ -1,4 +1,8 @@
-/** Compares the rewindable map, value and list with naive full copies taken at each mark. */
+/**
+ * Compares the rewindable map, value and list with naive full copies taken at each mark.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../lib/seededRandomStream';
 import {

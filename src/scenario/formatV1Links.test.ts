@@ -1,6 +1,8 @@
 /**
  * Tests the format version 1 links of all library scenarios. Each must open, and either reproduce
  * its original run or be listed under the fix that changed it.
+ *
+ * @module-tag full
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

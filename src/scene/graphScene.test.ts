@@ -1,4 +1,8 @@
-/** The cluster view of a topology: its edges, its spanning tree and the Partition tool. */
+/**
+ * The cluster view of a topology: its edges, its spanning tree and the Partition tool.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { describeLeaderConflict } from '../narration/leaderConflictCaptions';
 import { formatPhrase } from '../narration/phraseFormat';

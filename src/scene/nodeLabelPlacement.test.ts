@@ -1,4 +1,8 @@
-/** Tests that in large clusters every label is closest to its own node. */
+/**
+ * Tests that in large clusters every label is closest to its own node.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../engine/protocol';
 import { distanceToBox } from './geometry';

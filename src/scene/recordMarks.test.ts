@@ -1,4 +1,8 @@
-/** Tests watch arrows, countdown bars, the record card and a ring's tear on real runs. */
+/**
+ * Tests watch arrows, countdown bars, the record card and a ring's tear on real runs.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { fillTemplate } from '../narration/testing/testTranslator';
 import type { Command, Scenario } from '../scenario/types';

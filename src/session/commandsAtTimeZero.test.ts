@@ -1,4 +1,8 @@
-/** Tests that commands at 0 ms, which run before the nodes start, still have their usual effect. */
+/**
+ * Tests that commands at 0 ms, which run before the nodes start, still have their usual effect.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { withFirstReleaseAlgorithm } from '../scenario/firstRelease';

@@ -1,4 +1,8 @@
-/** An exercise that ends by itself must have the answer that it has if its timers keep running. */
+/**
+ * An exercise that ends by itself must have the answer that it has if its timers keep running.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../lib/seededRandomStream';
 import { computeExerciseAnswer } from './exerciseAnswer';
@@ -32,7 +36,7 @@ async function solve(scenario: object) {
   return { winner, total, duration };
 }
 
-it.each(Object.keys(SETUPS))('%s skips no timeout', { tags: ['full'] }, async (algorithm) => {
+it.each(Object.keys(SETUPS))('%s skips no timeout', async (algorithm) => {
   const random = new RandomStream(algorithm);
   const pick: Pick = (...options) => options[Math.floor(random.draw() * options.length)]!;
   const wrong: string[] = [];

@@ -1,4 +1,8 @@
-/** The quality of graph layouts, over every kind of topology and several stage sizes. */
+/**
+ * The quality of graph layouts, over every kind of topology and several stage sizes.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { buildTopology } from '../buildTopology';
 import type { Pair } from '../randomPlanarGraph';

@@ -1,4 +1,8 @@
-/** Every "What if?" switch breaks the property that it names, and its run describes it truthfully. */
+/**
+ * Every "What if?" switch breaks the property that it names, and its run describes it truthfully.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../algorithms/registry';
 import { getKeyEvents } from '../../narration/keyEventList';

@@ -1,6 +1,8 @@
 /**
  * Checks how soon the first of several simultaneously started Raft election timers fires, over many
  * seeds. The expected values come from chapter 9 of D. Ongaro's thesis.
+ *
+ * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';

@@ -1,6 +1,8 @@
 /**
  * Fuzz tests of single-decree Paxos and Multi-Paxos. No fault may violate a required property, and
  * the log must grow once the faults stop.
+ *
+ * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { generateFuzzTrial } from '../../../fuzz/generateTrial';

@@ -1,4 +1,8 @@
-/** Tests that an animation covers its whole time range at the pace of normal playback. */
+/**
+ * Tests that an animation covers its whole time range at the pace of normal playback.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../../../scene/testing/fixtures';

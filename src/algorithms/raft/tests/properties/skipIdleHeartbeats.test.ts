@@ -1,4 +1,8 @@
-/** Tests that letting the checkers skip idle heartbeats changes no property result. */
+/**
+ * Tests that letting the checkers skip idle heartbeats changes no property result.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { generateFuzzTrial } from '../../../../fuzz/generateTrial';
 import { runFuzzTrial } from '../../../../fuzz/runTrial';
