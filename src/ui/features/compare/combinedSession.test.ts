@@ -206,6 +206,17 @@ describe('recovery from a fault', () => {
     expect(ofService).toMatchObject({ soughtUs: null, isServed: true });
   });
 
+  it('times the next election if the first leader crashes in the instant that it wins', () => {
+    const { together, ledUs } = compare(raft(), 'bully');
+    together.seekUs(ledUs);
+    together.act({ do: 'crash', node: 'leader' });
+    together.seekUs(ledUs + 2_000_000);
+    const { facts, leadershipPeriods } = together.runs[0]!;
+    expect(leadershipPeriods[0]).toMatchObject({ fromUs: ledUs, toUs: ledUs });
+    const attempt = facts.find(({ fact, us }) => fact === 'attempt' && us > ledUs)!;
+    expect(computeLeaderRecoveries(together.runs, ledUs)[0]?.soughtUs).toBe(attempt.us - ledUs);
+  });
+
   it('does not end while the fault may still be undetected', () => {
     const all = compare(raft(), 'bully');
     const { together, ledUs } = all;

@@ -164,12 +164,12 @@ export function computeLeaderRecoveries(
     if (!haveAllClustersHadLeader(run, ledUs)) return { ...base, state: 'steady' };
     if (hasTwoEffectiveLeaders(run)) return { ...base, state: 'split' };
     if (last === undefined) return { ...base, state: 'steady' };
-    const us = last.toUs - Math.max(last.fromUs, ledUs);
+    const outage = { fromUs: Math.max(last.fromUs, ledUs), toUs: last.toUs };
     const found = {
       ...base,
-      us,
+      us: outage.toUs - outage.fromUs,
       heldUs: getHeldUs(run, last),
-      soughtUs: isServed ? null : getTimeToFirstElection(run, last),
+      soughtUs: isServed ? null : getTimeToFirstElection(run, outage),
     };
     if (hasLeader) return { ...found, state: last.toUs >= lastFaultUs ? 'again' : 'steady' };
     return { ...found, state: now >= giveUpUs || isStuck(run) ? 'never' : 'without' };
