@@ -45,7 +45,7 @@ export const bench: Bench = {
         id: `engine/raft-${nodes}/times-5-nodes`,
         value: measure(nodes, true) / traced,
         unit: 'ratio',
-        atMost: 4,
+        atMost: 3,
       })),
     ];
   },

@@ -6,8 +6,8 @@ import { createShareLink } from '../support/runMomentShareLinks';
 import { measureReferenceTaskMs } from './references';
 import { median, reportResult, reportTime } from './report';
 
-const MAX_RATIO = 250;
-const MAX_MEDIAN_RATIO = 60;
+const MAX_RATIO = 50;
+const MAX_MEDIAN_RATIO = 25;
 
 const SETTINGS: readonly Pick<Scenario, 'algorithm' | 'params' | 'network'>[] = [
   { algorithm: 'raft' },

@@ -54,7 +54,7 @@ test('a one-hour run stays responsive and within the heap budget', async ({ brow
   reportResult('hour/heap before', before.all, 'MB');
   reportResult('hour/time to simulate', seconds, 's');
   const referenceMs = await measureReferenceTaskMs(browser);
-  reportTime('hour/longest task simulating', computing, referenceMs, 5);
+  reportTime('hour/longest task simulating', computing, referenceMs, 3);
   reportResult('hour/objects', after.objects, 'MB');
   reportResult('hour/heap', after.all, 'MB', 200);
   reportResult('hour/slowest of 10 seeks', Math.max(...seekTimesMs), 'ms');

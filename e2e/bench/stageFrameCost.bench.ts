@@ -28,7 +28,7 @@ for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
     });
     await openForPlayback(page, `./${link}`);
     const { totalMs } = await warmUpAndMeasure(page);
-    reportTime(`frame/${algorithm}`, totalMs, await measureReferenceFrameMs(browser), 8);
+    reportTime(`frame/${algorithm}`, totalMs, await measureReferenceFrameMs(browser), 6);
   });
 }
 
