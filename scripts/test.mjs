@@ -11,7 +11,8 @@ import './lib/checkNodeVersion.mjs';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 
-const { ROOT, resolveTool } = await import('./lib/project.mjs');
+const { ROOT, buildCliIfStale, buildIfStale, resolveTool } = await import('./lib/project.mjs');
+const { ensureBrowser } = await import('./lib/findBrowser.mjs');
 const { WORKLOADS, createFuzzStage } = await import('./lib/fuzzStage.mjs');
 const { runBrowserTests } = await import('./lib/playwright.mjs');
 const { runStages, createNodeStage } = await import('./lib/testStages.mjs');
@@ -38,6 +39,27 @@ const STATIC_CHECKS = [
     createNodeStage('type check', join(ROOT, 'scripts/typecheck.mjs')),
   ],
 ];
+
+/** These stages use one core each. Those that may install a browser share a lane, because apt takes a lock. */
+const PLATFORM_CHECKS = [
+  [
+    { ...createNodeStage('engines', join(ROOT, 'scripts/compareEngines.mjs')), showsOutput: true },
+    { ...createNodeStage('webkit', join(ROOT, 'scripts/testWebKit.mjs')), showsOutput: true },
+  ],
+  [createNodeStage('package', join(ROOT, 'scripts/testPackage.mjs'))],
+];
+
+/**
+ * Provides what both lanes of the platform checks need, so that they do not write the same files at once.
+ * @type {Stage}
+ */
+const SETUP = {
+  name: 'setup',
+  run: async () => {
+    await Promise.all([ensureBrowser(), buildIfStale(), buildCliIfStale()]);
+    return { code: 0, output: '' };
+  },
+};
 
 /** @type {(name: string, path: string) => Stage} */
 const createUnitStage = (name, path) => ({ name, run: () => runUnitTests('all', [path]) });
@@ -68,9 +90,6 @@ function listQuickStages() {
  */
 function listLongStages(set, { firstSeed, runs, workloadRuns }) {
   return [
-    { ...createNodeStage('engines', join(ROOT, 'scripts/compareEngines.mjs')), showsOutput: true },
-    { ...createNodeStage('webkit', join(ROOT, 'scripts/testWebKit.mjs')), showsOutput: true },
-    createNodeStage('package', join(ROOT, 'scripts/testPackage.mjs')),
     { name: 'unit', run: () => runUnitTests(set) },
     { name: 'browser', run: () => runBrowserTests(set) },
     ...WORKLOADS.map((workload) => createFuzzStage({ firstSeed, runs: workloadRuns, workload })),
@@ -87,7 +106,10 @@ function listDeepStages(names) {
   const seed = (process.env['CONCLAVE_SEED'] ??=
     process.env['CONCLAVE_FIRST_SEED'] ?? String(randomInt(1_000_000, 900_000_000)));
   console.log(`Seeds start at ${seed}. To repeat this run, set CONCLAVE_SEED=${seed}.`);
-  const stages = listLongStages('all', { firstSeed: Number(seed), runs: 2000, workloadRuns: 30 });
+  const stages = [
+    ...PLATFORM_CHECKS.flat(),
+    ...listLongStages('all', { firstSeed: Number(seed), runs: 2000, workloadRuns: 30 }),
+  ];
   if (names.length === 0) return stages;
   return names.map(
     (name) =>
@@ -104,7 +126,11 @@ function listDeepStages(names) {
 function listRounds([command, ...names]) {
   if (command === '--deep') return [[listDeepStages(names)]];
   if (command === '--full')
-    return [[listLongStages('full', { firstSeed: 1, runs: 48, workloadRuns: 3 })]];
+    return [
+      [[SETUP]],
+      PLATFORM_CHECKS,
+      [listLongStages('full', { firstSeed: 1, runs: 48, workloadRuns: 3 })],
+    ];
   return [STATIC_CHECKS, [listQuickStages()]];
 }
 
