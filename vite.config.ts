@@ -16,6 +16,7 @@ import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
 import { createScormPlugins } from './scripts/lib/scormBuild.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
+import { SlowestFirstSequencer } from './scripts/lib/slowestFirstSequencer.mjs';
 import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
 
 /** Inserts the policy into the page before any resource that it governs, and emits `_headers` for static hosts. */
@@ -141,6 +142,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     pool: 'threads',
     isolate: false,
     maxWorkers: 2,
+    sequence: { sequencer: SlowestFirstSequencer },
     testTimeout: 60_000,
     tags: [
       {

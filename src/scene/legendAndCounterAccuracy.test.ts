@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
-import { buildStageScene } from './buildScene';
+import { buildStageScene, createStageSceneCache } from './buildScene';
 import { buildStageLegend } from './buildLegend';
 import { formatLegendEntry } from './legendText';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
@@ -17,11 +17,12 @@ import type { StageScene } from './types';
 const translate = (session: Session, key: string): string =>
   session.algorithm.presentation.texts.en[key] ?? key;
 
-function buildSceneAt(session: Session, us: number): StageScene {
+function buildSceneAt(session: Session, us: number, cache = createStageSceneCache()): StageScene {
   session.seekUs(us);
   return buildStageScene(
     session,
     createTestViewOptions({ words: (key) => translate(session, key) }),
+    cache,
   );
 }
 
@@ -47,9 +48,10 @@ const meshAlgorithms = (await Promise.all(algorithmRegistry.map(({ load }) => lo
 describe.each(['payments', 'register', 'orchestrator'])('with the %s workload', (kind) => {
   it.each(meshAlgorithms)('$id labels ticks by message type', async ({ id }) => {
     const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
+    const cache = createStageSceneCache();
     let ticks = 0;
     for (let us = 0; us < 2_500_000; us += 11_000) {
-      const scene = buildSceneAt(session, us);
+      const scene = buildSceneAt(session, us, cache);
       for (const symbol of ['tick', 'heartbeat'] as const) {
         const marks = scene.messages.filter((one) =>
           symbol === 'heartbeat' ? one.isHeartbeat : one.form === 'tick' && !one.isHeartbeat,
