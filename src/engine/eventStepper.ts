@@ -98,8 +98,8 @@ export class EventStepper {
       world: world.view,
     };
     // Add `reasons` to a copy of the step. A conditional spread in the original object literal
-    // would slow down every step.
-    world.observer?.onStep?.(reasons === null ? step : { ...step, reasons });
+    // would slow down every step, and a key after the spread would give each copy its own shape.
+    world.observer?.onStep?.(reasons === null ? step : { reasons, ...step });
   }
 
   /**

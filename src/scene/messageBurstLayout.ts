@@ -95,10 +95,10 @@ function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[
   return Array.from({ length: end - start }, (_, at) => trace.sent(start + at))
     .filter(isDrawn)
     .map((one) => ({
-      ...one,
       sent: one.index,
       cause: trace.messageOf(one.sentBy),
       look: getSentMessageAppearance(run, one.index),
+      ...one,
     }));
 }
 

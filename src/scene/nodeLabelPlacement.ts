@@ -36,6 +36,14 @@ interface Candidate extends NodeLabelPlacement {
   readonly uy: number;
 }
 
+type CandidatePosition = Omit<Candidate, keyof NodeLabelSize>;
+
+/** Names each key, because a spread gives each candidate its own shape in V8, which makes scoring much slower. */
+const createCandidate = (
+  { form, w, h }: NodeLabelSize,
+  { dx, dy, ux, uy, align }: CandidatePosition,
+): Candidate => ({ form, w, h, dx, dy, ux, uy, align });
+
 const DIAGONAL = Math.SQRT1_2;
 /** Gap between a node's ring (or selection halo) and its label, in px. */
 const LABEL_GAP = 5;
@@ -92,7 +100,7 @@ function getCandidatePlacements(
     { dx: -w * 0.2, dy: gap, ux: 0.4, uy: 0.9, align: 'start' },
     { dx: -w * 0.8, dy: gap, ux: -0.4, uy: 0.9, align: 'end' },
     ...(form === 'line' ? getOffCenterPlacements(w, h, gap, top) : []),
-  ].map((place) => ({ ...place, form, w, h }) as Candidate);
+  ].map((place) => createCandidate({ form, w, h }, place as CandidatePosition));
 }
 
 /**
@@ -104,7 +112,7 @@ function getOffCenterPlacements(
   h: number,
   gap: number,
   top: number,
-): readonly Omit<Candidate, keyof NodeLabelSize>[] {
+): readonly CandidatePosition[] {
   return ([-h - top, gap] as const).flatMap((dy) => [
     { dx: -w * 0.36, dy, ux: 0.2, uy: Math.sign(dy) * 0.95, align: 'start' as const },
     { dx: -w * 0.64, dy, ux: -0.2, uy: Math.sign(dy) * 0.95, align: 'end' as const },
@@ -116,8 +124,8 @@ function getCornerPlacements(size: NodeLabelSize, gap: number): readonly Candida
   return [-size.h - gap, gap].flatMap((dy): readonly Candidate[] => {
     const uy = Math.sign(dy) * DIAGONAL;
     return [
-      { ...size, dx: gap / 2, dy, ux: DIAGONAL, uy, align: 'middle' },
-      { ...size, dx: -size.w - gap / 2, dy, ux: -DIAGONAL, uy, align: 'middle' },
+      createCandidate(size, { dx: gap / 2, dy, ux: DIAGONAL, uy, align: 'middle' }),
+      createCandidate(size, { dx: -size.w - gap / 2, dy, ux: -DIAGONAL, uy, align: 'middle' }),
     ];
   });
 }

@@ -32,7 +32,10 @@ function copyDeep<T>(value: T): T {
     );
   }
   const copy = { ...value };
-  for (const key in copy) copy[key] = copyDeep(copy[key]);
+  for (const key in value) {
+    const item = value[key];
+    if (typeof item === 'object' && item !== null) copy[key] = copyDeep(item);
+  }
   return copy;
 }
 
