@@ -5,6 +5,8 @@ import type { Result } from '../scenario/types';
 import type { LoadedLesson } from './readLesson';
 import { readLesson } from './readLesson';
 import type { Lesson } from './types';
+import { findFirstPastedLink } from '../scenario/findPastedLinks';
+import { looksLikeJsonObject } from '../scenario/detectDocument';
 
 const LESSON_LINK: ShareLinkKind = { prefix: '#l=', of: 'lesson' };
 
@@ -12,9 +14,12 @@ const LESSON_LINK: ShareLinkKind = { prefix: '#l=', of: 'lesson' };
 export const encodeLessonLink = (lesson: Lesson): Result<string> =>
   encodeJsonFragment(LESSON_LINK, lesson);
 
-/** Loads a lesson from a URL fragment or a full URL. */
-export async function readLessonLink(url: string): Promise<Result<LoadedLesson>> {
-  const document = decodeJsonFragment(LESSON_LINK, url);
+/** Loads a lesson from a URL fragment, a full URL, or any text that contains a link. */
+export async function readLessonLink(text: string): Promise<Result<LoadedLesson>> {
+  const document = decodeJsonFragment(
+    LESSON_LINK,
+    findFirstPastedLink(text, 'l')?.fragment ?? text,
+  );
   return document.ok ? readLesson(document.value, 'link') : document;
 }
 
@@ -23,6 +28,8 @@ export function looksLikeLessonLink(text: string): boolean {
   const [firstWord = ''] = text.trimStart().split(/\s/, 1);
   const { prefix } = LESSON_LINK;
   return (
-    firstWord.startsWith(prefix) || (/^[a-z]+:\/\//i.test(firstWord) && firstWord.includes(prefix))
+    firstWord.startsWith(prefix) ||
+    (/^[a-z]+:\/\//i.test(firstWord) && firstWord.includes(prefix)) ||
+    (!looksLikeJsonObject(text) && findFirstPastedLink(text, 'l')?.isIntact === true)
   );
 }

@@ -1,6 +1,13 @@
 /** Tells what a file is meant to be, even if it is invalid, so that the right reader reports its errors. */
 import { isJsonObject } from './copyAsPlainJson';
-import { parseJsonFile } from './parseJsonText';
+import { findFirstJsonTokenOffset } from './jsonParser';
+import { parseJsonFile, stripTextAroundJson } from './parseJsonText';
+
+/** True if the text starts with a JSON object, other than the output of `sim link`. */
+export function looksLikeJsonObject(text: string): boolean {
+  const document = stripTextAroundJson(text);
+  return /^\{(?!\s*"link")/.test(document.slice(findFirstJsonTokenOffset(document)));
+}
 
 function hasKey(text: string, key: string): boolean {
   const document = parseJsonFile(text);

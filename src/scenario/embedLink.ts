@@ -10,6 +10,7 @@ import {
   failWithProblems,
 } from './validationProblems';
 import type { Problem, Result } from './types';
+import { decodeEscapes, repairFragment } from './repairLink';
 
 export interface EmbedOptions {
   /** True to show the leader timeline and the step buttons. False to show only the Play button. */
@@ -51,17 +52,6 @@ export function formatEmbedLink(link: string, options: EmbedOptions): string {
   return [link, ...params.filter((one) => one !== '')].join('&');
 }
 
-/**
- * Undoes percent-encoding added by an email client or an editor. Returns malformed input unchanged.
- */
-function tryPercentDecode(fragment: string): string {
-  try {
-    return decodeURIComponent(fragment);
-  } catch {
-    return fragment;
-  }
-}
-
 export interface ParsedEmbedLink {
   /** The share link without the embed options. */
   readonly link: string;
@@ -73,7 +63,7 @@ export interface ParsedEmbedLink {
  * their own.
  */
 export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
-  const [link = '', ...rest] = tryPercentDecode(fragment).split(/&(?:amp;)?/);
+  const [link = '', ...rest] = repairFragment(decodeEscapes(fragment)).split('&');
   if (link.length <= 1) {
     const hint = 'In Conclave, select Share and copy the code under “Embed”.';
     return failWithProblems([

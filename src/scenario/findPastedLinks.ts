@@ -7,6 +7,7 @@ import { parseJson } from './parseJsonText';
 import { SHARE_LINK_PREFIX, packScenarioFragment, unpackScenarioFragment } from './shareLink';
 import { MAX_ACCEPTED_FRAGMENT_LENGTH } from './limits';
 import { truncateWithEllipsis } from './validationProblems';
+import { decodeEscapes } from './repairLink';
 
 export interface PastedLink {
   /**
@@ -16,15 +17,15 @@ export interface PastedLink {
   readonly fragment: string;
   /** True if the link is intact and can be decompressed. */
   readonly isIntact: boolean;
-  /**
-   * Returns how an algorithm or workload is listed in the scenario library. `owner` is its folder
-   * name.
-   */
+  /** The text before the link on its line, such as a student's name. */
   readonly note: string;
   /** The offset in the text at which the link's full URL starts. */
   readonly from: number;
   readonly to: number;
 }
+
+/** The letters of the prefixes to look for. */
+type LinkKinds = 's' | 'h' | 'l' | 'sh' | 'shl';
 
 const MAX_NOTE_LENGTH = 80;
 /**
@@ -37,13 +38,14 @@ const MAX_LOOKBEHIND_LENGTH = 500;
  * Matches filler that may have been inserted into a link: whitespace, email quote markers,
  * invisible characters, backslashes and quoted-printable soft line breaks.
  */
-const FILLER = String.raw`(?:[\s>\\\u00AD\u200B-\u200D\u2060\uFEFF]|=(?=\r?\n)|%0[AD]|%20){0,99}`;
-/** Matches `#s=` or a homework submission's `#h=`, in literal, percent-encoded or HTML-escaped form. */
+const FILLER = String.raw`(?:[\s>\\\u00AD\u200B-\u200D\u2060\uFEFF]|=(?=\r?\n)|%(?:25)?(?:0[9ADad]|20|3[Ee]|5[Cc])|%C2%A[0D]|%E2%80%8[B-D]){0,99}`;
+/** Matches `#s=`, a lesson's `#l=` or a submission's `#h=`, in literal, percent-encoded or HTML-escaped form. */
 const PREFIX = new RegExp(
-  `(?:#|%(?:25)*23|&#35;|&#[xX]23;)${FILLER}([sh])${FILLER}(?:%(?:25)*3[dD]|&#61;|=)${FILLER}`,
+  `(?:#|%(?:25)*23|&#35;|&#[xX]23;)${FILLER}([shl])${FILLER}(?:%(?:25)*3[dD]|&#61;|=)${FILLER}`,
   'g',
 );
 const BASE64URL_RUN = /[\w-]+/y;
+const ESCAPE = /%(?:25){0,3}[\da-f]{2}/iy;
 const GAP = new RegExp(FILLER, 'y');
 /** Quoted-printable email encodes `=` as `=3D`. */
 const QUOTED_PRINTABLE_EQUALS = '3D';
@@ -61,7 +63,7 @@ function matchAt(pattern: RegExp, text: string, at: number): string {
  */
 interface JoinedPayload {
   readonly letters: string;
-  readonly runs: readonly { readonly from: number; readonly length: number }[];
+  readonly runs: readonly { readonly to: number; readonly length: number }[];
 }
 
 function joinPayload(text: string, start: number): JoinedPayload {
@@ -72,10 +74,12 @@ function joinPayload(text: string, start: number): JoinedPayload {
       0,
       MAX_ACCEPTED_FRAGMENT_LENGTH - letters.length,
     );
-    if (run === '') break;
-    runs.push({ from: at, length: run.length });
-    letters += run;
-    at += run.length;
+    const written = run || matchAt(ESCAPE, text, at);
+    const piece = run || matchAt(BASE64URL_RUN, decodeEscapes(written), 0);
+    if (piece === '') break;
+    letters += piece;
+    at += written.length;
+    runs.push({ to: at, length: piece.length });
     at += matchAt(GAP, text, at).length;
   }
   return { letters, runs };
@@ -84,8 +88,8 @@ function joinPayload(text: string, start: number): JoinedPayload {
 /** Returns the text offset just after the first `count` payload characters. */
 function findPayloadEnd({ runs }: JoinedPayload, count: number): number {
   let left = count;
-  for (const { from, length } of runs) {
-    if (left <= length) return from + left;
+  for (const { to, length } of runs) {
+    if (left <= length) return to - length + left;
     left -= length;
   }
   return 0;
@@ -173,13 +177,10 @@ function cleanNote(text: string): string {
   return truncateWithEllipsis(plain, MAX_NOTE_LENGTH);
 }
 
-/**
- * Lazily yields every share link in `text`, in order. `kinds` lists the prefixes to look for, by
- * their letters.
- */
+/** Lazily yields every share link in `text`, in order. */
 export function* findPastedLinks(
   text: string,
-  kinds: 's' | 'h' | 'sh' = 's',
+  kinds: LinkKinds = 's',
 ): Generator<PastedLink, void> {
   let previousEnd = 0;
   PREFIX.lastIndex = 0;
@@ -214,9 +215,9 @@ export function* findPastedLinks(
  * Returns the first intact link in `text`, or else the first corrupted one. Returns null if there
  * is no link.
  */
-export function findFirstPastedLink(text: string): PastedLink | null {
+export function findFirstPastedLink(text: string, kinds: LinkKinds = 's'): PastedLink | null {
   let first: PastedLink | null = null;
-  for (const link of findPastedLinks(text)) {
+  for (const link of findPastedLinks(text, kinds)) {
     if (link.isIntact) return link;
     first ??= link;
   }

@@ -16,8 +16,7 @@ import type {
 import type { ValidationMode } from './validateScenario';
 import { migrateBullyEventCounts } from './migrateBullyV1';
 import type { MigratableRun } from './migrateBullyV1';
-import { parseJsonFile, parseJson, stripTextAroundJson } from './parseJsonText';
-import { findFirstJsonTokenOffset } from './jsonParser';
+import { parseJsonFile, parseJson } from './parseJsonText';
 import { MAX_SCENARIO_FILE_BYTES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import type { DecodedShareLink } from './shareLink';
 import {
@@ -46,6 +45,7 @@ import {
   parseWorkloadKind,
 } from './loadWorkload';
 import { MISSING_PROGRAM, parseAlgorithmId, validateScenario } from './validateScenario';
+import { looksLikeJsonObject } from './detectDocument';
 
 /** A validated scenario with its algorithm, ready for `buildRunSpec`. */
 export interface LoadedScenario {
@@ -312,19 +312,13 @@ export async function loadScenarioFile(text: string): Promise<Result<LoadedScena
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 
-/** True if the text starts with a JSON object, other than the output of `sim link`. */
-function isDocument(text: string): boolean {
-  const document = stripTextAroundJson(text);
-  return /^\{(?!\s*"link")/.test(document.slice(findFirstJsonTokenOffset(document)));
-}
-
 /**
  * Loads file or clipboard contents, which may be a scenario document or text that contains a link.
  */
 export async function loadScenarioText(text: string): Promise<Result<LoadedScenario>> {
   const isLink =
     text.length <= MAX_SCENARIO_FILE_BYTES &&
-    !isDocument(text) &&
+    !looksLikeJsonObject(text) &&
     findFirstPastedLink(text) !== null;
   return isLink ? loadScenarioLink(text) : loadScenarioFile(text);
 }

@@ -1,4 +1,5 @@
 /** Short links name built-in material by its ID, as in `#learn=bully`. */
+import { decodeEscapes, repairFragment } from './repairLink';
 
 /** The key in the URL's fragment, for each kind of material. */
 const KEYS = {
@@ -22,8 +23,13 @@ export const formatShortLink = (kind: MaterialKind, id: string): string => `#${K
 
 /** Returns null for any other fragment. Does not check that the material exists. */
 export function parseShortLink(fragment: string): Material | null {
-  // A slash is the only character of an ID that an editor or mail program may escape.
-  const [, key, id = ''] = /^#(\w+)=([^&]*)/.exec(fragment.replaceAll(/%2f/gi, '/')) ?? [];
+  const [, key, id = ''] = /^#(\w+)=([^&]*)/.exec(repairFragment(fragment)) ?? [];
   const kind = MATERIAL_KINDS.find((one) => KEYS[one] === key);
   return kind === undefined || id === '' ? null : { kind, id };
+}
+
+/** Returns the fragment of the first short link in pasted text, or null. */
+export function findPastedShortLink(text: string): string | null {
+  const fragments = decodeEscapes(text).match(/#\w+=[^\s"<>\]]{1,500}/g) ?? [];
+  return fragments.map(repairFragment).find((one) => parseShortLink(one) !== null) ?? null;
 }

@@ -4,6 +4,7 @@ import { readLessonText } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
+import { looksLikeLessonLink, readLessonLink } from '../../../lessons/lessonLinkEncoding';
 
 /** Reading can fail if, for example, the path is a folder or the file was deleted. */
 export const failWithReadError = (error: unknown): Result<never> =>
@@ -11,6 +12,10 @@ export const failWithReadError = (error: unknown): Result<never> =>
 
 export function readLessonFile(file: File): Promise<Result<LoadedLesson>> {
   return readUploadedFile(file)
-    .then((text) => (text.ok ? readLessonText(text.value) : text))
+    .then((text) =>
+      text.ok
+        ? (looksLikeLessonLink(text.value) ? readLessonLink : readLessonText)(text.value)
+        : text,
+    )
     .catch(failWithReadError);
 }

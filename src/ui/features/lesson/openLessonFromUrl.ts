@@ -20,6 +20,7 @@ import { openCatalogLesson, openLecture, openParsedLesson } from './openCatalogO
 import { openLessonInstance } from './openLessonInstance';
 import { readPracticeKey, readPracticeProgress } from './practiceUrl';
 import { setLessonLocation } from './lessonMode';
+import { repairLessonPath } from '../../../scenario/repairLink';
 
 const ERROR_PATH = 'address';
 
@@ -124,7 +125,7 @@ export async function openLessonFromUrl(app: App, url: URL): Promise<void> {
   if (hash.startsWith('#h=')) return openReceipt(app, hash);
   const material = parseShortLink(hash);
   if (material !== null) return openMaterial(app, url, material);
-  const path = new URLSearchParams(search).get('lesson') ?? '';
+  const path = repairLessonPath(new URLSearchParams(search).get('lesson') ?? '');
   const read = hash.length > 1 ? await readLessonLink(hash) : await fetchHostedLesson(path);
   if (hasNavigatedFrom(url)) return;
   if (read.ok) setLessonLocation(read.value, { url: url.href });

@@ -6,6 +6,17 @@ import type { App } from '../../state/context/appContext';
 import { loadLessonPlayer } from '../lesson/lessonLauncher';
 import { openInProgramEditor } from '../program-editor/programEditorLauncher';
 import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
+
+/** Returns false if the text contains no link. */
+async function openLinkInText(app: App, text: string): Promise<boolean> {
+  const fragment = (await loadLinkCodec()).findLinkInText(text);
+  if (fragment === null) return false;
+  if (fragment.startsWith('#s=')) await app.runAccess.openFile(text);
+  else if (fragment.startsWith('#h=')) (await loadLessonPlayer()).openReceipt(app, text);
+  else await app.modes.followLink(fragment);
+  return true;
+}
 
 /** Opens a file that was picked or dropped onto the page. */
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
@@ -21,8 +32,7 @@ export async function openScenarioOrLessonFile(app: App, file: File): Promise<vo
       if (looksLikeAssignment(text.value)) return openInProgramEditor(app, file);
       if (looksLikeLessonDocument(text.value))
         await (await loadLessonPlayer()).openLessonFromJsonText(app, text.value);
-      else if (/^#h=/m.test(text.value)) (await loadLessonPlayer()).openReceipt(app, text.value);
-      else await app.runAccess.openFile(text.value);
+      else if (!(await openLinkInText(app, text.value))) await app.runAccess.openFile(text.value);
       return;
     }
     ({ problems } = text);
@@ -40,10 +50,13 @@ export async function openScenarioOrLessonFile(app: App, file: File): Promise<vo
  * Dragged text is left to the browser.
  */
 export function bindFileDropAndPaste(app: App): void {
-  window.addEventListener('paste', ({ target, clipboardData }) => {
-    const isField = target instanceof Element && target.closest('input, textarea') !== null;
-    const text = clipboardData?.getData('text') ?? '';
-    if (!isField && /(#|%23)s/.test(text)) void app.runAccess.openFile(text);
+  window.addEventListener('paste', (event) => {
+    // The code editor is in a shadow root.
+    const [target] = event.composedPath();
+    const isField =
+      target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null;
+    const text = event.clipboardData?.getData('text') ?? '';
+    if (!isField && !event.defaultPrevented) openLinkInText(app, text).catch(notifyLoadFailed);
   });
   const hasFile = ({ dataTransfer }: DragEvent): boolean =>
     dataTransfer?.types.includes('Files') === true;

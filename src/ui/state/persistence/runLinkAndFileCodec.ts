@@ -15,11 +15,20 @@ import {
   storeOversizedRun,
   loadStoredRun,
 } from './oversizedRunStorage';
+import { looksLikeJsonObject } from '../../../scenario/detectDocument';
+import { findFirstPastedLink } from '../../../scenario/findPastedLinks';
+import { findPastedShortLink } from '../../../scenario/shortLinks';
 
 export { looksLikeAssignment, looksLikeLessonDocument } from '../../../scenario/detectDocument';
 export { readUploadedFile } from './readUploadedFile';
 export { encodeShareLink, markRunInFile };
 export { showRunOpenedNotices } from './runOpenedNotices';
+
+/** Returns the fragment of the link in a message, of whatever kind, or null. */
+export function findLinkInText(text: string): string | null {
+  if (looksLikeJsonObject(text)) return null;
+  return findFirstPastedLink(text, 'shl')?.fragment ?? findPastedShortLink(text);
+}
 
 export function loadRunFromLink(fragment: string): Promise<Result<LoadedScenario>> {
   return isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
