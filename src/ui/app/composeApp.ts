@@ -32,7 +32,7 @@ import { createPlaybackDriver } from '../state/player/playbackDriver';
 import { createGestureState } from '../state/context/gestureState';
 import { takeUrlFragmentForReload } from '../lib/browserStorage';
 import { createRunStores } from '../state/stores/createRunStores';
-import { listenForNavigation } from '../lib/pageUrl';
+import { listenForNavigation, readPageUrl } from '../lib/pageUrl';
 import { createModeStore } from '../state/modes/modeStore';
 import { createRunAutosave } from '../state/persistence/runAutosave';
 import { keepSimulateRun } from './keepSimulateRun';
@@ -139,7 +139,7 @@ export function composeApp(session: Session): ComposedApp {
       stores.player.setState({ playing: !prefersReducedMotion() });
       controls.changed('moved');
     } else {
-      const savedFragment = takeUrlFragmentForReload(window.location.hash);
+      const savedFragment = takeUrlFragmentForReload(readPageUrl().hash);
       await autosave.suspendDuring(() => openFromUrl(app, savedFragment));
       navigation.handleStart(!prefersReducedMotion());
     }

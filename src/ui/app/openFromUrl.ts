@@ -8,6 +8,7 @@ import {
   findIndexView,
   getIndexPage,
   isLessonUrl,
+  readPageUrl,
 } from '../lib/pageUrl';
 import type { App } from '../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
@@ -16,7 +17,7 @@ import { pageStore } from '../state/stores/globalUiStore';
 import { clearModeNotices, notifyLoadFailed } from '../state/stores/noticeStore';
 import { getComparison } from '../state/context/currentMode';
 
-export const namesNothing = (location: Location): boolean =>
+export const namesNothing = (location: Location | URL): boolean =>
   location.hash.length <= 1 && !isLessonUrl(location);
 
 /** Leaves a lesson or Code, whichever is open. */
@@ -60,7 +61,7 @@ async function openLibraryScenario(app: App, id: string): Promise<void> {
 
 /** `savedFragment` is a later version of the run in the URL, which was saved before a reload. */
 export async function openFromUrl(app: App, savedFragment: string | null = null): Promise<void> {
-  const { location } = window;
+  const location = readPageUrl();
   const { runAccess } = app;
   const [index, assignmentId] = [findIndexView(location), findAssignmentId(location)];
   const material = parseShortLink(location.hash);

@@ -1,6 +1,6 @@
 /** Moves between the four pages, and opens what the URL names when it changes. */
 import { readSessionStorage } from '../lib/browserStorage';
-import { CODE_FRAGMENT, getUrlWithFragment, writePageUrl } from '../lib/pageUrl';
+import { CODE_FRAGMENT, getUrlWithFragment, readPageUrl, writePageUrl } from '../lib/pageUrl';
 import type { RunHistoryState } from '../lib/pageUrl';
 import type { App, AppModeHandlers } from '../state/context/appContext';
 import { getCurrentPage } from '../state/context/currentMode';
@@ -57,7 +57,7 @@ export function createPageNavigation(app: App, autosave: RunAutosave): PageNavig
   const handleNavigation = async (previousUrl: string): Promise<void> => {
     const hasError = (): boolean => pageStore.getState().loadError !== null;
     if (!hasError()) urlToRestore = previousUrl;
-    const isReturning = !showsSimulateRun() && left?.url === window.location.href;
+    const isReturning = !showsSimulateRun() && left?.url === readPageUrl().href;
     if (showsSimulateRun() && !hasError())
       left = { url: previousUrl, wasPlaying: stores.player.getState().playing };
     runAccess.cancelOpen();
@@ -67,7 +67,7 @@ export function createPageNavigation(app: App, autosave: RunAutosave): PageNavig
   };
   const followLink = async (fragment: string, state?: RunHistoryState): Promise<void> => {
     await autosave.flush();
-    const [previousUrl, url] = [window.location.href, getUrlWithFragment(fragment)];
+    const [previousUrl, url] = [readPageUrl().href, getUrlWithFragment(fragment)];
     if (url !== previousUrl || state !== undefined) writePageUrl('push', url, state);
     await handleNavigation(previousUrl);
   };

@@ -1,5 +1,6 @@
 /** Reads and writes the page's URL, and tells the user's navigation from the page's own writes. */
 import { isScormPackage } from './detectHosting';
+import { repairFragment } from '../../scenario/repairLink';
 
 const LESSON_PARAMETER = /^lesson=/;
 
@@ -53,25 +54,69 @@ export interface RunHistoryState {
 export const readRunHistoryState = (): Partial<RunHistoryState> =>
   (window.history.state as RunHistoryState | null) ?? {};
 
+/** Marks a run's fragment as containing a lab's code. `lab` is a built-in assignment's ID, or empty for a file. */
+export const addLabToFragment = (run: string, lab: string | undefined): string =>
+  lab === undefined ? run : `${run}&lab=${lab}`;
+
+export function splitLabFragment(fragment: string): {
+  readonly run: string;
+  readonly lab: string | undefined;
+} {
+  const [run = '', lab] = fragment.split('&lab=');
+  return { run, lab };
+}
+
+export const getLabFragment = (lab: string): string =>
+  lab === '' ? CODE_FRAGMENT : `#assignment=${lab}`;
+
+/** Returns what others may see of a fragment: in place of a lab's run, only its assignment. */
+export function hideLabCode(fragment: string): string {
+  const { lab } = splitLabFragment(fragment);
+  return lab === undefined ? fragment : getLabFragment(lab);
+}
+
+/** Returns the URL that was written, including a lab's run, which is in the history entry and not in the address bar. */
+export function readPageUrl(): URL {
+  const state = window.history.state as { readonly labRun?: string } | null;
+  return new URL(state?.labRun ?? window.location.href, window.location.href);
+}
+
 /** Changes the URL without opening anything. `push` adds a history entry. */
-export function writePageUrl(how: 'push' | 'replace', url: string, state: unknown = null): void {
+export function writePageUrl(
+  how: 'push' | 'replace',
+  url: string,
+  state: object | null = null,
+): void {
   // A frame shares the browser's Back button with the LMS.
   if (isScormPackage) return;
+  const shown = url.replace(/#.*/s, hideLabCode);
+  const entry = shown === url ? state : { ...state, labRun: url.slice(url.indexOf('#')) };
   try {
-    if (how === 'push') window.history.pushState(state, '', url);
-    else window.history.replaceState(state, '', url);
-    knownUrl = window.location.href;
+    if (how === 'push') window.history.pushState(entry, '', shown);
+    else window.history.replaceState(entry, '', shown);
+    knownUrl = readPageUrl().href;
   } catch {
     // Browsers throw if history is updated too often. The next write corrects the URL.
   }
 }
 
-/** Calls `listener` with the previous URL, once each time the user goes to another URL of this page. */
+function repairPageUrl(): void {
+  const { href, hash } = window.location;
+  const repaired = repairFragment(hash);
+  if (repaired !== hash) writePageUrl('replace', href.slice(0, -hash.length) + repaired);
+}
+
+/**
+ * Calls `listener` with the previous URL, once each time the user goes to another URL of this page.
+ * The current URL and each later one are repaired first.
+ */
 export function listenForNavigation(listener: (previousUrl: string) => void): void {
-  knownUrl = window.location.href;
+  repairPageUrl();
+  knownUrl = readPageUrl().href;
   const handleChange = (): void => {
     const previousUrl = knownUrl ?? '';
-    knownUrl = window.location.href;
+    repairPageUrl();
+    knownUrl = readPageUrl().href;
     if (knownUrl !== previousUrl) listener(previousUrl);
   };
   window.addEventListener('hashchange', handleChange);

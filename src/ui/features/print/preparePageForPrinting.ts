@@ -6,7 +6,7 @@ import i18next from 'i18next';
 import type { App } from '../../state/context/appContext';
 import { printTexts } from '../../../i18n/en/print';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { getUrlWithFragment, hideLabCode } from '../../lib/pageUrl';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import './print.css';
 
@@ -36,7 +36,9 @@ function createRunFooter({ session, runAccess }: App): HTMLElement {
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { event } = session.playhead;
   const link = document.createElement('a');
-  link.href = getUrlWithFragment(runAccess.getUrlFragmentSync() ?? window.location.hash);
+  link.href = getUrlWithFragment(
+    hideLabCode(runAccess.getUrlFragmentSync() ?? window.location.hash),
+  );
   const isShort = link.href.length <= MAX_PRINTED_URL_LENGTH;
   link.textContent = isShort ? link.href : getUrlWithFragment('');
   return createPrintElement(

@@ -26,6 +26,7 @@ import {
   selectDraft,
   updateDraft,
 } from './draftStore';
+import { programLabs, selectedLabStore } from '../../state/programs/assignmentLink';
 
 export interface AssignmentChoice {
   /** A built-in ID, or a file's title with a prefix, so that a revised file keeps its draft. */
@@ -61,9 +62,22 @@ export const assignmentStore = createStore<{ readonly choice: AssignmentChoice |
   ),
 }));
 
+const getLab = (choice: AssignmentChoice | null): string | undefined =>
+  choice?.key.replace(/^file:.*/s, '');
+
+/** Call before the draft runs or is tested, so that a lab's code stays out of the address bar. */
+export function recordLabOfDraft(): void {
+  const { source, assignment } = draftStore.getState().draft;
+  programLabs.set(
+    source,
+    getLab(assignmentStore.getState().choice ?? resolveAssignment(assignment)),
+  );
+}
+
 export function selectAssignment(choice: AssignmentChoice | null): void {
   writeSessionStorage('assignment', choice?.reference ?? '');
   assignmentStore.setState({ choice });
+  selectedLabStore.setState({ lab: getLab(choice) });
 }
 
 draftStore.subscribe(({ draft }, previous) => {

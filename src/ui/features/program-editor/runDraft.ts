@@ -10,7 +10,7 @@ import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
 import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
-import { listAssignments, selectAssignment } from './assignmentStore';
+import { listAssignments, recordLabOfDraft, selectAssignment } from './assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
 import { showPane } from './codeLayoutStore';
@@ -120,6 +120,7 @@ export async function runDraft(app: App, options: RunDraftOptions = {}): Promise
   const stale = noticeStore.getState().notices.find(({ key }) => key === 'editor.notStarted');
   if (stale !== undefined) closeNotice(stale.id);
   draftIds.set(source, id);
+  recordLabOfDraft();
   try {
     if (!(await openRun(app, source, getDraftLanguage(draft), options, isLatest))) return false;
     if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });

@@ -1,6 +1,6 @@
 /** What the Run tests button and its shortcut do. */
 import type { App } from '../../state/context/appContext';
-import { assignmentStore, hasUnassignedCode } from './assignmentStore';
+import { assignmentStore, hasUnassignedCode, recordLabOfDraft } from './assignmentStore';
 import { showInstructions } from './codeLayoutStore';
 import { draftStore, updateDraft } from './draftStore';
 import { openFailure } from './openFailure';
@@ -39,6 +39,7 @@ export function startTests(app: App): void {
   showInstructions('tests');
   const { choice } = assignmentStore.getState();
   if (choice === null) return;
+  recordLabOfDraft();
   app.controls.pause();
   runTests(choice, (run) => {
     keepSolution(run);

@@ -17,7 +17,7 @@ import type { ComparedRun } from '../stores/comparedRunType';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
-import { readRunHistoryState } from '../../lib/pageUrl';
+import { addLabToFragment, readRunHistoryState, splitLabFragment } from '../../lib/pageUrl';
 import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
@@ -34,6 +34,7 @@ import {
   applyScenarioViewSettings,
   revertScenarioViewSettings,
 } from '../stores/scenarioViewSettings';
+import { findLabOfRun, listPrograms, programLabs } from '../programs/assignmentLink';
 
 /**
  * Loads the code that encodes and decodes share links. It loads on first use, because it includes
@@ -183,8 +184,11 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     const result = await readAndLoadAlgorithm(ports, read).catch(toFailedResult);
     if (!finish()) return;
     if (result.ok) {
+      const { run, lab } = splitLabFragment(fragment);
+      if (lab !== undefined)
+        for (const program of listPrograms(result.value)) programLabs.set(program, lab);
       openLoaded(result.value, historyMode, result.notes);
-      currentFragment = fragment;
+      currentFragment = run;
     } else {
       stores.player.setState({ playing: false });
       pageStore.setState({ loadError: { from, problems: result.problems }, dialog: null });
@@ -197,7 +201,12 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     openAtPosition: openPlace,
     load: (scenario) => load(ports, scenario),
     openLink: (fragment, historyMode) =>
-      open('link', historyMode, async () => (await getCodec()).loadRunFromLink(fragment), fragment),
+      open(
+        'link',
+        historyMode,
+        async () => (await getCodec()).loadRunFromLink(splitLabFragment(fragment).run),
+        fragment,
+      ),
     openFile: (text) => open('file', 'push', async () => (await getCodec()).loadRunFromText(text)),
     cancelOpen: requests.cancel,
     hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
@@ -210,7 +219,10 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
       if (codec === null) return null;
       const content = getLinkContent(ports, withPosition);
       currentFragment = codec.getUrlFragmentForRun(content, isNew ? '' : currentFragment);
-      return currentFragment;
+      return addLabToFragment(
+        currentFragment,
+        findLabOfRun(content, mode.getState().kind === 'program'),
+      );
     },
     saveFile: () =>
       void runExportAndReportErrors(() => {

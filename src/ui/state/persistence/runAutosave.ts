@@ -1,13 +1,21 @@
 /** Writes the open run to the URL and to storage, unless that would replace something else. */
 import { saveUrlFragmentForReload, writeSessionStorage } from '../../lib/browserStorage';
 import type { RunHistoryState } from '../../lib/pageUrl';
-import { getUrlWithFragment, namesPageOrMaterial, writePageUrl } from '../../lib/pageUrl';
+import {
+  findAssignmentId,
+  getLabFragment,
+  getUrlWithFragment,
+  namesPageOrMaterial,
+  readPageUrl,
+  writePageUrl,
+} from '../../lib/pageUrl';
 import type { App } from '../context/appContext';
 import { getSessionUser, isLessonMode } from '../modes/modeTransitions';
 import type { UrlSync, UrlSyncDependencies } from '../player/urlSync';
 import { createUrlSync } from '../player/urlSync';
 import { pageStore } from '../stores/globalUiStore';
 import { createWorkWriter } from './storedWork';
+import { linkedAssignmentStore, selectedLabStore } from '../programs/assignmentLink';
 
 export interface RunAutosave extends UrlSync {
   /** Resolves once the URL is up to date, so that Back will lead to the run as it is now. */
@@ -57,7 +65,7 @@ export function createRunAutosave(
     if (isSuspended() || now.kind === 'homework') return false;
     if (pageStore.getState().index !== null) return false;
     if (now.kind === 'lesson' && now.url !== null) return false;
-    return isChanged || hasReturned || !namesPageOrMaterial(window.location);
+    return isChanged || hasReturned || !namesPageOrMaterial(readPageUrl());
   };
   const write = async (how: 'push' | 'replace', withPosition: boolean): Promise<void> => {
     // Without the codec there is no link to write. The next write tries to load it again.
@@ -65,7 +73,7 @@ export function createRunAutosave(
     if (missingParts !== null) await missingParts;
     if (!mayWriteUrl()) return;
     // The Back button must still lead to the page, the lesson or the assignment.
-    const isNew = how === 'push' || namesPageOrMaterial(window.location);
+    const isNew = how === 'push' || namesPageOrMaterial(readPageUrl());
     // While playback is paused, the URL has the position, so that Back restores it.
     const isPaused = !stores.player.getState().playing;
     const fragment = runAccess.getUrlFragmentSync(withPosition || isPaused, isNew);
@@ -81,6 +89,12 @@ export function createRunAutosave(
   });
   mode.subscribe((now, before) => {
     if (isLessonMode(now) && !isLessonMode(before)) storePendingChange();
+  });
+  selectedLabStore.subscribe(({ lab = '' }) => {
+    const isOpening = isSuspended() || linkedAssignmentStore.getState().id !== null;
+    if (isOpening || mode.getState().kind !== 'program') return;
+    if (findAssignmentId(readPageUrl()) === null) sync.settled();
+    else writePageUrl('replace', getUrlWithFragment(getLabFragment(lab)));
   });
   // The URL says whether an explanation is shown.
   stores.view.subscribe((now, before) => {
@@ -137,7 +151,7 @@ export function createRunAutosave(
     saveBeforeUnload: () => {
       if (!isLessonMode(mode.getState())) storePendingChange();
       const fragment = mayWriteUrl() ? runAccess.getUrlFragmentSync() : null;
-      if (fragment !== null) saveUrlFragmentForReload(window.location.hash, fragment);
+      if (fragment !== null) saveUrlFragmentForReload(readPageUrl().hash, fragment);
     },
   };
 }
