@@ -13,6 +13,7 @@ import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
 import { isReturningTo, setLessonLocation } from './lessonMode';
 import { startLesson } from './openLessonInstance';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
+import { omitTeacherNotes } from '../../../lessons/omitTeacherNotes';
 
 /** Opens a lesson at its saved position, or at its start if it is new, or is finished and chosen again. */
 function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void> {
@@ -67,7 +68,8 @@ export async function openLessonFromJsonText(app: App, text: string): Promise<vo
  * would play it. A lesson that is too long for a link leaves the URL as it is.
  */
 function keepLessonInUrl(loaded: LoadedLesson): void {
-  const link = encodeLessonLink(loaded.lesson);
+  // An author may hand out what the address bar shows.
+  const link = encodeLessonLink(omitTeacherNotes(loaded.lesson));
   setLessonLocation(loaded, {
     url: link.ok ? getUrlWithFragment(link.value) : window.location.href,
   });
