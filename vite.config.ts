@@ -18,6 +18,7 @@ import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs'
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
 import { SlowestFirstSequencer } from './scripts/lib/slowestFirstSequencer.mjs';
 import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
+import { createSiteManifestPlugin } from './scripts/lib/siteManifestBuild.mjs';
 
 /** Inserts the policy into the page before any resource that it governs, and emits `_headers` for static hosts. */
 function createCspPlugin(): Plugin {
@@ -120,6 +121,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     createEmbedPlugin(),
     createServiceWorkerPlugin(),
     scorm.page,
+    createSiteManifestPlugin(),
   ],
   build: {
     target: BROWSER_TARGETS,

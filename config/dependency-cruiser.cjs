@@ -41,6 +41,7 @@ const APP_PACKAGES = [
   '@lezer/highlight',
   'mediabunny',
   'gifenc',
+  'uqr',
   '@fontsource-variable',
 ];
 

@@ -285,7 +285,33 @@ async function checkSingleFile(browser, folder) {
   const fileUrl = pathToFileURL(join(folder, 'file/conclave.html')).href;
   await checkWebApp(browser, fileUrl);
   await runStarters(await browser.newPage(), fileUrl);
+  await checkSavedPage(
+    await browser.newPage({ reducedMotion: 'reduce' }),
+    fileUrl,
+    join(folder, 'saved.html'),
+  );
   console.log('The single-file build works from disk.');
+}
+
+/**
+ * The single file saves a copy of itself that opens with the run.
+ * @param {import('playwright').Page} page
+ * @param {string} url
+ * @param {string} path
+ */
+async function checkSavedPage(page, url, path) {
+  await page.goto(url);
+  await page.getByRole('button', { name: /is the leader/ }).waitFor();
+  await page.keyboard.press('c');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByText('Links point to a file').waitFor();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a page' }).click();
+  await (await download).saveAs(path);
+  checkLicenses(path, PAGE_PACKAGES);
+  await page.goto(pathToFileURL(path).href);
+  await page.getByRole('button', { name: /^n\d: crashed/ }).waitFor();
+  await page.close();
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'conclave-packed-'));

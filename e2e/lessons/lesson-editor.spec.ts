@@ -1,9 +1,12 @@
 /** Tests the lesson editor: autosave, editing scenes, preview and saving as a file. */
+import type { Lesson } from '../../src/lessons/types';
+import { decodeJsonFragment } from '../../src/scenario/urlFragmentCodec';
 import { ConclavePage } from '../support/conclavePageObject';
 import { clearFocus } from '../support/keyboardFocus';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { downloadFile } from '../support/fileTransfer';
 
 test(
   'a draft survives a closed tab, syncs between tabs and can be saved when storage is full',
@@ -46,13 +49,30 @@ test(
     });
     await two.studentText.fill('Who is first?');
     await expect(two.error).toContainText('Save it as a file');
+    await two.speakerNotes.fill('The answer is n3.');
     const file = await two.saveFile();
-    expect(file.name).toBe('week-3.json');
+    expect(file.name).toBe('week-3-author.json');
     expect(JSON.parse(file.text)).toMatchObject({
       v: 1,
       title: 'Week 3',
-      scenes: [{ say: 'Look at the arcs.' }, {}, { say: 'Who is first?' }],
+      scenes: [
+        { say: 'Look at the arcs.' },
+        {},
+        { say: 'Who is first?', notes: 'The answer is n3.' },
+      ],
     });
+    const forStudents = await downloadFile(two.conclave.button('Save the students’ file'));
+    expect(forStudents.name).toBe('week-3-students.json');
+    expect(forStudents.text).toContain('Who is first?');
+    expect(forStudents.text).not.toContain('The answer');
+    for (const [button, notes] of [
+      ['Copy link', undefined],
+      ['Copy the author’s link', 'The answer is n3.'],
+    ] as const) {
+      const link = decodeJsonFragment({ prefix: '#l=', of: 'lesson' }, await two.showLink(button));
+      expect(link.ok && (link.value as unknown as Lesson).scenes[2]!.notes).toBe(notes);
+    }
+    await expect(two.panel).toContainText('Links open only on this computer.');
   },
 );
 

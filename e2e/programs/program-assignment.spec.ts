@@ -225,3 +225,64 @@ test(
     await conclave.expectLeader('24');
   },
 );
+
+test('the address bar names the lab, and never has its code', FULL, async ({ page }) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  const fragments = new Set<string>();
+  page.on('framenavigated', (frame) => fragments.add(new URL(frame.url()).hash));
+  const expectUrl = async (fragment: string, showsCode: boolean): Promise<void> => {
+    await expect
+      .poll(() => page.evaluate('[location.hash, history.state]'))
+      .toEqual([fragment, { showsCode, labRun: expect.stringMatching(/^#s=/) }]);
+  };
+  await editor.openAssignment('ring');
+  await editor.replaceCode(createRing('state.leader = id;'));
+  await editor.runTests.click();
+  await expect(editor.testSummary).toHaveText(/^[0-6] of 7 tests passed$/, { timeout: 30_000 });
+  await editor.run(createRing('/* solved */'));
+  await conclave.expectLeader('24');
+  await expectUrl('#assignment=ring', true);
+
+  await conclave.goToPage('Learn');
+  await conclave.goToPage('Code');
+  await conclave.expectLeader('24');
+  await editor.openInSimulate.click();
+  await expectUrl('#assignment=ring', false);
+  await page.reload();
+  await conclave.expectLeader('24');
+  await page.keyboard.press('c');
+  await conclave.goToPage('Teach');
+  await page.goBack();
+  await expect(conclave.node('24')).toHaveAccessibleName(/crashed/);
+  await expectUrl('#assignment=ring', false);
+
+  await editor.open();
+  await expect(editor.code).toContainText('solved');
+  await editor.chooseAssignment('Bully election');
+  await expectUrl('#assignment=bully', true);
+  await editor.chooseAssignment('Ring election');
+  await expectUrl('#assignment=ring', true);
+  await editor.openAssignmentFile({
+    v: 1,
+    title: 'Lab',
+    description: 'Elect anyone.',
+    starter: createRing('/* own lab */'),
+    scenario: {},
+    properties: ['agreement'],
+    faults: [],
+    tests: [
+      { name: 'First', steps: [{ expect: { when: 'seated' }, forMs: 100, text: 'One wins.' }] },
+    ],
+  });
+  await expect(editor.code).toContainText('own lab');
+  await editor.run(createRing('/* own solution */'));
+  await expectUrl('#code', true);
+  await conclave.goToPage('Learn');
+  expect([...fragments].toSorted()).toEqual([
+    '#assignment=bully',
+    '#assignment=ring',
+    '#code',
+    '#learn',
+    '#teach',
+  ]);
+});

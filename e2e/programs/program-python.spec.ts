@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { SharePage } from '../support/sharePageObject';
 
 const SOLUTION = readFileSync(
   new URL('../../examples/programs/chang_roberts.py', import.meta.url),
@@ -45,8 +46,11 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await editor.openTab('Console');
   await editor.consoleLine('I won').click();
   await expect(editor.handlerLines.first()).toContainText('@on_message("ELECTION")');
-  const { event } = await conclave.waitForUrlPosition();
-  const link = page.url();
+  const event = await conclave.event();
+  const share = new SharePage(conclave);
+  await share.open();
+  const link = await share.link.inputValue();
+  await conclave.closeDialog();
   await editor.runTests.click();
   await expect(editor.testSummary).toContainText('All 7 tests passed', {
     timeout: 60_000,

@@ -52,7 +52,9 @@ export class ErrorPage {
   /** Needs the clipboard permissions. */
   async copyLink(): Promise<string> {
     await this.conclave.button('Copy link').click();
-    await expect(this.crashScreen.getByRole('status')).toHaveText('Link copied.');
+    await expect(this.crashScreen.getByRole('status')).toHaveText(
+      'Link copied. Links open only on this computer.',
+    );
     return this.conclave.page.evaluate(() => navigator.clipboard.readText());
   }
 }

@@ -91,7 +91,7 @@ export class HomeworkEditorPage {
   }
 
   saveFile(): Promise<DownloadedFile> {
-    return downloadFile(this.button('Save as a file'));
+    return downloadFile(this.button('Save the author’s file'));
   }
 
   /** Takes two clicks. `text` must be on the sheets. */

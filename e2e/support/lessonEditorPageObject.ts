@@ -95,8 +95,14 @@ export class LessonEditorPage {
     return this.conclave.page.evaluate(() => navigator.clipboard.readText());
   }
 
+  async showLink(buttonName: string): Promise<string> {
+    const button = this.conclave.button(buttonName);
+    await button.click();
+    return this.panel.locator('.writing__link', { has: button }).getByRole('textbox').inputValue();
+  }
+
   async saveFile(): Promise<DownloadedFile> {
     await this.saveAndShare.click();
-    return downloadFile(this.panel.getByRole('button', { name: 'Save as a file' }));
+    return downloadFile(this.panel.getByRole('button', { name: 'Save the author’s file' }));
   }
 }

@@ -18,7 +18,7 @@ export class SharePage {
     this.position = conclave.dialog.getByText(/^Event [\d,]+, /);
   }
 
-  /** Opens the dialog with its button, or from the More menu on a phone. */
+  /** Opens the dialog with its button, or from the More menu in a phone's lesson. */
   async open(): Promise<void> {
     if (await this.button.isVisible()) await this.button.click();
     else await this.conclave.chooseFromMenu('Share');
@@ -37,6 +37,13 @@ export class SharePage {
     const code = dialog.getByRole('textbox', { name: 'Embed code' });
     await expect(code).toHaveValue(/^<iframe/);
     return code.inputValue();
+  }
+
+  /** The form must be open, in this dialog or in Publish. */
+  async enterCourseSite(address: string): Promise<void> {
+    const field = this.conclave.dialog.getByRole('textbox', { name: 'Course site URL' });
+    await field.fill(address);
+    await field.press('Enter');
   }
 
   saveFile(): Promise<DownloadedFile> {

@@ -16,8 +16,14 @@ import { LOOPBACK, ROOT, exitWithError } from './project.mjs';
 export async function prepareClassroom({ port, source, host, commandName }) {
   const built = await import(pathToFileURL(join(ROOT, 'dist-cli/library.js')).href);
   /** @type {Classroom} */
-  const { LESSON_FILE, listLanAddresses, resolveStartContent, renderQrCode, createProcessIo } =
-    built.classroom;
+  const {
+    LESSON_FILE,
+    describeLinkReach,
+    listLanAddresses,
+    resolveStartContent,
+    renderQrCode,
+    createProcessIo,
+  } = built.classroom;
   const [first, ...others] = host === undefined ? listLanAddresses(networkInterfaces()) : [host];
   const address =
     first ??
@@ -44,6 +50,7 @@ export async function prepareClassroom({ port, source, host, commandName }) {
     lines: [
       `Students can join at ${url}`,
       ...(process.stdout.isTTY ? ['', ...renderQrCode(url), ''] : []),
+      `${describeLinkReach(url)} They work until you stop Conclave.`,
       ...(others.length > 0
         ? [
             "If students cannot connect, try one of this computer's other addresses:",

@@ -6,7 +6,7 @@
 const NEVER = [
   /\/(lesson[^/]*|practice[^/]*|course\/[^/]+)\.json$/,
   /\/features\/(learn|teach|manual|grading|lesson-editor|worksheet|library|palette|share|settings|exercise|present|scorm-export)\//,
-  /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog)\./,
+  /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog|PublishDialog)\./,
   /\/(openExampleScenario|printingAndOfflineSetup|keepStorageInMoodle)\./,
 ];
 

@@ -103,7 +103,13 @@ export async function startApp(argv, { commandName, build }) {
   await build?.();
   const { forTeacher, forClass, lines } = isClass
     ? await prepareClassroom({ port, source, host, commandName })
-    : { forTeacher: {}, forClass: null, lines: [] };
+    : {
+        forTeacher: {},
+        forClass: null,
+        lines: [
+          'Only this computer can open it. For students, choose Teach > Publish, or use --class.',
+        ],
+      };
   const listeners = [{ host: LOOPBACK, port, ...forTeacher }, ...(forClass ? [forClass] : [])];
   /** @type {import('node:http').Server[]} */
   const servers = [];

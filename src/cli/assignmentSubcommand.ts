@@ -101,7 +101,7 @@ async function writeAutograder(
   );
   if (unused !== undefined) throw createUsageError(`--${unused} cannot be used with --gradescope.`);
   const assignment = await loadAssignmentInput(source, io);
-  const zip = await buildAutograder(assignment, parseBaseUrl(base));
+  const zip = await buildAutograder(assignment, parseBaseUrl(base, io));
   const sink = await openOutputFile(out, io);
   await sink.write(zip);
   await sink.close();

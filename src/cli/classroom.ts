@@ -21,6 +21,8 @@ import {
   loadScenarioInput,
   readFileIfExists,
 } from './loadInput';
+import { omitTeacherNotes } from '../lessons/omitTeacherNotes';
+import { LINK_REACH_TEXTS, getLinkReach } from '../scenario/linkReach';
 
 export { createProcessIo } from './stdioAndFileAccess';
 
@@ -56,6 +58,9 @@ export function listLanAddresses(interfaces: Interfaces): readonly string[] {
   );
 }
 
+export const describeLinkReach = (url: string): string =>
+  LINK_REACH_TEXTS[getLinkReach(new URL(url))];
+
 /**
  * Explicit foreground and background colors, so that the QR code looks the same in any terminal
  * theme.
@@ -89,8 +94,7 @@ export interface StartupScenarioOrLesson {
 export const LESSON_FILE = 'lesson.json';
 
 function createLessonContent({ lesson }: LoadedLesson): StartupScenarioOrLesson {
-  const withoutNotes = (key: string, value: unknown) => (key === 'notes' ? undefined : value);
-  const forClass = JSON.stringify(lesson, withoutNotes);
+  const forClass = JSON.stringify(omitTeacherNotes(lesson));
   return {
     address: `?lesson=${LESSON_FILE}`,
     lesson: { forClass, forTeacher: JSON.stringify(lesson) },

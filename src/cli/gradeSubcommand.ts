@@ -85,7 +85,7 @@ export async function runGradeAnswersCommand(args: CliArgs, io: CliIo): Promise<
     throw createUsageError('The lesson and the answers cannot both be read from stdin.');
   if ([...given, options['roster']].filter((one) => one === '-').length > 1)
     throw createUsageError('Only one input can be read from stdin.');
-  const base = parseBaseUrl(options['base']);
+  const base = parseBaseUrl(options['base'], io);
   const lesson = await loadLessonInput(source, io);
   if (lesson.lesson.mode === 'homework') return runGradeHomeworkCommand(lesson, base, args, io);
   const option = HOMEWORK_OPTIONS.find((name) => options[name] !== undefined);

@@ -55,3 +55,10 @@ it('prints the short link of built-in material, and refuses an unknown ID', asyn
     "No built-in lesson is named 'buly'. Did you mean 'bully'?",
   );
 });
+
+it('says who can open a link with a local --base', async () => {
+  const getNote = async (base: string): Promise<string> =>
+    (await runCli(['link', 'lecture:2', '--base', base])).stderr;
+  expect(await getNote('http://localhost:4173/')).toContain('only on this computer');
+  expect(await getNote('https://example.org/')).toBe('');
+});

@@ -15,15 +15,19 @@ import {
 } from './exitCodesAndErrors';
 import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
 import { loadScenarioInput } from './loadInput';
+import { LINK_REACH_TEXTS, getLinkReach } from '../scenario/linkReach';
 
-/** Validates the `--base` URL and removes its fragment. */
-export function parseBaseUrl(text: string | undefined): string {
+/** Validates the `--base` URL and removes its fragment. Prints a note if students cannot open it. */
+export function parseBaseUrl(text: string | undefined, io: CliIo): string {
   if (text === undefined) return '';
   if (!URL.canParse(text))
     throw createUsageError(
       `--base must be an absolute URL, such as https://example.org/conclave/, not '${text}'.`,
     );
   const url = new URL(text);
+  const reach = getLinkReach(url);
+  if (reach !== 'anyone')
+    io.log(`Note: ${LINK_REACH_TEXTS[reach]} For students, set --base to your course site's URL.`);
   url.hash = '';
   return url.href;
 }
@@ -44,7 +48,7 @@ async function createShareLink(source: string, args: CliArgs, io: CliIo): Promis
 export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
-  const base = parseBaseUrl(options['base']);
+  const base = parseBaseUrl(options['base'], io);
   const url = base + ((await createShortLink(source)) ?? (await createShareLink(source, args, io)));
   printSubcommandOutput(args, io, { json: { link: url }, summarize: () => [url] });
   return EXIT_CODES.fine;

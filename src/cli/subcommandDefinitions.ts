@@ -189,7 +189,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     ],
     examples: [
       'link examples/leader-crash.json',
-      'link raft/split-vote --base http://127.0.0.1:4173/ --format text',
+      'link raft/split-vote --base https://example.org/conclave/ --format text',
       'link lesson:bully --format text',
     ],
     load: async () => (await import('./shareLinkSubcommands')).runCreateLinkCommand,

@@ -53,7 +53,7 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   if (source === '-' && path === '-')
     throw createUsageError('The program and the assignment cannot both be read from stdin.');
   const workers = parseJobsOption(options);
-  const base = parseBaseUrl(options['base']);
+  const base = parseBaseUrl(options['base'], io);
   const grader = {
     assignment: await loadAssignmentInput(source, io),
     base,

@@ -30,6 +30,7 @@ export function parseShortLink(fragment: string): Material | null {
 
 /** Returns the fragment of the first short link in pasted text, or null. */
 export function findPastedShortLink(text: string): string | null {
-  const fragments = decodeEscapes(text).match(/#\w+=[^\s"<>\]]{1,500}/g) ?? [];
+  const fragments = // A redirect escapes the whole URL.
+    text.replaceAll(/%(?:25)*23[^\s&]*/g, decodeEscapes).match(/#[^\s"<>\]]{1,500}/g) ?? [];
   return fragments.map(repairFragment).find((one) => parseShortLink(one) !== null) ?? null;
 }

@@ -12,6 +12,7 @@ export const dialogTexts = {
   'complexity.title': 'Message complexity',
   'scenarios.title': 'Scenarios',
 
+  'publish.title': 'Publish for your course',
   'share.title': 'Share this run',
   'share.intro':
     'The link contains the entire run and opens it paused at the current event. The run is identical in every browser.',
@@ -25,6 +26,10 @@ export const dialogTexts = {
   'share.images': 'Images, animations and diagrams',
   'share.file': 'Scenario file',
   'share.save': 'Save as a file',
+  'share.page': 'Save as a page',
+  'share.pageTip': 'One HTML file to attach, which plays this run without a site or a connection',
+  'share.pageProgram': 'A page cannot run a program. Save the run as a file instead.',
+  'share.pageFirst': 'Save the first cluster as a page',
   'share.open': 'Open a file',
   'share.fileIntro':
     'A JSON file that you can open again in Conclave. It contains the scenario and all of your actions.',

@@ -17,8 +17,6 @@ export const embedTexts = {
   'frame.title': 'Embed',
   'frame.intro':
     'Paste this code into the HTML of a course page, article or wiki. Readers can play the run but cannot edit it.',
-  'frame.ownMachine':
-    'This page is served from your own computer, so other people cannot load the embedded run. Host Conclave on a web server first.',
   'frame.code': 'Embed code',
   'frame.copy': 'Copy code',
   'frame.copyByHand': 'Could not copy automatically. Press Ctrl+C or ⌘C to copy the selected code.',

@@ -38,6 +38,8 @@ export const learnTexts = {
   'learn.copyOf_lesson': 'Copy lesson link: {{title}}',
   'learn.copyOf': 'Copy link to {{title}}',
   'learn.copiedOf': 'Copied the link to “{{title}}”.',
+  'learn.copiedOf_local': 'Copied. {{reach}}',
+  'learn.courseSite': 'Fix',
   'learn.linkOf': 'Link to {{title}}',
   'learn.copyByHand': 'The browser blocked copying. Copy the selected link yourself.',
 } as const;

@@ -6,6 +6,8 @@ export const teachTexts = {
   'teach.lecture': 'Lecture {{id}}, about {{minutes}} min in class',
   'teach.of': '{{action}}: {{title}}',
   'teach.notesTip': 'Open the lecture here, and its speaker notes in a second window',
+  'teach.publish': 'Publish',
+  'teach.publishTip': 'Download Conclave as a ZIP file for your course site',
   'teach.notes': 'Notes',
   'teach.preview': 'Read through this lecture, with its questions',
   'teach.homework': 'Homework',

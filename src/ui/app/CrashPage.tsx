@@ -7,6 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../state/context/appContext';
 import { Button } from '../components/Button';
+import { findReachWarning, getShareUrl } from '../lib/shareUrl';
 
 export interface CrashPageProps {
   /** Tries to render the page again. */
@@ -22,8 +23,8 @@ export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
     try {
       const link = await runAccess.link();
       if (!link.ok) throw new Error(link.problems[0]?.problem);
-      await navigator.clipboard.writeText(new URL(link.value, window.location.href).href);
-      setStatus(t('notice.copied'));
+      await navigator.clipboard.writeText(getShareUrl(link.value));
+      setStatus(`${t('notice.copied')} ${findReachWarning() ?? ''}`);
     } catch {
       setStatus(t('notice.copyFailed'));
     }

@@ -11,6 +11,7 @@ import {
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { CrownIcon } from '../components/CrownIcon';
 import { PageLink } from '../components/PageLink';
 import { ActionButton } from '../features/actions/ActionButton';
@@ -20,6 +21,7 @@ import { useApp } from '../state/context/appContext';
 import { useCurrentPage } from '../state/context/currentMode';
 import type { PageId } from '../state/modes/modeTransitions';
 import { ScenarioTitle } from './ScenarioTitle';
+import { pageStore } from '../state/stores/globalUiStore';
 
 const PAGES: readonly (readonly [PageId, LucideIcon])[] = [
   ['simulate', CirclePlay],
@@ -32,6 +34,10 @@ export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactN
   const { t } = useTranslation();
   const { modes } = useApp();
   const current = useCurrentPage();
+  const showsRun = useStore(
+    pageStore,
+    ({ index, loadError }) => index === null && loadError === null,
+  );
   return (
     <header className="top-bar">
       <p className="top-bar__brand">
@@ -54,6 +60,7 @@ export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactN
         ))}
       </nav>
       <div className="top-bar__title">{showsTitle && <ScenarioTitle />}</div>
+      {showsRun && <ActionButton action="share" className="top-bar__share" iconSize={18} />}
       <ActionButton action="palette" className="top-bar__search" iconSize={18}>
         <span>{t('button.palette')}</span>
         <kbd aria-hidden>{getActionShortcut('palette').shown}</kbd>

@@ -8,6 +8,7 @@ import * as comparisonLauncher from '../features/compare/comparisonLauncher';
 import { openRunsSideBySide } from '../features/compare/startComparison';
 import { leaveLesson, openLesson } from '../features/lesson/lessonController';
 import '../features/lesson/LessonPlayerPanel';
+import { openScenarioOrLessonFile } from '../features/share/openScenarioOrLessonFile';
 import { openProgramEditor } from '../state/actions/editorActions';
 import type { App } from '../state/context/appContext';
 import { getComparison } from '../state/context/currentMode';
@@ -232,6 +233,32 @@ describe('the URL', () => {
     await settle();
     expect(pageStore.getState().loadError).toBeNull();
     expect(urls()).toEqual([url]);
+  });
+
+  it('is repaired when the page opens, and when it changes', async () => {
+    const { app, urls, goTo } = await openTab('#learn=bully.');
+    expect([app.mode.getState().kind, urls()]).toEqual(['lesson', ['#learn=bully']]);
+    for (const url of [`${await createLessonLink()}).%20`, '?lesson=week.json.&fbclid=1']) {
+      await goTo('#teach%20');
+      expect(pageStore.getState().index).toBe('teach');
+      await goTo(url);
+      expect(app.stores.lesson.getState().active?.loaded.lesson.title).toBe('Week 1');
+    }
+  });
+
+  it('comes from a file with a link of any kind, and never has the notes of a homework file', async () => {
+    const { app, urls } = await openTab();
+    const homework = { ...(JSON.parse(LESSON) as object), mode: 'homework' };
+    const link = await createLessonLink(JSON.stringify(homework));
+    for (const [text, url] of [
+      [`Due on Friday: https://example.org/${link}.`, link],
+      ['Read https://example.org/#learn=bully, please.', '#learn=bully'],
+      [JSON.stringify(homework).replace('"until"', '"notes":"Secret","until"'), link],
+    ] as const) {
+      await openScenarioOrLessonFile(app, new File([text], 'mail.txt'));
+      await settle();
+      expect([pageStore.getState().loadError, urls().at(-1)]).toEqual([null, url]);
+    }
   });
 
   it('keeps all clusters of a comparison while they load', async () => {

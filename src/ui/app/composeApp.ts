@@ -32,13 +32,14 @@ import { createPlaybackDriver } from '../state/player/playbackDriver';
 import { createGestureState } from '../state/context/gestureState';
 import { takeUrlFragmentForReload } from '../lib/browserStorage';
 import { createRunStores } from '../state/stores/createRunStores';
-import { listenForNavigation, readPageUrl } from '../lib/pageUrl';
+import { listenForNavigation, readPageUrl, writePageUrl } from '../lib/pageUrl';
 import { createModeStore } from '../state/modes/modeStore';
 import { createRunAutosave } from '../state/persistence/runAutosave';
 import { keepSimulateRun } from './keepSimulateRun';
 import { namesNothing, openFromUrl } from './openFromUrl';
 import type { PageNavigation } from './pageNavigation';
 import { createPageNavigation } from './pageNavigation';
+import { savedPage } from '../lib/detectHosting';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;
@@ -134,6 +135,8 @@ export function composeApp(session: Session): ComposedApp {
 
   const start = async (): Promise<void> => {
     seekToEndOfFirstElection(session);
+    if (savedPage.run !== undefined && namesNothing(window.location))
+      writePageUrl('replace', savedPage.run);
     listenForNavigation((previousUrl) => void navigation.handleNavigation(previousUrl));
     if (namesNothing(window.location)) {
       stores.player.setState({ playing: !prefersReducedMotion() });

@@ -49,6 +49,7 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
     () => import('../features/scorm-export/ScormExportDialog'),
     'ScormExportDialog',
   ),
+  publish: createLazyDialog(() => import('../features/course-site/PublishDialog'), 'PublishDialog'),
   manual: createLazyDialog(() => import('../features/manual/ManualDialog'), 'ManualDialog'),
   submit: createLazyDialog(() => import('../features/scorm/SubmitDialog'), 'SubmitDialog'),
   exercise: ExerciseDialog,

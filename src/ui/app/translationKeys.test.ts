@@ -56,6 +56,7 @@ import { assignmentTexts } from '../../i18n/en/assignment';
 import { programConsentTexts } from '../../i18n/en/programConsent';
 import { programStepsTexts } from '../../i18n/en/programSteps';
 import { programEditorTexts } from '../../i18n/en/programEditor';
+import { courseSiteTexts } from '../../i18n/en/courseSite';
 
 const catalog: { readonly [key: string]: string } = {
   ...initialPageTexts,
@@ -68,6 +69,7 @@ const catalog: { readonly [key: string]: string } = {
   ...logGridTexts,
   ...learnTexts,
   ...teachTexts,
+  ...courseSiteTexts,
   ...scormTexts,
   ...gradingTexts,
   ...menuTexts,

@@ -14,6 +14,7 @@ export type StorageKey =
   | 'kept'
   | 'lessons'
   | 'name'
+  | 'courseSite'
   | 'programLanguage'
   | 'ownHomework'
   | `completed.${string}`

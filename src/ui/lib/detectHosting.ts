@@ -27,3 +27,7 @@ export function hasTemporaryStorage(): boolean {
     return true;
   }
 }
+
+/** A run that was saved as a page has its link's fragment, and the URL of a site that others can open, if there was one. */
+export const savedPage: { readonly run?: string | undefined; readonly site?: string | undefined } =
+  globalThis.document?.documentElement?.dataset ?? {};

@@ -22,6 +22,7 @@ import { StageLegend } from '../../features/stage/StageLegend';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import { BugBanner } from '../../features/what-if/BugBanner';
 import type { EmbeddedApp } from './embeddedApp';
+import { savedPage } from '../../lib/detectHosting';
 
 interface Props {
   readonly embedded: EmbeddedApp;
@@ -54,7 +55,9 @@ export function EmbedPage({ embedded, controls, isOtherVersion }: Props): ReactN
         <section className="frame__bar" aria-label={t('app.time')}>
           <SectionBoundary name="transport">
             <PlaybackButtons steps={controls} />
-            <FullPageLink link={embedded.link} />
+            {(savedPage.run === undefined || savedPage.site !== undefined) && (
+              <FullPageLink link={embedded.link} />
+            )}
           </SectionBoundary>
         </section>
         {isOtherVersion && <p className="frame__warning">{t('frame.otherVersion')}</p>}
@@ -143,7 +146,8 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
 }
 
 /** The full app is in the same folder. Naming `index.html` explicitly works on every host. */
-const getFullPageUrl = (link: string): string => new URL(`./index.html${link}`, location.href).href;
+const getFullPageUrl = (link: string): string =>
+  (savedPage.site ?? new URL('./index.html', location.href).href) + link;
 
 /**
  * Keeps `href` up to date at all times, so that the link can be copied when a sandboxed iframe

@@ -35,6 +35,7 @@ import '../enableScenarioHighlights';
 import { EmbedPage, EmbedErrorPage } from './EmbedPage';
 import { createEmbeddedApp, getPlaybackEndUs } from './embeddedApp';
 import { bindEmbedShortcuts } from './embedShortcuts';
+import { savedPage } from '../../lib/detectHosting';
 
 const THEMES: Readonly<Record<EmbedTheme, Theme>> = {
   auto: 'system',
@@ -75,10 +76,12 @@ async function boot(): Promise<void> {
   if (root === null) throw new Error('the frame has no #root');
   // A new URL means a different run, so start from scratch.
   window.addEventListener('hashchange', () => window.location.reload());
-  const content = await loadContent(window.location.hash).catch((error: unknown) => {
-    const problem = error instanceof Error ? error.message : String(error);
-    return <EmbedErrorPage problems={[{ path: '', problem, hint: '' }]} />;
-  });
+  const content = await loadContent(savedPage.run ?? window.location.hash).catch(
+    (error: unknown) => {
+      const problem = error instanceof Error ? error.message : String(error);
+      return <EmbedErrorPage problems={[{ path: '', problem, hint: '' }]} />;
+    },
+  );
   createRoot(root).render(content);
 }
 

@@ -20,6 +20,8 @@ import { downloadText, toFileName } from '../../lib/download';
 import { ExportButton } from '../notices/ExportButton';
 import type { GradedClass } from './gradedClass';
 import { getStudentLabel } from './GradesTable';
+import { LinkReach } from '../course-site/LinkReach';
+import { useCourseSite } from '../../lib/shareUrl';
 
 function GradebookDownload({
   grades,
@@ -89,6 +91,8 @@ interface Props {
 
 export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode {
   const { t } = useTranslation();
+  // The details contain links.
+  useCourseSite();
   const hasGrades = hasMarks && grades.students.some(({ total }) => total !== null);
   return (
     <div className="grading__downloads">
@@ -108,6 +112,7 @@ export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode 
         <p className="note">{t('grading.detailsHelp')}</p>
       </div>
       {!hasMarks && <CopyButton csv={details(grades)} />}
+      <LinkReach />
     </div>
   );
 }

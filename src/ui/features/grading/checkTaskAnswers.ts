@@ -11,7 +11,7 @@ import type { StudentGrade } from '../../../lessons/homework/gradeTypes';
 import { readInputFiles } from '../../../lessons/homework/submissionFiles';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { formatProblems } from '../../lib/labels/formatProblems';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { getShareUrl } from '../../lib/shareUrl';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import type { GradedClass, GradingJob, WorkItem } from './gradedClass';
 
@@ -73,6 +73,6 @@ export async function checkTaskAnswers(
     submissions: answers.map(({ link }) => link),
     loadWork: async (at) => ({ items: listWork(answers[at]!) }),
     formatDetails: () =>
-      formatGradedAnswersCsvFile(makeAnswerLinksAbsolute(answers, getUrlWithFragment(''))),
+      formatGradedAnswersCsvFile(makeAnswerLinksAbsolute(answers, getShareUrl(''))),
   };
 }

@@ -11,7 +11,7 @@ import type { SubmittedAnswer } from '../../../lessons/homework/submission';
 import { decodeSubmission } from '../../../lessons/homework/submission';
 import { splitBoldText } from '../../../lessons/splitBoldText';
 import { requireValue } from '../../lib/labels/formatProblems';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { getShareUrl } from '../../lib/shareUrl';
 import { SLICE_MS } from '../../lib/timeSlicing';
 import type { GradedClass, GradingJob, WorkItem } from './gradedClass';
 
@@ -75,6 +75,6 @@ export async function gradeHomeworkClass(
     grades,
     submissions,
     loadWork: async (at) => ({ items: await listWork(lesson, submissions[at]!) }),
-    formatDetails: (changed) => formatGradesCsvFile(changed, undefined, getUrlWithFragment('')),
+    formatDetails: (changed) => formatGradesCsvFile(changed, undefined, getShareUrl('')),
   };
 }

@@ -11,7 +11,7 @@ import { describeFailedTest, toClassGrades } from '../../../assignments/grading/
 import type { Assignment } from '../../../assignments/types';
 import type { InputFile } from '../../../lessons/homework/submissionFiles';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { getShareUrl } from '../../lib/shareUrl';
 import { testInWorker } from '../../lib/workers/testInWorker';
 import { getDefaultWorkerCount } from '../../lib/workers/workerPool';
 import type { GradedClass, GradingJob, StudentWork, Upload } from './gradedClass';
@@ -32,6 +32,15 @@ function describeWork(tested: TestedProgram): StudentWork {
   return { items, program: tested.program };
 }
 
+/** The course site can be entered after grading. */
+function completeLinks(tested: TestedProgram): TestedProgram {
+  if (!('program' in tested)) return tested;
+  const tests = tested.report.tests.map((test) =>
+    test.passed || test.link === null ? test : { ...test, link: getShareUrl(test.link) },
+  );
+  return { ...tested, report: { ...tested.report, tests } };
+}
+
 export async function gradeProgramClass(
   assignment: Assignment,
   { uploads, roster, signal, onProgress }: GradingJob,
@@ -41,7 +50,7 @@ export async function gradeProgramClass(
   });
   const grader: Grader = {
     assignment,
-    base: getUrlWithFragment(''),
+    base: '',
     test: (job) => findOrComputeReport(job, () => testInWorker(job, signal)),
   };
   let done = 0;
@@ -58,6 +67,6 @@ export async function gradeProgramClass(
     submissions: tested.map((one) => ('program' in one ? one.program : '')),
     loadWork: async (at) => describeWork(tested[at]!),
     formatDetails: (changed) =>
-      `${BYTE_ORDER_MARK}${formatGradesCsv(assignment, listGradedSubmissions(tested, changed)).join('\n')}\n`,
+      `${BYTE_ORDER_MARK}${formatGradesCsv(assignment, listGradedSubmissions(tested.map(completeLinks), changed)).join('\n')}\n`,
   };
 }

@@ -24,6 +24,8 @@ import { goToLessonScene } from '../lesson/lessonController';
 import { LessonText } from '../lesson/LessonText';
 import { buildSubmission, downloadSubmission, isAnswered, isGraded } from './buildSubmission';
 import { describeResponse } from './describeResponse';
+import { getShareUrl } from '../../lib/shareUrl';
+import { SubmissionReach } from '../course-site/LinkReach';
 
 export function SubmissionScreen({
   activeLesson,
@@ -117,8 +119,7 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
   const copy = async (): Promise<void> => {
     const link = encodeSubmissionLink(buildSubmission(loaded));
     if (!link.ok || field.current === null) return setStatus(t('student.tooLong'));
-    // Leave out `?lesson=`, which only makes the link longer.
-    field.current.value = window.location.href.split(/[?#]/, 1)[0] + link.value;
+    field.current.value = getShareUrl(link.value);
     setHasLink(true);
     const isCopied = await copyFieldToClipboard(field.current);
     if (isCopied) markSubmissionExported();
@@ -139,6 +140,7 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
       </div>
       <p role="status">{status}</p>
       <CopyField ref={field} label={t('student.link')} isHidden={!hasLink} />
+      {hasLink && <SubmissionReach />}
     </>
   );
 }

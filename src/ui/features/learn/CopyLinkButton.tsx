@@ -11,6 +11,18 @@ import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { showNotice } from '../../state/stores/noticeStore';
+import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
+import { pageStore } from '../../state/stores/globalUiStore';
+
+function notifyCopied(title: string): void {
+  const reach = findReachWarning();
+  const way = { key: 'learn.courseSite', go: () => pageStore.setState({ dialog: 'publish' }) };
+  showNotice({
+    key: 'learn.copiedOf',
+    values: reach === null ? { title } : { reach, context: 'local' },
+    ...(reach === null ? { tone: 'done', way: null } : { tone: 'watch', way }),
+  });
+}
 
 export function CopyLinkButton({
   kind,
@@ -18,13 +30,14 @@ export function CopyLinkButton({
   title,
 }: Material & { readonly title: string }): ReactNode {
   const { t } = useTranslation();
+  const url = useShareUrl(formatShortLink(kind, id));
   const field = useRef<CopyFieldElement>(null);
   const [state, setState] = useState<'idle' | 'copying' | 'blocked'>('idle');
   const copy = async (): Promise<void> => {
     flushSync(() => setState('copying'));
     const isCopied = await copyFieldToClipboard(field.current);
     setState(isCopied ? 'idle' : 'blocked');
-    if (isCopied) showNotice({ key: 'learn.copiedOf', values: { title }, tone: 'done', way: null });
+    if (isCopied) notifyCopied(title);
   };
   return (
     <span className="copy-link">
@@ -42,10 +55,14 @@ export function CopyLinkButton({
           ref={field}
           isHidden={state === 'copying'}
           label={t('learn.linkOf', { title })}
-          value={window.location.href.split(/[?#]/, 1)[0] + formatShortLink(kind, id)}
+          value={url}
         />
       )}
-      {state === 'blocked' && <span role="alert">{t('learn.copyByHand')}</span>}
+      {state === 'blocked' && (
+        <span role="alert">
+          {t('learn.copyByHand')} {findReachWarning()}
+        </span>
+      )}
     </span>
   );
 }

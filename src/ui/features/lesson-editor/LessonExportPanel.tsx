@@ -1,7 +1,7 @@
 /** Exports the draft lesson as a file or share link. */
 import { Library, ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons';
 import { hasVariants } from '../../../lessons';
@@ -23,13 +23,16 @@ import { LessonLinkSection } from './LessonLinkSection';
 import { useEditorTexts } from './useEditorTexts';
 import { useApp } from '../../state/context/appContext';
 
-function saveLesson(lesson: Lesson): void {
-  downloadText(`${toFileName(lesson.title)}.json`, JSON.stringify(lesson, null, 2));
-  draftStore.markSavedAsFile();
+function saveLesson(lesson: Lesson, reader: 'author' | 'students'): void {
+  downloadText(`${toFileName(lesson.title)}-${reader}.json`, JSON.stringify(lesson, null, 2));
+  // The students' file is no backup.
+  if (reader === 'author') draftStore.markSavedAsFile();
 }
 
 const buildCurrentLesson = (): Promise<Lesson> =>
   buildLessonDocument(draftStore.store.getState().draft);
+
+const buildStudentLesson = (): Promise<Lesson> => buildCurrentLesson().then(omitTeacherNotes);
 
 function setHomeworkMode(isOn: boolean): void {
   draftStore.change(({ mode: _, ...draft }) => (isOn ? { ...draft, mode: 'homework' } : draft));
@@ -54,7 +57,8 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
     };
   });
   const ungraded = scenes.filter(({ ask, task }) => !ask && !task).map(({ title }) => `“${title}”`);
-  const [withNotes, setNotes] = useState(false);
+  // A link that is already shown would be out of date.
+  const linkKey = `${isHomework} ${draft.title}`;
   const emptyReason = draft.scenes.length === 0 ? t('writing.empty') : null;
   const reason = emptyReason ?? (problems.length > 0 ? t('writing.fixProblems') : null);
   return (
@@ -80,24 +84,36 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         />
         <p className="note">{t(isHomework ? 'writing.homeworkHint' : 'writing.opened')}</p>
       </div>
-      <ExportButton
-        disabledReason={emptyReason}
-        label={t('writing.file')}
-        save={async () => saveLesson(await buildCurrentLesson())}
-      />
-      <div>
+      <section className="column writing__audience">
+        <h2>{t('writing.forStudents')}</h2>
+        <p className="note">{t('writing.forStudentsHint')}</p>
         <LessonLinkSection
-          // A link that is already shown would be out of date.
-          key={`${withNotes} ${isHomework} ${draft.title}`}
+          key={linkKey}
           label={t(isHomework ? 'writing.studentLink' : 'writing.link')}
           reason={reason}
-          lesson={async () => {
-            const fullLesson = await buildCurrentLesson();
-            return withNotes ? fullLesson : omitTeacherNotes(fullLesson);
-          }}
+          lesson={buildStudentLesson}
         />
-        <Checkbox label={t('writing.withNotes')} checked={withNotes} onChange={setNotes} />
-      </div>
+        <ExportButton
+          disabledReason={reason}
+          label={t('writing.studentFile')}
+          save={async () => saveLesson(await buildStudentLesson(), 'students')}
+        />
+      </section>
+      <section className="column writing__audience">
+        <h2>{t('writing.forAuthor')}</h2>
+        <p className="note">{t('writing.forAuthorHint')}</p>
+        <ExportButton
+          disabledReason={emptyReason}
+          label={t('writing.authorFile')}
+          save={async () => saveLesson(await buildCurrentLesson(), 'author')}
+        />
+        <LessonLinkSection
+          key={linkKey}
+          label={t('writing.authorLink')}
+          reason={reason}
+          lesson={buildCurrentLesson}
+        />
+      </section>
       <DraftHomeworkActions reason={reason} />
       {isHomework && check !== null && (
         <p className="note">

@@ -10,10 +10,12 @@ import type { Lesson } from '../../../lessons';
 import { encodeLessonLink } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
 import { copyFieldToClipboard } from '../../lib/clipboard';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { useShareUrl } from '../../lib/shareUrl';
 import { Button } from '../../components/Button';
 import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';
+import { LinkReach } from '../course-site/LinkReach';
+import { revealOnMount } from '../../lib/revealOnMount';
 
 interface Props {
   readonly label: string;
@@ -27,7 +29,10 @@ export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
   const [link, setLink] = useState<Result<string> | null>(null);
   const [isCopied, setCopied] = useState<boolean | null>(null);
   const field = useRef<CopyFieldElement>(null);
+  const url = useShareUrl(link?.ok === true ? link.value : '');
+  const [copiedUrl, setCopiedUrl] = useState('');
   useEffect(() => {
+    setCopiedUrl(field.current?.value ?? '');
     if (link?.ok === true) void copyFieldToClipboard(field.current).then(setCopied);
   }, [link]);
   const problems = link === null ? [] : link.ok ? (link.notes ?? []) : link.problems;
@@ -35,28 +40,37 @@ export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
     <div className="row writing__link">
       <Button
         variant="outlined"
-        icon={isCopied === true ? Check : Link}
+        icon={isCopied === true && copiedUrl === url ? Check : Link}
         iconSize={16}
         disabledReason={reason}
         onPress={() => void lesson().then((built) => setLink(encodeLessonLink(built)))}
       >
         {label}
       </Button>
-      {link?.ok === true && (
-        <CopyField
-          ref={field}
-          label={t('writing.address')}
-          value={getUrlWithFragment(link.value)}
-        />
-      )}
+      {link?.ok === true && <CopyField ref={field} label={t('writing.address')} value={url} />}
       <div role="status">
-        {isCopied !== null && <p>{t(isCopied ? 'writing.linkCopied' : 'writing.linkByHand')}</p>}
+        {isCopied !== null && (
+          <p>
+            {t(
+              copiedUrl !== url
+                ? 'writing.linkChanged'
+                : isCopied
+                  ? 'writing.linkCopied'
+                  : 'writing.linkByHand',
+            )}
+          </p>
+        )}
         {problems.map(({ problem, hint }) => (
           <p key={problem}>
             {problem} {hint}
           </p>
         ))}
       </div>
+      {link?.ok === true && (
+        <div ref={revealOnMount}>
+          <LinkReach />
+        </div>
+      )}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { copyFieldToClipboard } from '../../lib/clipboard';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { getShareUrl } from '../../lib/shareUrl';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 import { Button } from '../../components/Button';
@@ -19,6 +19,7 @@ import { taskSubmissionTexts } from '../../../i18n/en/taskSubmission';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 import { isTaskSolvedByRun } from './sceneProgress';
+import { SubmissionReach } from '../course-site/LinkReach';
 
 registerUiTranslations(taskSubmissionTexts);
 
@@ -65,7 +66,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
     const link = encode?.({ ...content, scenario: run, answer });
     if (link === undefined || field.current === null) return;
     if (link.ok) {
-      field.current.value = getUrlWithFragment(link.value);
+      field.current.value = getShareUrl(link.value);
       setLast({ of: now, did: (await copyFieldToClipboard(field.current)) ? 'copied' : 'refused' });
     } else {
       const [problem] = link.problems;
@@ -111,6 +112,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
             : t(isTaskSolvedByRun(app) ? 'answer.solved' : 'answer.unsolved')}
       </p>
       <CopyField ref={field} label={t('answer.link')} isHidden={!isCopyBlocked} />
+      {(did === 'copied' || isCopyBlocked) && <SubmissionReach />}
     </section>
   );
 }

@@ -180,6 +180,7 @@ export function PresentationToolbar(): ReactNode {
           <FaultButtons />
           <DetailViewButtons />
           <ActionButton action="scenarios" />
+          <ActionButton action="share" />
           <ActionButton action="notes" icon={NotebookText} />
           <ActionButton action="present" label={t('present.leave')} icon={Minimize} />
         </div>

@@ -6,8 +6,9 @@ import i18next from 'i18next';
 import type { App } from '../../state/context/appContext';
 import { printTexts } from '../../../i18n/en/print';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { getUrlWithFragment, hideLabCode } from '../../lib/pageUrl';
+import { hideLabCode } from '../../lib/pageUrl';
 import { getAlgorithmName } from '../../state/context/algorithmName';
+import { findReachWarning, getShareUrl } from '../../lib/shareUrl';
 import './print.css';
 
 registerUiTranslations(printTexts);
@@ -36,16 +37,15 @@ function createRunFooter({ session, runAccess }: App): HTMLElement {
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { event } = session.playhead;
   const link = document.createElement('a');
-  link.href = getUrlWithFragment(
-    hideLabCode(runAccess.getUrlFragmentSync() ?? window.location.hash),
-  );
+  link.href = getShareUrl(hideLabCode(runAccess.getUrlFragmentSync() ?? window.location.hash));
   const isShort = link.href.length <= MAX_PRINTED_URL_LENGTH;
-  link.textContent = isShort ? link.href : getUrlWithFragment('');
+  link.textContent = isShort ? link.href : getShareUrl('');
   return createPrintElement(
     'footer',
     i18next.t('print.run', { algorithm, count, seed: seed ?? '1', event }),
     ' ',
     link,
+    ` ${findReachWarning() ?? ''}`,
   );
 }
 

@@ -9,7 +9,7 @@ import { translateApiNames } from '../../../lib/programApiNames';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { useShareUrl } from '../../lib/shareUrl';
 import { useApp } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
 import {
@@ -23,6 +23,7 @@ import {
 import type { AssignmentChoice } from './assignmentStore';
 import { chooseAssignment, fileProblemsStore, switchAssignment } from './chooseAssignment';
 import { draftStore, getDraftLanguage } from './draftStore';
+import { LinkReach } from '../course-site/LinkReach';
 import '../syllabus/nextActivities.css';
 
 const MAX_PROBLEMS = 5;
@@ -50,6 +51,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   const { t } = useTranslation();
   const { draft } = useStore(draftStore);
   const { name } = draft;
+  const url = useShareUrl(`#assignment=${choice.key}`);
   const restart = (): void => {
     startFromStarter(choice);
     showNotice({ key: 'assignment.restarted', values: { name }, tone: 'info', way: null });
@@ -62,9 +64,12 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
       )}
       <Markdown text={translateApiNames(choice.assignment.description, getDraftLanguage(draft))} />
       {ASSIGNMENT_IDS.includes(choice.key) && (
-        <p>
-          {t('assignment.link')} <code>{getUrlWithFragment(`#assignment=${choice.key}`)}</code>
-        </p>
+        <>
+          <p>
+            {t('assignment.link')} <code>{url}</code>
+          </p>
+          <LinkReach />
+        </>
       )}
       <Button
         variant="outlined"

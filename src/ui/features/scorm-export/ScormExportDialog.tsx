@@ -18,16 +18,9 @@ import { isSingleFileBuild } from '../../lib/detectHosting';
 import { downloadBlob, toFileName } from '../../lib/download';
 import { scormRequestStore } from '../../state/actions/openScormExport';
 import { ActivityPicker } from '../activity-picker/ActivityPicker';
+import { fetchSiteFile } from '../../lib/siteFiles';
 
 registerUiTranslations(scormTexts);
-
-async function fetchSiteFile(path: string): Promise<Uint8Array> {
-  const response = await fetch(path, { cache: 'no-cache' });
-  // Some hosts answer with a page for a missing file.
-  if (!response.ok || response.headers.get('content-type')?.includes('html'))
-    throw new Error(`${path} was not found`);
-  return new Uint8Array(await response.arrayBuffer());
-}
 
 export function ScormExportDialog(): ReactNode {
   const { t } = useTranslation();

@@ -14,7 +14,7 @@ import {
   parseEmbedLink,
 } from '../../../scenario/embedLink';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import { isSingleFileBuild, isLocalhost } from '../../lib/detectHosting';
+import { isSingleFileBuild } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
@@ -24,6 +24,7 @@ import { CopyField, useCopyField } from '../../components/CopyField';
 import { embedTexts } from '../../../i18n/en/embed';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { buildEmbedCode } from './embedCode';
+import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
 
 registerUiTranslations(embedTexts);
 
@@ -77,7 +78,6 @@ export function EmbedSection({ link }: { readonly link: string }): ReactNode {
       </summary>
       <div className="stack">
         <p>{t('frame.intro')}</p>
-        {isLocalhost() && <p className="note">{t('frame.ownMachine')}</p>}
         <div className="row row--loose">
           {(['from', 'to'] as const).map((name) => (
             <TextField
@@ -117,7 +117,8 @@ export function EmbedSection({ link }: { readonly link: string }): ReactNode {
 
 function EmbedCode({ link }: { readonly link: string }): ReactNode {
   const { t } = useTranslation();
-  const code = buildEmbedCode(new URL(`./embed.html${link}`, location.href).href, document.title);
+  const site = useShareUrl('');
+  const code = buildEmbedCode(new URL(`./embed.html${link}`, site).href, document.title);
   const { field, button, isCopied, isBlocked } = useCopyField(code);
   return (
     <>
@@ -127,7 +128,7 @@ function EmbedCode({ link }: { readonly link: string }): ReactNode {
           {isCopied ? t('share.copied') : t('frame.copy')}
         </Button>
         <p className="note" role="status">
-          {isBlocked && t('frame.copyByHand')}
+          {isBlocked ? t('frame.copyByHand') : findReachWarning()}
         </p>
       </div>
     </>

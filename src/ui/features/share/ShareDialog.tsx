@@ -11,7 +11,7 @@ import type { Result } from '../../../scenario/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
-import { getUrlWithFragment } from '../../lib/pageUrl';
+import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
@@ -24,6 +24,9 @@ import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
 import { useIsEditorOpen } from '../../state/context/currentMode';
+import { LinkReach } from '../course-site/LinkReach';
+import { QrCodeSection } from '../course-site/QrCodeSection';
+import { SavePageButton } from './SavePageButton';
 
 const UnappliedCodeWarning = createLazyComponent(
   async () => (await loadProgramEditor()).UnappliedCodeWarning,
@@ -33,6 +36,9 @@ export function ShareDialog(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, runAccess, controls, stores } = useApp();
   const [link, setLink] = useState<Result<string> | null>(null);
+  const fragment = link?.ok === true ? link.value : null;
+  const url = useShareUrl(fragment ?? '');
+  const savePage = fragment !== null && <SavePageButton link={fragment} />;
   const isEditorOpen = useIsEditorOpen();
   useStore(stores.player, (state) => state.tick);
   // A program that starts, or a test that fails, replaces the run behind the dialog.
@@ -70,7 +76,8 @@ export function ShareDialog(): ReactNode {
       {link === null && <p>{t('share.making')}</p>}
       {link?.ok === true && (
         <>
-          <LinkField address={getUrlWithFragment(link.value)} />
+          <LinkField address={url} />
+          <LinkReach>{savePage}</LinkReach>
           {(link.notes ?? []).map(({ problem, hint }) => (
             <p key={problem} className="note">
               {problem} {hint}
@@ -79,8 +86,9 @@ export function ShareDialog(): ReactNode {
         </>
       )}
       {link?.ok === false && <ProblemList problems={link.problems} />}
+      {link?.ok === true && <QrCodeSection url={url} />}
       {link?.ok === true && <EmbedSection link={link.value} />}
-      <FileSection />
+      <FileSection>{findReachWarning() === null && savePage}</FileSection>
       <section className="stack divided">
         <h3>{t('share.images')}</h3>
         <div className="row">
@@ -117,7 +125,7 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
   );
 }
 
-function FileSection(): ReactNode {
+function FileSection({ children }: { readonly children: ReactNode }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { runAccess } = app;
@@ -129,6 +137,7 @@ function FileSection(): ReactNode {
         <Button variant="outlined" icon={Download} onPress={runAccess.saveFile}>
           {t('share.save')}
         </Button>
+        {children}
         <FileButton
           label={t('share.open')}
           accept=".json,application/json,text/plain,.eml,.md"

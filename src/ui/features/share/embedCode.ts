@@ -5,7 +5,7 @@ const HEIGHT_PX = 560;
 
 const HTML_ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '"': '&quot;', '<': '&lt;' };
 
-const escapeAttribute = (text: string): string =>
+export const escapeAttribute = (text: string): string =>
   text.replaceAll(/[&"<]/g, (character) => HTML_ESCAPES[character] ?? character);
 
 /** `title` is the iframe's accessible name. */

@@ -1,5 +1,5 @@
 /** The Teach page: a plan for two weeks, and the lecturer's own material. */
-import { ClipboardCheck, Code, FilePenLine, Presentation } from 'lucide-react';
+import { ClipboardCheck, Code, FilePenLine, Globe, Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { teachTexts } from '../../../i18n/en/teach';
@@ -18,6 +18,7 @@ import { MaterialLink } from '../syllabus/MaterialLink';
 import { Thumbnail } from '../library/Thumbnail';
 import { OwnMaterial } from './OwnMaterial';
 import { withLessonEditor } from './withLessonEditor';
+import { pageStore } from '../../state/stores/globalUiStore';
 import './teach.css';
 
 registerUiTranslations(teachTexts);
@@ -32,7 +33,17 @@ export function TeachPage(): ReactNode {
   useDocumentTitle(t('page.teach'));
   return (
     <div className="teach">
-      <IndexHeading title={t('teach.title')} intro={t('teach.intro')} />
+      <div className="teach__head">
+        <IndexHeading title={t('teach.title')} intro={t('teach.intro')} />
+        <Button
+          variant="outlined"
+          icon={Globe}
+          tip={t('teach.publishTip')}
+          onPress={() => pageStore.setState({ dialog: 'publish' })}
+        >
+          {t('teach.publish')}
+        </Button>
+      </div>
       <ActionButton
         action="answers"
         className="teach__grade"

@@ -16,6 +16,7 @@ export type DialogId =
   | 'exercise'
   | 'editExercise'
   | 'share'
+  | 'publish'
   | 'compare'
   | 'whatIf'
   | 'breakIt'

@@ -1,0 +1,34 @@
+/** Builds `site.json`, from which the page packs the whole site as a ZIP file. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from './project.mjs';
+
+const NAME = 'site.json';
+/** A cache could serve the page from another build, and many hosts do not serve `_headers`. */
+const INLINED = ['index.html', '_headers'];
+
+/**
+ * Must come after every plugin that emits a file.
+ * @returns {import('vite').Plugin}
+ */
+export function createSiteManifestPlugin() {
+  return {
+    name: 'conclave:site-manifest',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      handler(_, bundle) {
+        const texts = INLINED.map((name) => {
+          const file = bundle[name];
+          if (file?.type !== 'asset') throw new Error(`The build did not produce ${name}.`);
+          return [name, String(file.source)];
+        });
+        const paths = [NAME, ...Object.keys(bundle), ...readdirSync(join(ROOT, 'public'))].filter(
+          (name) => !INLINED.includes(name),
+        );
+        const source = JSON.stringify({ paths, texts: Object.fromEntries(texts) });
+        this.emitFile({ type: 'asset', fileName: NAME, source });
+      },
+    },
+  };
+}

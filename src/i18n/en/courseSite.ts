@@ -1,0 +1,35 @@
+/** English texts for the course site that links point to, and for publishing it. */
+export const courseSiteTexts = {
+  'site.enter': 'Use my course site',
+  'site.change': 'Change',
+  'site.changeLabel': 'Change the course site',
+  'site.current': 'Course site:',
+  'site.address': 'Course site URL',
+  'site.example': 'https://example.org/conclave/',
+  'site.hint':
+    'Where students open Conclave. This browser uses it for all links, embed codes and QR codes.',
+  'site.save': 'Use this site',
+  'site.cancel': 'Cancel',
+  'site.remove': 'Remove',
+  'site.none': 'No site yet? Publish one',
+  'site.invalid': 'Enter a web address, such as https://example.org/conclave/.',
+  'site.password': 'Remove the user name and password, or every link would contain them.',
+  'site.notStored': 'The browser could not save this choice, so it lasts only until you reload.',
+  'site.submission': 'You can still hand this one in, because it contains your answers.',
+  'site.qr': 'QR code',
+  'site.qrLabel': 'QR code of the link',
+  'site.qrSave': 'Save the QR code',
+  'site.qrTooLong': 'This link is too long for a QR code. Send the link or a file instead.',
+
+  'publish.intro':
+    'Put Conclave on the web once, and your links open for every student. It needs no database or accounts.',
+  'publish.downloadStep': 'Download the site',
+  'publish.download': 'Download ZIP',
+  'publish.packing': 'Packing the site…',
+  'publish.saved': 'Saved {{name}} ({{size}} MB).',
+  'publish.contents': 'Your own lessons, homework and grades are not in it.',
+  'publish.uploadStep': 'Upload it',
+  'publish.upload':
+    'Unpack it into any folder of your web space. In Moodle, add a File resource, unzip it there, and set index.html as the main file.',
+  'publish.addressStep': 'Enter its address',
+} as const;

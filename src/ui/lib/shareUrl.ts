@@ -1,0 +1,83 @@
+/** Builds every URL that is meant for someone else: on the course site if one was entered, and otherwise on this page. */
+import { useSyncExternalStore } from 'react';
+import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/linkReach';
+import { isTrackingParameter } from '../../scenario/repairLink';
+import { readLocalStorage, watchOtherTabs, writeLocalStorage } from './browserStorage';
+
+/** The choice that storage refused. */
+let unstoredSite: string | null = null;
+const listeners = new Set<() => void>();
+
+/** Keeps the query parameters that a host may need, and nothing that names material. */
+function toBaseUrl(address: string): string {
+  const url = new URL(address);
+  const isNeeded = (one: string): boolean =>
+    !one.startsWith('lesson=') && !isTrackingParameter(one);
+  url.search = url.search.slice(1).split('&').filter(isNeeded).join('&');
+  url.hash = '';
+  return url.href;
+}
+
+export type ParsedSite = { readonly site: string } | { readonly problem: 'invalid' | 'password' };
+
+/** Accepts an address as people type it, or any link that was copied from the site. */
+export function parseCourseSite(typed: string): ParsedSite {
+  const text = typed
+    .trim()
+    .replace(/^[<("“]+/, '')
+    .replace(/[>)"”.,]{1,9}$/, '');
+  const hasScheme = /^https?:\/\//i.test(text);
+  if (!hasScheme && !/^([\p{L}\d-]+(\.[\p{L}\d-]+)+(:\d+)?|[\w-]+:\d+)([/?#]|$)/u.test(text))
+    return { problem: 'invalid' };
+  let url: URL;
+  try {
+    url = new URL(hasScheme ? text : `https://${text}`);
+  } catch {
+    return { problem: 'invalid' };
+  }
+  // Chromium escapes a space in the host instead of refusing it.
+  if (url.host.includes('%')) return { problem: 'invalid' };
+  if (url.username + url.password !== '') return { problem: 'password' };
+  if (!hasScheme && getLinkReach(url) !== 'anyone') url.protocol = 'http:';
+  url.pathname = url.pathname.replace(/\/embed\.html$/, '/index.html');
+  if (!/(\/|\.(html?|php|aspx?))$/i.test(url.pathname)) url.pathname += '/';
+  return { site: toBaseUrl(url.href) };
+}
+
+export function getCourseSite(): string | null {
+  const parsed = parseCourseSite(unstoredSite ?? readLocalStorage('courseSite') ?? '');
+  return 'site' in parsed ? parsed.site : null;
+}
+
+/** An empty `site` removes it. Returns false if the choice lasts only until a reload. */
+export function setCourseSite(site: string): boolean {
+  unstoredSite = writeLocalStorage('courseSite', site) ? null : site;
+  for (const listener of listeners) listener();
+  return unstoredSite === null;
+}
+
+export const getShareUrl = (fragment: string): string =>
+  (getCourseSite() ?? toBaseUrl(window.location.href)) + fragment;
+
+/** Says who can open the links, or returns null if anyone can. */
+export function findReachWarning(): string | null {
+  const reach = getLinkReach(new URL(getShareUrl('')));
+  return reach === 'anyone' ? null : LINK_REACH_TEXTS[reach];
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  const stopWatching = watchOtherTabs('courseSite', listener);
+  return () => {
+    listeners.delete(listener);
+    stopWatching();
+  };
+}
+
+export const useCourseSite = (): string | null =>
+  useSyncExternalStore(subscribe, getCourseSite, getCourseSite);
+
+export function useShareUrl(fragment: string): string {
+  useCourseSite();
+  return getShareUrl(fragment);
+}
