@@ -79,7 +79,7 @@ async function expectOnlyOpenRun(tab: Tab): Promise<void> {
   const { modes, conclave, page } = tab;
   if (!(await showsRun(tab))) return;
   await expect(async () => {
-    const run = tab.linkedRun;
+    const run = await tab.readRun();
     // A story has its own times and its own mark for the bug.
     const { story, steps, withBug } = new ExplanationPanel(conclave);
     const [times, bugMark] = (await story.isVisible())
@@ -113,7 +113,7 @@ async function expectStoredWork({ modes, work }: Tab): Promise<void> {
 }
 
 /** Leaves out the view settings, which are not work. */
-function describeRun(run: Tab['linkedRun']): string {
+function describeRun(run: ReturnType<typeof readLinkedRun>): string {
   return JSON.stringify(run && { ...run, view: undefined });
 }
 
@@ -135,7 +135,7 @@ class Walk {
       route.request().isNavigationRequest() ? route.fallback() : route.fulfill({ json: LESSON }),
     );
     await tab.conclave.open();
-    await expect.poll(() => tab.linkedRun).not.toBeNull();
+    await expect.poll(() => tab.readRun()).not.toBeNull();
     return tab;
   }
 
@@ -166,7 +166,7 @@ class Walk {
     // The open run may still be waiting to be stored.
     const lastRuns = [
       await readLastRun(tab),
-      ...(tab.isInLesson ? [] : [describeRun(tab.linkedRun)]),
+      ...(tab.isInLesson ? [] : [describeRun(await tab.readRun())]),
     ];
 
     const to = await step.run(tab, this.log.length);
@@ -182,7 +182,7 @@ class Walk {
     expect(lastRun).not.toBe(describeRun({ ...DEFAULT_SCENARIO, isCompared: false }));
     // If nothing was stored, any ordinary run that opens is stored, such as a lesson's scene after a reload.
     if (lastRuns[0] === describeRun(null) && !tab.isInLesson)
-      lastRuns.push(describeRun(tab.linkedRun));
+      lastRuns.push(describeRun(await tab.readRun()));
     if (step.changesRun === undefined) expect(lastRuns, 'the last run').toContain(lastRun);
   }
 

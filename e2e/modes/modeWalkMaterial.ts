@@ -2,6 +2,7 @@
 import { decodeShareLink } from '../../src/scenario/shareLink';
 import type { Scenario } from '../../src/scenario/types';
 import { encodeJsonFragment } from '../../src/scenario/urlFragmentCodec';
+import { splitLabFragment } from '../../src/ui/lib/pageUrl';
 
 /** `run` includes exercises, which differ only in their time unit. */
 export type ModeName =
@@ -71,7 +72,7 @@ export function createLessonLink(lesson: object): string {
 
 /** Returns null if the fragment is not a share link. */
 export function readLinkedRun(fragment: string): (Scenario & { isCompared: boolean }) | null {
-  const link = decodeShareLink(fragment);
+  const link = decodeShareLink(splitLabFragment(fragment).run);
   if (!link.ok) return null;
   const { document, beside } = link.value;
   return { ...(document as unknown as Scenario), isCompared: beside !== undefined };

@@ -62,8 +62,15 @@ export class Tab {
     return ['run', 'counterexample', 'comparison'].includes(this.mode);
   }
 
-  get linkedRun(): ReturnType<typeof readLinkedRun> {
-    return readLinkedRun(new URL(this.page.url()).hash);
+  /** A lab's run is in the history entry instead of the address bar. */
+  readUrl(): Promise<string> {
+    return this.page.evaluate(
+      'new URL(history.state?.labRun ?? location.href, location.href).href',
+    );
+  }
+
+  async readRun(): Promise<ReturnType<typeof readLinkedRun>> {
+    return readLinkedRun(new URL(await this.readUrl()).hash);
   }
 
   /** Lets a postponed URL write happen. */
@@ -91,7 +98,7 @@ const openScenario = (scenario: Scenario, from: 'link' | 'file'): Step => ({
     if (from === 'file') await dropFile(tab.page, named);
     else await setUrlFragment(tab.page, await createShareLink(named));
     await expect(tab.page).toHaveTitle(new RegExp(`^${named.name} `));
-    await expect.poll(() => tab.linkedRun?.name).toBe(named.name);
+    await expect.poll(async () => (await tab.readRun())?.name).toBe(named.name);
     return scenario.view === undefined ? 'run' : 'counterexample';
   },
 });
@@ -139,7 +146,7 @@ async function followUrl(tab: Tab): Promise<ModeName> {
   tab.beforeComparison = 'run';
   tab.scene = tab.work.lessonScene;
   tab.isLessonFromFile = false;
-  return getUrlMode(tab.page.url(), await tab.page.evaluate('history.state?.showsCode'));
+  return getUrlMode(await tab.readUrl(), await tab.page.evaluate('history.state?.showsCode'));
 }
 
 export const STEPS: { readonly [name: string]: Step } = {
@@ -173,8 +180,10 @@ export const STEPS: { readonly [name: string]: Step } = {
   },
   compare: {
     // The dialog offers a comparison that these runs are sure to allow.
-    isPossible: (tab) =>
-      showsOneRun(tab) && tab.linkedRun?.algorithm === 'bully' && !tab.linkedRun.timing,
+    isPossible: async (tab) => {
+      const run = await tab.readRun();
+      return showsOneRun(tab) && run?.algorithm === 'bully' && !run.timing;
+    },
     changesRun: true,
     run: async (tab) => {
       await tab.modes.compare();
@@ -212,9 +221,11 @@ export const STEPS: { readonly [name: string]: Step } = {
     run: async (tab, id) => {
       await addNoteToProgram(tab, id);
       await tab.page.keyboard.press('ControlOrMeta+Enter');
-      await expect.poll(() => tab.linkedRun?.program, { timeout: 30_000 }).toContain(`note-${id}.`);
-      expect(tab.linkedRun).not.toHaveProperty('bug');
-      expect(tab.linkedRun).not.toHaveProperty('untilMs');
+      await expect
+        .poll(async () => (await tab.readRun())?.program, { timeout: 30_000 })
+        .toContain(`note-${id}.`);
+      expect(await tab.readRun()).not.toHaveProperty('bug');
+      expect(await tab.readRun()).not.toHaveProperty('untilMs');
       return 'program';
     },
   },
@@ -290,9 +301,9 @@ export const STEPS: { readonly [name: string]: Step } = {
     changesRun: true,
     restoresView: true,
     run: async (tab) => {
-      const url = tab.page.url();
+      const url = await tab.readUrl();
       await tab.page.goBack();
-      return tab.page.url() === url ? tab.mode : followUrl(tab);
+      return (await tab.readUrl()) === url ? tab.mode : followUrl(tab);
     },
   },
   reload: {
