@@ -1,4 +1,5 @@
 /** Reads program files in the encodings that editors save. */
+import { strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
 import { decodeProgramFile } from './decodeProgramFile';
 
@@ -8,4 +9,16 @@ it('reads a program in Windows-1252, but refuses a binary file', () => {
     value: '//“ë”',
   });
   expect(decodeProgramFile(Uint8Array.of(0x50, 0x4b, 3, 4, 0, 0, 0xff)).ok).toBe(false);
+});
+
+it.each([
+  ['#!/usr/bin/python\r\n# coding: cp1250\r\n', [0x9d], 'ť'],
+  ['# vim: fileencoding=iso8859_2\n', [0xbb], 'ť'],
+  ['// coding=cp932\n', [0x95, 0x5c], '表'],
+  ['# coding: unknown\n', [0xe9, 0x1a], 'é'],
+])('follows the declaration in %j', (start, bytes, end) => {
+  expect(decodeProgramFile(Uint8Array.of(...strToU8(start), ...bytes))).toEqual({
+    ok: true,
+    value: start + end,
+  });
 });

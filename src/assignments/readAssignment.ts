@@ -44,7 +44,7 @@ const getKey = (value: unknown, key: string): unknown =>
 const longText = customSchema((value, report) => {
   const isLines = Array.isArray(value) && value.every((line) => typeof line === 'string');
   const text = isLines ? `${value.join('\n')}\n` : value;
-  return parseBoundedText(text, MAX_PROGRAM_CODE_POINTS, true, report);
+  return parseBoundedText(text, MAX_PROGRAM_CODE_POINTS, 'lines', report);
 });
 const time = optionalKey(numberSchema(POSITIVE_TIME_BOUNDS));
 const duration = { forMs: time, forTimeouts: optionalKey(numberSchema({ min: 0, max: 1000 })) };

@@ -33,7 +33,7 @@ const FOREIGN_TEXT: readonly TextPattern[] = [
       `Replace each one with a straight quote, ' or ". Word processors and slides insert these "smart quotes".`,
     ],
   ],
-  [/[^\p{ASCII}\p{ID_Continue}\s]/gu, explainCharacter],
+  [/[^\p{ASCII}\p{ID_Continue}\s]|[^\P{Cc}\s]/gu, explainCharacter],
   [
     /&(gt|lt|amp|quot|#39);/g,
     (text) => [

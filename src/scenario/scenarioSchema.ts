@@ -47,6 +47,7 @@ import {
   nodeIdSchema,
   numberSchema,
   multilineTextSchema,
+  sourceCodeSchema,
   rangeSchema,
   singleLineTextSchema,
   integerSchema,
@@ -101,7 +102,7 @@ function createProgramSchemaFields(object: ObjectSchemaFactory) {
   });
   return {
     language: optionalKey(enumSchema(PROGRAM_LANGUAGES)),
-    program: optionalKey(multilineTextSchema(MAX_PROGRAM_CODE_POINTS)),
+    program: optionalKey(sourceCodeSchema(MAX_PROGRAM_CODE_POINTS)),
     programOptions: optionalKey(options),
   };
 }

@@ -115,17 +115,18 @@ export function enumSchema<const W extends string>(words: readonly W[]): FieldSc
   });
 }
 
-/**
- * Control characters are not allowed in text, except for line breaks and tabs in multiline text.
- */
-const CONTROL_CHARACTER = /[\p{Cc}]/u;
-const NON_WHITESPACE_CONTROL_CHARACTER = /[^\P{Cc}\n\r\t]/u;
+/** The control characters that each kind of text may not contain. In code, the language decides about all but NUL. */
+const FORBIDDEN_CHARACTER = {
+  line: /\p{Cc}/u,
+  lines: /[^\P{Cc}\n\r\t]/u,
+  code: { test: (text: string): boolean => text.includes('\0') },
+};
 
 /** Accepts a string of at most `max` code points. */
 export function parseBoundedText(
   value: unknown,
   max: number,
-  isMultiline: boolean,
+  kind: keyof typeof FORBIDDEN_CHARACTER,
   report: ProblemReporter,
 ): string | undefined {
   if (typeof value !== 'string') {
@@ -139,7 +140,7 @@ export function parseBoundedText(
   if (codePoints > max) {
     return report(`This text is longer than ${max} characters.`, `Use at most ${max} characters.`);
   }
-  if ((isMultiline ? NON_WHITESPACE_CONTROL_CHARACTER : CONTROL_CHARACTER).test(value)) {
+  if (FORBIDDEN_CHARACTER[kind].test(value)) {
     return report(
       `${formatValueForErrorMessage(value)} contains a control character.`,
       'Remove the invisible character.',
@@ -157,11 +158,15 @@ function countCodePoints(text: string, max: number): number {
 
 /** Schema for one line of text of at most `max` code points. */
 export function singleLineTextSchema(max: number = MAX_LABEL_CODE_POINTS): FieldSchema<string> {
-  return customSchema((value, report) => parseBoundedText(value, max, false, report));
+  return customSchema((value, report) => parseBoundedText(value, max, 'line', report));
 }
 
 export function multilineTextSchema(max: number): FieldSchema<string> {
-  return customSchema((value, report) => parseBoundedText(value, max, true, report));
+  return customSchema((value, report) => parseBoundedText(value, max, 'lines', report));
+}
+
+export function sourceCodeSchema(max: number): FieldSchema<string> {
+  return customSchema((value, report) => parseBoundedText(value, max, 'code', report));
 }
 
 /** Roles that a command can target in place of a node ID. */
@@ -226,7 +231,7 @@ export const nodeIdSchema: FieldSchema<string> = customSchema(parseNodeId);
  * A command ID must start with a letter, because a number would be confused with a command's index.
  */
 export const commandIdSchema: FieldSchema<string> = customSchema((value, report) => {
-  const text = parseBoundedText(value, MAX_LABEL_CODE_POINTS, false, report);
+  const text = parseBoundedText(value, MAX_LABEL_CODE_POINTS, 'line', report);
   if (text === undefined || NAME.test(text)) return text;
   return report(
     `${formatValueForErrorMessage(text)} is not a valid command ID.`,

@@ -109,7 +109,9 @@ export function findPastedText(
       /String$|^Format(Spec|Conversion)/.test(node.name) && node.getChild('⚠') === null;
     return node.name !== 'Comment' && !isString;
   };
-  const foreign = listForeignText(source.text, isCode, [[/[^\S \t\r\n]/g, explainCharacter]]);
+  const foreign = listForeignText(source.text, isCode, [
+    [/[^\S \t\r\n\f]|\p{Cf}/gu, explainCharacter],
+  ]);
   return (
     findMarkdownFence(source.text, isCode) ??
     foreign.find(({ line = 0 }) => line <= lastLine) ??

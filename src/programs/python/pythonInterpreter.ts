@@ -30,6 +30,7 @@ import type { Traceback } from './describeException';
 import { describeMisuse, findMisusedVariable } from './describeMisuse';
 import { findPastedText } from './explainSyntaxError';
 import { findSourceError, findSourceWarnings } from './findSourceMistakes';
+import { findTabError } from './findTabError';
 import guestModules from './guestModules.py?raw';
 import guestRuntime from './guestRuntime.py?raw';
 import guestValues from './guestValues.py?raw';
@@ -190,19 +191,30 @@ class PythonInterpreter implements Interpreter {
   }
 }
 
-/** A byte order mark is no valid Python. Every line keeps its number. */
+/** A byte order mark is no valid Python, and indentation starts after a form feed. Every line keeps its number. */
 const parseSource = (text: string): PythonSource =>
-  new PythonSource(text.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n'));
+  new PythonSource(
+    text
+      .replace(/^\uFEFF/, '')
+      .replaceAll(/\r\n?/g, '\n')
+      .replaceAll(/^[ \t\f]*\f/gm, ''),
+  );
 
 function loadOrThrow(
   machine: MicroPython,
   entry: 'load' | 'check_syntax',
   source: PythonSource,
 ): string {
+  const tabError = findTabError(source.text);
+  if (tabError !== null) throw new ProgramError(tabError);
   return monitorCall({}, () => {
     const reply = machine.call(entry, rewriteUnpacking(source));
-    if (reply === null) throw new ProgramError(readFailure(machine, source, true).details);
-    return reply;
+    const outcome = reply ?? readFailure(machine, source, true).details;
+    const isCompiled = typeof outcome === 'string' || outcome.kind !== 'syntax';
+    // MicroPython takes any character beyond ASCII, even a no-break space, for part of a name.
+    const checked = (isCompiled ? findPastedText(source) : null) ?? outcome;
+    if (typeof checked !== 'string') throw new ProgramError(checked);
+    return checked;
   });
 }
 
@@ -274,6 +286,6 @@ export async function checkPython(text: string): Promise<SourceCheck> {
   machine.restore();
   const checked = catchProgramError(() => loadOrThrow(machine, 'check_syntax', source));
   if (checked instanceof ProgramError) return { error: checked.details, warnings: [] };
-  const error = findPastedText(source) ?? findSourceError(source);
+  const error = findSourceError(source);
   return { error, warnings: error === null ? findSourceWarnings(source) : [] };
 }
