@@ -60,6 +60,21 @@ test(
   },
 );
 
+test('warns that a score may not count in a visit without credit', FULL, async ({ page }) => {
+  const lms = new ScormLms(page);
+  Object.assign(lms.cmi.core, { credit: 'no-credit' });
+  await lms.upload(await exportWithCli('examples/homework.json'));
+  await lms.visit();
+  await expect(lms.bar).toContainText('may not count');
+  await lms.button('Submit').click();
+  await expect(lms.dialog).toContainText('may not count');
+  await lms.button('Submit now').click();
+  await expect(lms.dialog).toContainText('was sent, but it may not count');
+  await lms.button('Close').click();
+  await expect(lms.bar).toContainText('Sent: 0%');
+  expect(lms.cmi.core.score.raw).toBe('0');
+});
+
 test('homework resumes, survives an outage and is submitted once', FULL, async ({ page }) => {
   const sample = await import('../../src/lessons/testing/sampleHomework');
   const homework = await sample.loadSampleHomework();

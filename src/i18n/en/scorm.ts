@@ -12,7 +12,8 @@ export const scormTexts = {
     'The score is the share of the tests’ points. You see the score, but not the program.',
   'scorm.resubmit': 'Students may submit again after they have seen their score',
   'scorm.upload': 'In Moodle, add a “SCORM package” activity and upload the file.',
-  'scorm.oneAttempt': 'Set “Number of attempts” to 1, or Moodle lets students start again.',
+  'scorm.oneAttempt':
+    'Set “Number of attempts” to 1, or Moodle lets students start again. Set “Display attempt status” to No.',
   'scorm.download': 'Download package',
   'scorm.needsActivity': 'Choose what to export first.',
   'scorm.building': 'Building the package…',
@@ -34,6 +35,9 @@ export const scormTexts = {
   'scorm.final': 'Changes no longer count.',
   'scorm.preview': 'Preview',
   'scorm.score': 'Submitted: {{score}}%',
+  'scorm.sent': 'Sent: {{score}}%',
+  'scorm.noCredit':
+    'The course site opened this activity without credit, so what you submit now may not count.',
   'scorm.fullScreen': 'Full screen',
   'scorm.exitFullScreen': 'Exit full screen',
   'scorm.noFullScreen': 'The browser did not allow full screen.',
@@ -62,6 +66,9 @@ export const scormTexts = {
   'submit.preview': 'This is a preview. To submit, enter the activity from your course.',
   'submit.confirm': 'Submit now',
   'submit.done': 'Submitted. Your score is {{score}}%.',
+  'submit.sent': 'Your score of {{score}}% was sent, but it may not count.',
+  'submit.checkGrade':
+    'Download your work, and check your grade in the course. If the score is not there, ask your lecturer.',
   'submit.refused':
     'The course site did not confirm your score. If trying again does not help, download your work, log in, reopen the activity in this browser and submit again.',
   'submit.submittedWithoutCopy':

@@ -52,7 +52,12 @@ export function ScormBar(): ReactNode {
         <h1 dir="auto">{player.title}</h1>
         <p className="note">{statusKey && t(statusKey)}</p>
         {session.isPreview && <Chip>{t('scorm.preview')}</Chip>}
-        {score !== null && <Chip tone="good">{t('scorm.score', { score })}</Chip>}
+        {score !== null &&
+          (session.isScoreInDoubt ? (
+            <Chip>{t('scorm.sent', { score })}</Chip>
+          ) : (
+            <Chip tone="good">{t('scorm.score', { score })}</Chip>
+          ))}
         {document.fullscreenEnabled && <FullScreenButton />}
         <Button
           variant="outlined"
@@ -62,6 +67,11 @@ export function ScormBar(): ReactNode {
           {t(isFinal ? 'scorm.result' : 'scorm.submit')}
         </Button>
       </div>
+      {session.isWithoutCredit && (
+        <p role="alert" className="callout">
+          {t('scorm.noCredit')}
+        </p>
+      )}
       {hasSaveFailed(session) && (
         <div className="row callout">
           <p role="alert">{t(`scorm.unsaved.${saveResult}`)}</p>

@@ -34,7 +34,8 @@ function useScoring(player: ActivityPlayer | null): Scoring {
 
 export function SubmitDialog(): ReactNode {
   const { t } = useTranslation();
-  const { player, score, allowsResubmission, isPreview, submit } = useStore(scormSessionStore)!;
+  const { player, score, allowsResubmission, isPreview, isWithoutCredit, submit } =
+    useStore(scormSessionStore)!;
   const [result, setResult] = useState<SubmitResult | null>(null);
   const [isSending, setSending] = useState(false);
   const send = async (work: Assessment): Promise<void> => {
@@ -50,7 +51,7 @@ export function SubmitDialog(): ReactNode {
     <div className="stack stack--loose">
       <p role="status" className="strong">
         {isDone
-          ? t('submit.done', { score })
+          ? t(isWithoutCredit ? 'submit.sent' : 'submit.done', { score })
           : (assessment?.summary ?? error ?? t('submit.scoring'))}
       </p>
       {progress !== undefined && <ProgressBar label={t('submit.scoring')} value={progress} />}
@@ -58,6 +59,11 @@ export function SubmitDialog(): ReactNode {
         {t(isPreview ? 'submit.preview' : rule)}{' '}
         {!isDone && score !== null && t('submit.replaces', { score })}
       </p>
+      {isWithoutCredit && (
+        <p className="callout">
+          {t('scorm.noCredit')} {t('submit.checkGrade')}
+        </p>
+      )}
       {result !== null && result !== 'submitted' && (
         <p role="alert" className="callout">
           {t(`submit.${result}`)}

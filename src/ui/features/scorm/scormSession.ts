@@ -29,8 +29,12 @@ export type SubmitResult = 'submitted' | 'submittedWithoutCopy' | 'refused';
 interface ScormSession extends SaveStatus {
   readonly player: ActivityPlayer;
   readonly allowsResubmission: boolean;
-  /** True if the LMS has opened the activity without credit, as Moodle's Preview button does. */
+  /** True if the LMS has opened the activity only for browsing, as Moodle's Preview button does. */
   readonly isPreview: boolean;
+  /** True if the student can submit during this visit, but the LMS is free to ignore it. */
+  readonly isWithoutCredit: boolean;
+  /** True if `score` was sent during such a visit. */
+  readonly isScoreInDoubt: boolean;
   /** The submitted percentage. */
   readonly score: number | null;
   readonly save: () => void;
@@ -85,11 +89,16 @@ export async function startScormSession(app: App): Promise<void> {
     getWork: player.getWork,
     onStatus: (status) => scormSessionStore.setState(status),
   });
+  const lessonMode = lms.read('core.lesson_mode');
+  const isPreview = lessonMode === 'browse';
+  const canSubmit = !isPreview && (activity.allowsResubmission || record.readScore() === null);
+  const isWithoutCredit =
+    canSubmit && (lms.read('core.credit') === 'no-credit' || lessonMode === 'review');
   const submit = async ({ share, link }: Assessment): Promise<SubmitResult> => {
     const score = roundDecimal(100 * share, 2);
     save();
     if (!(await record.submitScore(score))) return 'refused';
-    scormSessionStore.setState({ score });
+    scormSessionStore.setState({ score, isScoreInDoubt: isWithoutCredit });
     return link === undefined || (await record.addComment(link))
       ? 'submitted'
       : 'submittedWithoutCopy';
@@ -98,7 +107,9 @@ export async function startScormSession(app: App): Promise<void> {
     {
       player,
       allowsResubmission: activity.allowsResubmission,
-      isPreview: lms.read('core.lesson_mode') === 'browse',
+      isPreview,
+      isWithoutCredit,
+      isScoreInDoubt: false,
       saveResult: null,
       isSavePending: false,
       score: record.readScore(),
