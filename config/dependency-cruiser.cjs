@@ -137,7 +137,7 @@ const ALLOWED_IMPORTS = {
   },
   lessons: {
     internal: [SHARED_TYPES, REGISTRY, ...modulePaths('scenario', 'session', 'properties', 'lib')],
-    packages: ['d3', 'htmlparser2', 'fflate'],
+    packages: ['d3', 'htmlparser2', 'fflate', 'hucre'],
   },
   explanation: {
     internal: [SHARED_TYPES, ...modulePaths('programs', 'engine', 'session', 'scenario', 'lib')],

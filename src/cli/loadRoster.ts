@@ -1,6 +1,6 @@
 /** Reads the file that `--roster` names, and reports on stderr what was read. */
 import type { Roster } from '../lessons/homework/roster';
-import { readRoster } from '../lessons/homework/roster';
+import { openRosterFile } from '../lessons/homework/rosterFile';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import {
   createInvalidInputError,
@@ -18,7 +18,10 @@ export async function loadRoster(options: CliArgs['options'], io: CliIo): Promis
   if (path === undefined && idColumn !== undefined)
     throw createUsageError('--id-column needs --roster.');
   if (path === undefined) return null;
-  const roster = readRoster(await readInputBytes(path, MAX_ANSWERS_FILE_BYTES + 1, io), idColumn);
+  const roster = await openRosterFile(
+    await readInputBytes(path, MAX_ANSWERS_FILE_BYTES + 1, io),
+    idColumn,
+  );
   if (!roster.ok) throw createInvalidInputError(path, roster.problems);
   const { students, idSource } = roster.value;
   const ids = students.length === 1 ? 'the ID' : 'IDs';

@@ -9,7 +9,7 @@ export const worksheetTexts = {
   'worksheet.invalidCount': 'Enter a whole number from 1 to {{max}}.',
   'worksheet.chooseRoster': 'Use a roster',
   'worksheet.rosterTip':
-    'Print names and IDs from a CSV export of Moodle or Canvas, or from a list of IDs',
+    'Print names and IDs from an export of Moodle or Canvas, a spreadsheet or a list of IDs',
   'worksheet.roster_one': '{{count}} student from {{file}}, with the ID from {{source}}',
   'worksheet.roster_other': '{{count}} students from {{file}}, with IDs from {{source}}',
   'worksheet.idColumn': 'IDs from',

@@ -147,7 +147,11 @@ function readStudents(table: RosterTable, idAt: number, notes: Problem[]): Resul
   const emailAt = header.findIndex((label) => getIdentifierKind(label) === 'email');
   const students = new Map<string, RosterStudent>();
   const repeated: RosterRow[] = [];
-  for (const { number, cells } of rows) {
+  for (const { number, cells: written } of rows) {
+    // An LMS does not know the ID 4711.0.
+    const cells = written.map((cell, x) =>
+      x === idAt || identifiers.includes(x) ? cell.replace(/^(\d+)[.,]00?$/, '$1') : cell,
+    );
     const path = `row ${number}`;
     if (header.length > 1 && cells.slice(header.length).some(Boolean)) {
       const hint = 'Put quotes around cells that contain the delimiter, such as "Lovelace, Ada".';

@@ -26,12 +26,20 @@ export type ContentFilter = (path: string) => boolean;
 const MAX_ZIP_DEPTH = 2;
 /** Office documents are ZIP archives too, even if renamed as a script, but their parts are not submissions. */
 const OFFICE_FILE = /\.(?:docx|xlsx|pptx|od[tsp]|pages|numbers|[cm]?js|ts|py)$/i;
-const TOO_LARGE = 'The file is too large.';
+const OTHER_ARCHIVE = /\.(?:7z|rar|tar|tgz|gz|bz2|xz|zst)$/i;
+const NOT_ZIP = 'Only ZIP archives can be opened. Extract this archive first.';
+const TOO_DEEP = `ZIP archives are opened only ${MAX_ZIP_DEPTH} levels deep, and this one is beyond that limit. Extract it first.`;
+const TOO_LARGE = `The file is too large. The limits are ${MAX_ANSWERS_FILE_BYTES / 1024 / 1024} MiB for one file, and ${MAX_HOMEWORK_INPUT_BYTES / 1024 / 1024} MiB for all together.`;
 const NOT_TEXT =
   'This is not a text file. If it has a link, paste that instead. Save a spreadsheet as CSV.';
 
-const isZip = (bytes: Uint8Array): boolean =>
+export const isArchive = (path: string): boolean =>
+  /\.zip$/i.test(path) || OTHER_ARCHIVE.test(path);
+
+export const isZip = (bytes: Uint8Array): boolean =>
   bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5);
+
+const isText = (bytes: Uint8Array): boolean => bytes.length > 0 && !bytes.includes(0);
 
 /** Some programs write UTF-8 names without declaring it, so they are first read as Latin-1. */
 function repairEntryName(name: string): string {
@@ -44,13 +52,15 @@ function repairEntryName(name: string): string {
 const sortByPath = (files: readonly InputFile[]): InputFile[] =>
   files.toSorted((a, b) => Number(a.path > b.path) - Number(a.path < b.path));
 
-function* readZip(
+function* readArchive(
   path: string,
   bytes: Uint8Array,
   needsContent: ContentFilter,
   budget: { bytes: number },
   depth: number,
-): Generator<UnpackedFile> {
+): Generator<UnpackedFile, void> {
+  if (OTHER_ARCHIVE.test(path) && !isZip(bytes)) return yield { path, problem: NOT_ZIP };
+  if (depth >= MAX_ZIP_DEPTH) return yield { path, problem: TOO_DEEP };
   const unread: string[] = [];
   const oversized: string[] = [];
   let entries: { readonly [name: string]: Uint8Array };
@@ -98,8 +108,8 @@ export function* unpackFiles(
     if (isSystemFile(path)) continue;
     if (typeof content === 'string') yield { path, content };
     else if (content.length > MAX_HOMEWORK_INPUT_BYTES) yield { path, problem: TOO_LARGE };
-    else if (isZip(content) && depth < MAX_ZIP_DEPTH && !OFFICE_FILE.test(path))
-      yield* readZip(path, content, needsContent, budget, depth);
+    else if (isZip(content) ? !OFFICE_FILE.test(path) : isArchive(path) && !isText(content))
+      yield* readArchive(path, content, needsContent, budget, depth);
     else if (content.length > MAX_ANSWERS_FILE_BYTES) yield { path, problem: TOO_LARGE };
     else yield { path, content };
   }

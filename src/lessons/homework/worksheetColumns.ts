@@ -47,8 +47,10 @@ export function findParticipantNumber(row: Row): string | undefined {
   return /\d+$/.exec(cell ?? '')?.[0];
 }
 
-const parseGrade = (cell = ''): number =>
-  /^\d+(?:[.,]\d+)?$/.test(cell) ? Number(cell.replace(',', '.')) : NaN;
+function parseGrade(cell = ''): number {
+  const text = cell.normalize('NFKC').replace(',', '.');
+  return /^\d+(?:\.\d+)?(?:e\+?\d\d?)?$/i.test(text) ? Number(text) : NaN;
+}
 
 /** Returns null if the row is not from a worksheet. */
 export function findWorksheetColumns(row: Row): WorksheetColumns | null {

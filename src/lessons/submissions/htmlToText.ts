@@ -59,15 +59,16 @@ function layOut(table: readonly Cell[][]): TableRows {
   return rows.map((row) => Array.from(row, (cell) => cell ?? ''));
 }
 
-/**
- * Keeps a table as rows only if it has links next to other cells. Any other table is treated as
- * page layout and flattened.
- */
-function convertTable(table: readonly Cell[][]): HtmlTextOrTable[] {
+type RowTest = (row: readonly string[]) => boolean;
+
+const hasLinkBesideText: RowTest = (row) =>
+  row.some(containsShareLink) && row.filter(hasAlphanumeric).length > 1;
+
+/** A table without a row of data is treated as page layout and flattened. */
+function convertTable(table: readonly Cell[][], isData: RowTest): HtmlTextOrTable[] {
   const isOuter = table.flat().some(({ blocks }) => blocks.some(Array.isArray));
   const rows = isOuter ? [] : layOut(table);
-  if (rows.some((row) => row.some(containsShareLink) && row.filter(hasAlphanumeric).length > 1))
-    return [rows];
+  if (rows.some(isData)) return [rows];
   return table.flatMap((cells) => [...cells.flatMap(({ blocks }) => [...blocks, ' ']), '\n']);
 }
 
@@ -78,6 +79,7 @@ function convertTable(table: readonly Cell[][]): HtmlTextOrTable[] {
 export function parseHtmlToTextAndTables(
   html: string,
   keepsLineBreaks: boolean,
+  isData: RowTest = hasLinkBesideText,
 ): HtmlTextOrTable[] {
   const root: HtmlTextOrTable[] = [];
   const tables: Cell[][][] = [];
@@ -125,7 +127,7 @@ export function parseHtmlToTextAndTables(
     onclosetag(name) {
       if (name === 'a') closeAnchor();
       else if (name === 'td' || name === 'th') cells.pop();
-      else if (name === 'table') convertTable(tables.pop() ?? []).forEach(append);
+      else if (name === 'table') convertTable(tables.pop() ?? [], isData).forEach(append);
       else if (name === 'tr' ? tables.length === 0 : BLOCK_TAGS.test(name)) append('\n');
       if (HIDDEN_TAGS.test(name)) isHidden = false;
       if (name === 'pre') isPreformatted = false;

@@ -1,16 +1,17 @@
 /** The fields for the submissions and the roster. Adding or removing a file grades again. */
 import { FilePlus, Users, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useMemo } from 'react';
+import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { mayHoldProgram } from '../../../assignments/grading/chooseProgram';
-import { readRoster } from '../../../lessons/homework/roster';
+import { openRosterFile } from '../../../lessons/homework/rosterFile';
 import { Button } from '../../components/Button';
 import { FileButton, handleFileDrop } from '../../components/FileInput';
 import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';
 import { formatProblems } from '../../lib/labels/formatProblems';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 import type { GradingInputs } from './gradingStorage';
 import { gradingStore, joinUploads, setInputs } from './gradingStore';
 import type { ChosenFile } from './readChosenFiles';
@@ -93,7 +94,13 @@ export function SubmissionsField(): ReactNode {
 export function RosterField(): ReactNode {
   const { t } = useTranslation();
   const roster = useStore(gradingStore, (state) => state.roster);
-  const read = useMemo(() => roster && readRoster(roster.file.content, roster.idColumn), [roster]);
+  const read = useAsyncValue(
+    useCallback(
+      async () => roster && openRosterFile(roster.file.content, roster.idColumn),
+      [roster],
+    ),
+    true,
+  );
   const notes = formatProblems(read?.ok === false ? read.problems : read?.notes);
   return (
     <fieldset className="card stack" onDrop={handleFileDrop(openRoster)}>

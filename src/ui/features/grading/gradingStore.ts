@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { Activity } from '../../../assignments/activity';
 import { getActivityDocument, getActivityId } from '../../../assignments/activity';
-import { readRoster } from '../../../lessons/homework/roster';
+import { openRosterFile } from '../../../lessons/homework/rosterFile';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { checkTaskAnswers } from './checkTaskAnswers';
 import type { GradedClass, GradingJob, Upload } from './gradedClass';
@@ -119,7 +119,7 @@ export async function gradeInputs(): Promise<void> {
     // Grading without a roster that failed to load would silently give other results.
     const roster =
       given && activity.kind !== 'lesson'
-        ? requireValue(readRoster(given.file.content, given.idColumn))
+        ? requireValue(await openRosterFile(given.file.content, given.idColumn))
         : null;
     update({
       progress: null,

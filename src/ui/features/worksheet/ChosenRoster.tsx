@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Roster } from '../../../lessons/homework/roster';
-import { readRoster } from '../../../lessons/homework/roster';
+import { openRosterFile } from '../../../lessons/homework/rosterFile';
 import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import type { Result } from '../../../scenario/types';
 import { Button } from '../../components/Button';
@@ -25,7 +25,7 @@ export async function readRosterFile(file: File): Promise<RosterFile> {
   } catch (error) {
     return { name, roster: failWithReadError(error) };
   }
-  const roster = readRoster(bytes);
+  const roster = await openRosterFile(bytes);
   return { name, roster, ...(roster.ok && { source: { ...roster.value, bytes } }) };
 }
 
@@ -55,11 +55,9 @@ export function ChosenRoster({ file: { name, roster, source }, onChange }: Props
           value={source.idColumn}
           options={source.idColumnChoices.map((value) => ({ value, label: value }))}
           onChange={(idColumn) =>
-            onChange({
-              name,
-              roster: readRoster(source.bytes, idColumn),
-              source: { ...source, idColumn },
-            })
+            void openRosterFile(source.bytes, idColumn).then((read) =>
+              onChange({ name, roster: read, source: { ...source, idColumn } }),
+            )
           }
         />
       )}
