@@ -52,4 +52,12 @@ export async function checkAutograder(command, root) {
   );
   assert.equal(untouched.score, 0);
   assert.match(untouched.tests[0].output, /Replay: +https:\/\/example\.org\/#s=/);
+
+  const optionsFile = join(root, 'source/options.txt');
+  writeFileSync(optionsFile, readFileSync(optionsFile, 'utf8').replace('limit=540', 'limit=1'));
+  const stopped = await grade(
+    'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1); export default {};',
+  );
+  assert.match(stopped.output, /provisional/);
+  assert.match(stopped.tests[0].output, /time limit was reached/);
 }

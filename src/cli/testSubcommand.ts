@@ -7,17 +7,19 @@ import {
   mayHoldProgram,
   readProgram,
 } from '../assignments/grading/chooseProgram';
+import type { Grader } from '../assignments/grading/testSubmission';
 import { testSubmission } from '../assignments/grading/testSubmission';
-import { unpackFiles } from '../lessons/homework/submissionFiles';
+import { isArchive, unpackFiles } from '../lessons/homework/submissionFiles';
 import { formatProgramWarning } from '../lib/programWarnings';
 import { loadAssignmentInput } from './assignmentSubcommand';
 import { parseJobsOption } from './batchOptions';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import type { ExitCode } from './exitCodesAndErrors';
 import { formatTestReport } from './formatTestReports';
-import { printGradescopeResults } from './gradescope/printResults';
+import { AUTOGRADER_HEAP_MIB } from './gradescope/limits';
+import { addProvisionalPoints, printGradescopeResults } from './gradescope/printResults';
 import { readInputBytes } from './loadInput';
-import { parseChoiceOption } from './optionParsing';
+import { parseChoiceOption, parseNumberOption } from './optionParsing';
 import type { CliArgs } from './optionParsing';
 import { printSubcommandOutput } from './printOutput';
 import { startProgressBar } from './progressBar';
@@ -25,6 +27,7 @@ import { isFolder, readSubmissionInputs } from './readSubmissionInputs';
 import { parseBaseUrl } from './shareLinkSubcommands';
 import type { CliIo } from './stdioAndFileAccess';
 import { testClass } from './testClass';
+import type { GuardedTestOptions } from './testUnderWatchdog';
 import { testUnderWatchdog } from './testUnderWatchdog';
 
 const FORMATS = ['json', 'text', 'gradescope'] as const;
@@ -37,6 +40,20 @@ async function readStudentFolder(
 ): Promise<ChosenProgram> {
   const files = await readSubmissionInputs([path], [], io, mayHoldProgram);
   return chooseProgram([...unpackFiles(files, mayHoldProgram)], choice);
+}
+
+function parseLimits(
+  { 'time-limit': seconds }: CliArgs['options'],
+  isGradescope: boolean,
+): GuardedTestOptions {
+  if (seconds !== undefined && !isGradescope)
+    throw createUsageError('--time-limit requires --format gradescope.');
+  return {
+    ...(isGradescope && { heapLimitMiB: AUTOGRADER_HEAP_MIB }),
+    ...(seconds !== undefined && {
+      deadlineMs: performance.now() + 1000 * parseNumberOption('time-limit', seconds, 1, 86_400),
+    }),
+  };
 }
 
 /** `test PROGRAM|FOLDER|ZIP --assignment ID|FILE` */
@@ -54,12 +71,13 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
     throw createUsageError('The program and the assignment cannot both be read from stdin.');
   const workers = parseJobsOption(options);
   const base = parseBaseUrl(options['base'], io);
-  const grader = {
+  const limits = parseLimits(options, isGradescope);
+  const grader: Grader = {
     assignment: await loadAssignmentInput(source, io),
     base,
-    test: testUnderWatchdog,
+    test: (job, callbacks) => testUnderWatchdog(job, { ...callbacks, ...limits }),
   };
-  const hasFolder = /\.zip$/i.test(path) || (await isFolder(path));
+  const hasFolder = isArchive(path) || (await isFolder(path));
   if (hasFolder && !isGradescope) return testClass(path, grader, workers, args, io);
   // Gradescope puts one student's files in a folder.
   const submission = hasFolder
@@ -72,7 +90,13 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
     throw createUsageError(`--${misplaced} applies only to a folder of submissions.`);
   const advance = startProgressBar(io, grader.assignment.tests.length, 'tests');
   const report = await testSubmission(grader, submission, () => advance());
-  if (isGradescope) return printGradescopeResults(grader.assignment, report, io);
+  if (isGradescope) {
+    const scored =
+      limits.deadlineMs !== undefined && 'program' in submission
+        ? addProvisionalPoints(grader.assignment, report, submission.program)
+        : report;
+    return printGradescopeResults(grader.assignment, scored, io);
+  }
   printSubcommandOutput(args, io, {
     json: report,
     summarize: (width) => formatTestReport(report, width),

@@ -17,19 +17,28 @@ export interface GuardedTestOptions {
   /** The script that the thread runs, instead of the CLI. */
   readonly bundle?: string;
   readonly testLimitMs?: number;
+  /** A value of `performance.now()`. */
+  readonly deadlineMs?: number;
+  readonly heapLimitMiB?: number;
 }
 
 export function testUnderWatchdog(
   job: AssignmentJob,
-  { onResult, bundle, testLimitMs = TEST_LIMIT_MS }: GuardedTestOptions = {},
+  {
+    onResult,
+    bundle,
+    testLimitMs = TEST_LIMIT_MS,
+    deadlineMs = Infinity,
+    heapLimitMiB = HEAP_LIMIT_MIB,
+  }: GuardedTestOptions = {},
 ): Promise<AssignmentReport> {
   // The caller's Node.js options, such as `--input-type`, may not be valid for a thread.
   const start = (): Worker =>
     startWorker(bundle, {
       execArgv: [],
-      resourceLimits: { maxOldGenerationSizeMb: HEAP_LIMIT_MIB },
+      resourceLimits: { maxOldGenerationSizeMb: heapLimitMiB },
     });
-  const limits = { waitsForStepLimit: true, progressLimitMs: testLimitMs };
+  const limits = { waitsForStepLimit: true, progressLimitMs: testLimitMs, deadlineMs };
   return testInThreads(
     job,
     (part, onProgress) => runJobUnderWatchdog('assignment', part, { ...limits, onProgress, start }),

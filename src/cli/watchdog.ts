@@ -1,4 +1,4 @@
-/** Runs a job in a worker thread, and stops the thread if a user's program hangs in it. All limits are CPU time, so a busy machine only takes longer. */
+/** Runs a job in a worker thread, and stops the thread if a user's program hangs in it. Its own limits are CPU time, so a busy machine only takes longer. */
 import type { Worker } from 'node:worker_threads';
 import { ProgramError } from '../lib/programError';
 import { describeHungCall } from '../programs/callMonitor';
@@ -20,6 +20,8 @@ export interface WatchdogOptions {
   readonly progressLimitMs?: number;
   /** Receives each value that the job posts to its parent as `{ progress }`. */
   readonly onProgress?: (progress: never) => void;
+  /** Stops the job at this value of `performance.now()`, however busy the machine is. */
+  readonly deadlineMs?: number;
   readonly start?: () => Worker;
 }
 
@@ -53,6 +55,7 @@ export async function runJobUnderWatchdog<T>(
     eventLimitMs = PROGRAM_LIMITS.watchdogMs,
     waitsForStepLimit = false,
     progressLimitMs = Infinity,
+    deadlineMs = Infinity,
     onProgress,
     start = startWorker,
   } = options;
@@ -68,6 +71,7 @@ export async function runJobUnderWatchdog<T>(
       let [nowMs, progressAtMs, callsAtProgress] = [0, 0, 0];
       let calls: { readonly counter: number; readonly sinceMs: number }[] = [];
       timer = setInterval(() => {
+        if (performance.now() >= deadlineMs) reject(new Error('The time limit was reached.'));
         nowMs = readClock();
         calls = readCallCounters(memory, waitsForStepLimit).map((counter, index) =>
           calls[index]?.counter === counter ? calls[index] : { counter, sinceMs: nowMs },

@@ -5,6 +5,7 @@ import { strToU8, zipSync } from 'fflate';
 import type { ZippableFile } from 'fflate';
 import type { Assignment } from '../../assignments/types';
 import { BUNDLE_FOLDER } from '../bundleFolder';
+import { AUTOGRADER_SECONDS } from './limits';
 import runAutograder from './runAutograder.sh?raw';
 import setup from './setup.sh?raw';
 
@@ -28,7 +29,11 @@ async function readCliFiles(): Promise<Record<string, Uint8Array>> {
 
 /** Works only inside the CLI's bundle. `base` is the URL before each replay link, or empty. */
 export async function buildAutograder(assignment: Assignment, base: string): Promise<Uint8Array> {
-  const options = ['--assignment=source/assignment.json', ...(base ? [`--base=${base}`] : [])];
+  const options = [
+    '--assignment=source/assignment.json',
+    `--time-limit=${AUTOGRADER_SECONDS}`,
+    ...(base ? [`--base=${base}`] : []),
+  ];
   return zipSync({
     'setup.sh': toScript(setup),
     run_autograder: toScript(runAutograder),

@@ -1,5 +1,5 @@
 /** Prints a report as Gradescope's `results.json`. */
-import { getMaxPoints } from '../../assignments/awardPoints';
+import { awardPoints, getMaxPoints } from '../../assignments/awardPoints';
 import type { Assignment, AssignmentReport } from '../../assignments/types';
 import { formatProgramWarning } from '../../lib/programWarnings';
 import { EXIT_CODES } from '../exitCodesAndErrors';
@@ -13,7 +13,17 @@ const WIDTH = 100;
 const joinLines = (lines: readonly string[]): string =>
   lines.map(stripControlCharacters).join('\n');
 
-/** Gradescope requires a score, so a report without a verdict goes to stderr instead. */
+const PROVISIONAL =
+  'This score is provisional: it counts only the tests that could be finished. Submit again, or ask your lecturer to grade the program.';
+
+/** Gradescope shows 0 if it gets no score, so the tests that were finished count until someone looks. */
+export const addProvisionalPoints = (
+  assignment: Assignment,
+  report: AssignmentReport,
+  program: string,
+): AssignmentReport => ({ points: awardPoints(assignment, report.tests, program), ...report });
+
+/** Gradescope requires a score, so a report without points goes to stderr instead. */
 export function printGradescopeResults(
   assignment: Assignment,
   report: AssignmentReport,
@@ -27,7 +37,11 @@ export function printGradescopeResults(
   const maxScores = assignment.tests.map(getMaxPoints);
   const results = {
     score: points.total,
-    output: joinLines([...formatTotals(report), ...warnings.map(formatProgramWarning)]),
+    output: joinLines([
+      ...(report.graded ? [] : [PROVISIONAL]),
+      ...formatTotals(report),
+      ...warnings.map(formatProgramWarning),
+    ]),
     // The output quotes the student's code, which must not become HTML.
     output_format: 'text',
     test_output_format: 'text',
@@ -40,5 +54,5 @@ export function printGradescopeResults(
     })),
   };
   io.out(`${JSON.stringify(results, null, 2)}\n`);
-  return EXIT_CODES.fine;
+  return report.graded ? EXIT_CODES.fine : EXIT_CODES.budget;
 }
