@@ -1,4 +1,5 @@
 /** Applies a lecturer's decisions to computed grades, also after the class has been graded again with other files. */
+import { groupBy } from '../../lib/groupBy';
 import { roundDecimal } from '../../lib/roundDecimal';
 import { sumPoints } from '../sumPoints';
 import { normalizeStudentId } from '../templates/instanceIdentity';
@@ -56,22 +57,26 @@ function isSameStudent(a: StudentIdentity, b: StudentIdentity): boolean {
   return kind !== undefined && a[kind] === b[kind];
 }
 
-/** Returns the latest change for each student, by index. A change that fits several students applies to none. */
-export function matchChanges(
+/** Returns a function that finds the index of a change's student. A change that fits several students applies to none. */
+export function createChangeMatcher(
   students: readonly StudentGrade[],
-  changes: readonly SavedChange[],
-): ReadonlyMap<number, SavedChange> {
+): (change: SavedChange) => number | undefined {
   const identities = [...students.map(identifyStudent).entries()];
-  const matches = new Map<number, SavedChange>();
-  for (const change of changes) {
-    const similar = identities.filter(([, one]) => isSameStudent(one, change.student));
+  const indexes = IDENTIFIERS.map((kind) => ({
+    kind,
+    rows: groupBy(identities, ([, one]) => one[kind]),
+  }));
+  return ({ student }) => {
+    const candidates = indexes.flatMap(({ kind, rows }) =>
+      student[kind] === '' ? [] : (rows.get(student[kind]) ?? []),
+    );
+    const similar = [...new Set(candidates)].filter(([, one]) => isSameStudent(one, student));
     const equal = similar.filter(([, one]) =>
-      IDENTIFIERS.every((kind) => one[kind] === change.student[kind]),
+      IDENTIFIERS.every((kind) => one[kind] === student[kind]),
     );
     const [first, second] = equal.length > 0 ? equal : similar;
-    if (first !== undefined && second === undefined) matches.set(first[0], change);
-  }
-  return matches;
+    return second === undefined ? first?.[0] : undefined;
+  };
 }
 
 /** A note alone settles nothing. */

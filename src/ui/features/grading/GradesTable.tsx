@@ -2,7 +2,7 @@
 import type { TFunction } from 'i18next';
 import { Check, ChevronDown, ChevronRight, Pencil, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Fragment } from 'react';
+import { Fragment, memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ClassGrades, StudentGrade } from '../../../lessons/homework/gradeTypes';
@@ -54,6 +54,52 @@ function StatusChips({ student }: { readonly student: StudentGrade }): ReactNode
   );
 }
 
+interface RowProps {
+  readonly student: StudentGrade;
+  readonly at: number;
+  readonly columnCount: number;
+  readonly hasMarks: boolean;
+  readonly isOpen: boolean;
+}
+
+function StudentRow({ student, at, columnCount, hasMarks, isOpen }: RowProps): ReactNode {
+  const { t } = useTranslation();
+  const { id, lmsId, scores, total } = student;
+  const label = getStudentLabel(t, student);
+  return (
+    <tr className="grading__row">
+      <th scope="row">
+        <Button
+          label={label}
+          icon={isOpen ? ChevronDown : ChevronRight}
+          expanded={isOpen}
+          onPress={() => gradingStore.setState({ opened: isOpen ? null : at })}
+        >
+          <span>
+            <bdi>{label}</bdi>{' '}
+            {id !== label && <bdi className="note">{id || (lmsId && `#${lmsId.value}`)}</bdi>}
+          </span>
+        </Button>
+      </th>
+      {Array.from({ length: columnCount }, (_, x) => (
+        <td key={x} className="grading__part" data-lost={scores[x]?.reason !== undefined}>
+          {scores[x]?.points ?? '–'}
+        </td>
+      ))}
+      <td className="grading__total">
+        {hasMarks || total === null
+          ? (total ?? '–')
+          : t(total > 0 ? 'grading.solved' : 'grading.unsolved')}
+      </td>
+      <td>
+        <StatusChips student={student} />
+      </td>
+    </tr>
+  );
+}
+
+const MemoizedRow = memo(StudentRow);
+
 interface Props {
   readonly grades: ClassGrades;
   /** The indexes of the students to list. */
@@ -68,48 +114,22 @@ export function GradesTable({ grades, shown, hasMarks, renderDetails }: Props): 
   const opened = useStore(gradingStore, (state) => state.opened);
   const columns = grades.columns.length > MAX_COLUMNS ? [] : grades.columns;
   const isNumbered = columns.length > MAX_TITLED_COLUMNS;
-  const renderRow = (at: number): ReactNode => {
-    const student = grades.students[at]!;
-    const { id, lmsId, scores, total } = student;
-    const [label, isOpen] = [getStudentLabel(t, student), opened === at];
-    return (
-      <Fragment key={at}>
-        <tr className="grading__row">
-          <th scope="row">
-            <Button
-              label={label}
-              icon={isOpen ? ChevronDown : ChevronRight}
-              expanded={isOpen}
-              onPress={() => gradingStore.setState({ opened: isOpen ? null : at })}
-            >
-              <span>
-                <bdi>{label}</bdi>{' '}
-                {id !== label && <bdi className="note">{id || (lmsId && `#${lmsId.value}`)}</bdi>}
-              </span>
-            </Button>
-          </th>
-          {columns.map((_, x) => (
-            <td key={x} className="grading__part" data-lost={scores[x]?.reason !== undefined}>
-              {scores[x]?.points ?? '–'}
-            </td>
-          ))}
-          <td className="grading__total">
-            {hasMarks || total === null
-              ? (total ?? '–')
-              : t(total > 0 ? 'grading.solved' : 'grading.unsolved')}
-          </td>
-          <td>
-            <StatusChips student={student} />
-          </td>
+  const renderRow = (at: number): ReactNode => (
+    <Fragment key={at}>
+      <MemoizedRow
+        student={grades.students[at]!}
+        at={at}
+        columnCount={columns.length}
+        hasMarks={hasMarks}
+        isOpen={opened === at}
+      />
+      {opened === at && (
+        <tr>
+          <td colSpan={columns.length + 3}>{renderDetails(at)}</td>
         </tr>
-        {isOpen && (
-          <tr>
-            <td colSpan={columns.length + 3}>{renderDetails(at)}</td>
-          </tr>
-        )}
-      </Fragment>
-    );
-  };
+      )}
+    </Fragment>
+  );
   return (
     <table className="table" aria-label={t('grading.grades')}>
       <thead>

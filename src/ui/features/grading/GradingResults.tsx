@@ -49,7 +49,7 @@ export function GradingResults({
   readonly result: GradedClass;
 }): ReactNode {
   const { t } = useTranslation();
-  const { grades, unmatched, isUnsaved, setChange } = useChangedGrades(activity, result);
+  const { grades, unmatched, isUnsaved, setChange, refresh } = useChangedGrades(activity, result);
   const { students, unassigned, maxTotal } = grades;
   // The list is fixed when the filter is turned on, so that a row stays while it is being reviewed.
   const [toReview, setToReview] = useState<readonly boolean[] | null>(null);
@@ -75,6 +75,7 @@ export function GradingResults({
           student={students[at]!}
           maxTotal={maxTotal}
           onChange={(change) => setChange(at, change)}
+          onLeaveNote={refresh}
         />
       )}
     </StudentDetails>

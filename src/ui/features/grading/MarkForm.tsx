@@ -16,6 +16,7 @@ interface Props {
   readonly student: StudentGrade;
   readonly maxTotal: number;
   readonly onChange: (edit: MarkChange | Pick<MarkChange, 'note'>) => void;
+  readonly onLeaveNote: () => void;
 }
 
 /** Returns undefined for an empty field, and null for an invalid one. */
@@ -25,11 +26,13 @@ function parsePoints(text: string, max: number): number | null | undefined {
   return /^[\d.,\s]+$/.test(text) && points <= max ? points : null;
 }
 
-export function MarkForm({ student, maxTotal: max, onChange }: Props): ReactNode {
+export function MarkForm({ student, maxTotal: max, onChange, onLeaveNote }: Props): ReactNode {
   const { t } = useTranslation();
   const form = useRef<HTMLDivElement>(null);
   const { change, status, scoresIfAccepted } = student;
-  const { total, note = '', isAccepted = false } = change ?? {};
+  const { total, isAccepted = false } = change ?? {};
+  const [typedNote, setTypedNote] = useState<string | null>(null);
+  const note = typedNote ?? change?.note ?? '';
   // An invalid "15" must bring back the earlier mark, and not leave the "1".
   const [typed, setTyped] = useState<{
     readonly text: string;
@@ -83,7 +86,14 @@ export function MarkForm({ student, maxTotal: max, onChange }: Props): ReactNode
         multiline
         maxLength={MAX_NOTE_LENGTH}
         value={note}
-        onChange={(text) => onChange({ note: text })}
+        onChange={(text) => {
+          setTypedNote(text);
+          onChange({ note: text });
+        }}
+        onBlur={() => {
+          setTypedNote(null);
+          onLeaveNote();
+        }}
       />
       <div className="row">
         {(needsReview(student) || (status === 'missing' && !isAccepted)) && (

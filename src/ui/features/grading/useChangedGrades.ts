@@ -6,8 +6,8 @@ import type { ClassGrades, MarkChange } from '../../../lessons/homework/gradeTyp
 import type { MarkContext, SavedChange } from '../../../lessons/homework/markChanges';
 import {
   applyChange,
+  createChangeMatcher,
   isDecision,
-  matchChanges,
   recordChange,
 } from '../../../lessons/homework/markChanges';
 import { hashText } from '../../../lib/rollingHash';
@@ -34,7 +34,9 @@ export interface ChangedGrades {
   /** The changes that belong to no row. They apply again if the student returns. */
   readonly unmatched: readonly SavedChange[];
   readonly isUnsaved: boolean;
+  /** Saves at once. A reworded note reaches `grades` only with `refresh`, so that a key does not render the class. */
   readonly setChange: (student: number, edit: MarkChange | Pick<MarkChange, 'note'>) => void;
+  readonly refresh: () => void;
 }
 
 export function useChangedGrades(activity: Activity, result: GradedClass): ChangedGrades {
@@ -43,9 +45,12 @@ export function useChangedGrades(activity: Activity, result: GradedClass): Chang
   const key = getKey(activity);
   useEffect(() => watchOtherTabs(key, render), [key]);
   const text = readText(key);
+  const findStudent = useMemo(() => createChangeMatcher(grades.students), [grades]);
+  const isUnsaved = readUnsavedWork(key) !== null;
   const changed = useMemo(() => {
     const changes = JSON.parse(text) as SavedChange[];
-    const matches = matchChanges(grades.students, changes);
+    const matches = new Map(changes.map((one) => [findStudent(one), one]));
+    matches.delete(undefined);
     const students = grades.students.map((student, at) => {
       const change = matches.get(at);
       return change ? applyChange(student, change, getContext(result, at)) : student;
@@ -55,18 +60,20 @@ export function useChangedGrades(activity: Activity, result: GradedClass): Chang
       grades: { ...grades, students },
       unmatched: changes.filter((one) => !matched.has(one)),
     };
-  }, [grades, result, text]);
+  }, [findStudent, grades, result, text]);
   const setChange: ChangedGrades['setChange'] = (at, edit) => {
     const all = JSON.parse(readText(key)) as SavedChange[];
-    const changes = all.filter((one) => !matchChanges(grades.students, [one]).has(at));
+    const changes = all.filter((one) => findStudent(one) !== at);
     // Editing the note does not confirm the decision.
-    const kept = 'isAccepted' in edit ? undefined : all.findLast((one) => !changes.includes(one));
+    const kept = 'isAccepted' in edit ? undefined : all.findLast((one) => findStudent(one) === at);
     const change = kept
       ? { ...kept, ...edit }
       : recordChange(grades.students[at]!, { isAccepted: false, ...edit }, getContext(result, at));
     if (isDecision(change) || change.note !== '') changes.push(change);
-    saveOrHoldWork(key, JSON.stringify(changes), true);
-    render();
+    const isSaved = saveOrHoldWork(key, JSON.stringify(changes), true);
+    // The table shows only whether there is a note.
+    const isOnlyReworded = Boolean(kept?.note) && change.note !== '';
+    if (!isOnlyReworded || isSaved === isUnsaved) render();
   };
-  return { ...changed, isUnsaved: readUnsavedWork(key) !== null, setChange };
+  return { ...changed, isUnsaved, setChange, refresh: render };
 }
