@@ -4,6 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
+import { writeXlsx } from 'hucre/xlsx';
 import type { Page } from 'playwright/test';
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -203,6 +204,34 @@ test('grades 120 programs like the CLI, and keeps a changed mark', FULL, async (
   await conclave.button('Remove roster.csv').click();
   await expect(grading.students).toHaveCount(119);
   expect((await grading.saveWorksheet()).text).toContain('Participant 2,50,');
+});
+
+test('grades a group from a workbook, and saves a note with every key', FULL, async ({ page }) => {
+  const grading = new GradingPage(new ConclavePage(page));
+  const rows = [
+    ['Identifier', 'Full name', 'Group', 'Grade', 'Maximum grade'],
+    ['Participant 1', 'Li Wei', 'Larks', null, 10],
+    ['Participant 2', 'Mo Ray', 'Owls', null, 10],
+    ['Participant 3', 'Jo Ek', 'Owls', null, 10],
+  ];
+  const zip = zipSync({ 'Owls_1_assignsubmission_file/a.js': Buffer.from('export default {{') });
+  await page.goto('./#grade');
+  await grading.openLesson(await readFile('examples/assignment.json'));
+  await grading.openRoster(Buffer.from(await writeXlsx({ sheets: [{ name: 'Class', rows }] })));
+  await grading.addFile('class.zip', Buffer.from(zip));
+  await expect(grading.rows).toHaveText(
+    [/Student/, /Mo Ray.*does not load/, /Jo Ek.*does not load/, /Li Wei.*No submission/],
+    { timeout: 30_000 },
+  );
+
+  const note = grading.main.getByLabel('Note');
+  await grading.showDetails('Mo Ray');
+  await note.pressSequentially('See');
+  await page.reload();
+  await grading.showDetails('Mo Ray');
+  await note.press('End');
+  await note.pressSequentially(' me');
+  expect((await grading.saveWorksheet()).text).toMatch(/Participant 2,0,.*See me\./);
 });
 
 test('grading offers a draft that was edited after it was chosen', FULL, async ({ page }) => {

@@ -33,6 +33,6 @@ export function listGradebookFindings(grades: ClassGrades, gradebook?: Gradebook
       `The gradebook file omits ${formatCountWithNoun(leftOut, 'row')} with no grade, a shared ID or no match in the roster.`,
     gradebook === 'moodle-worksheet' &&
       findExportedColumns(grades) === null &&
-      'The worksheet is in English, with grades out of 100. Otherwise, give the worksheet from Moodle as --roster.',
+      'The worksheet is in English, with grades out of 100. For other settings, and always for group work, give the worksheet from Moodle as --roster.',
   ].filter((line) => line !== false);
 }

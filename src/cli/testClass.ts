@@ -96,7 +96,7 @@ export async function testClass(
     summarize: (width) => formatGradesTable(submitted, width),
     findings: [
       ...skipped.map((name) => `Skipped (not a submission): ${name}`),
-      ...grades.students.flatMap(listFindings),
+      ...new Set(grades.students.flatMap(listFindings)),
       ...grades.warnings.map((warning) => `Warning: ${warning}`),
       ...(programs.some(hasSeveralPrograms)
         ? ['To choose among several programs, use --file.']

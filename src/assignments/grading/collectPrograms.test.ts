@@ -7,6 +7,7 @@ import { readRoster } from '../../lessons/homework/roster';
 import { findAssignment } from '../assignmentCatalog';
 import { buildReport, failWithoutRun } from '../testResults';
 import { collectPrograms } from './collectPrograms';
+import { flagEqualPrograms } from './flagEqualPrograms';
 import { toClassGrades } from './toClassGrades';
 
 const ring = findAssignment('ring')!;
@@ -167,6 +168,7 @@ it('writes a worksheet from the ZIP file alone', () => {
 
 it.each([
   [ENGLISH, 'Participant ', '14.00'],
+  [ENGLISH, 'Participant ', '１.4E+01'],
   [
     'ID,Vollständiger Name,E-Mail-Adresse,Status,Bewertung,Bestwertung,Bewertung kann geändert werden,Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung),Feedback als Kommentar',
     'Teilnehmer/in',
@@ -208,4 +210,94 @@ it('takes a program from the download that was added last', () => {
     { program: 'new' },
     { program: 'only' },
   ]);
+});
+
+const toGroupWorksheet = (header: string, first = 'R&D 1.1', second = 'R&D 11') =>
+  [
+    header,
+    ...[
+      ['Li Wei', second],
+      ['Mo Ray', first],
+      ['Jo Ek', first],
+    ].map(
+      ([name, group], at) =>
+        `Participant ${at + 1},${name},s${at}@example.org,-,${group},,7,Yes,-,-,`,
+    ),
+  ].join('\n');
+const WITH_GROUPS = ENGLISH.replace('Status', 'Status,Group');
+const listMarks = (files: Files, roster?: string) =>
+  formatGradesCsv(grade(files, roster), 'moodle-worksheet').match(/(?<=^Participant )\d+,\d+/gm);
+const listFlags = (files: Files, roster?: string) =>
+  grade(files, roster).students.flatMap(({ flags }) => flags.map(({ kind }) => kind));
+const inMoodle = (...folders: string[]): Files =>
+  Object.fromEntries(folders.map((name) => [`${name}_assignsubmission_file/a.js`, 'A']));
+
+it.each([
+  WITH_GROUPS,
+  'Tunniste,Koko nimi,Sähköposti,Tila,Ryhmä,Arvosana,Enintään,Muutettavissa,Muokattu (palautus),Muokattu (arvosana),Palaute',
+])("gives every member the group's grade, whoever has the group's number %#", (header) => {
+  const files = { ...inMoodle('RD 1.1_1'), 'RD 11_2_assignsubmission_file_a.js': '1' };
+  expect(listMarks(files, toGroupWorksheet(header))).toEqual(['2,7', '3,7', '1,6']);
+  expect(listFlags(files, toGroupWorksheet(header))).toEqual([]);
+});
+
+it.each([
+  ['Default group', inMoodle('Default group')],
+  ['Owls', inMoodle('Owls-Mo Ray_2', 'Owls-Jo Ek_3')],
+  ['Night Owls', { 'nightowls_501_77_a.js': 'A' }],
+])('finds the members of %s, who have not copied from each other', (group, files) => {
+  const roster = toGroupWorksheet(WITH_GROUPS, group);
+  expect(listMarks(files, roster)).toEqual(['2,7', '3,7']);
+  expect(
+    flagEqualPrograms(
+      ring,
+      collect(files, roster).filter((one) => 'program' in one),
+    ).size,
+  ).toBe(0);
+});
+
+it.each([
+  ['Owls_13', null, ['nameMismatch']],
+  ['No Show_13', null, ['nameMismatch']],
+  ['Mo Berg_13', ['13,7'], ['nameMismatch']],
+  ['Ray Mo_13', ['13,7'], []],
+  ['Participant_13', ['13,7'], []],
+])('checks the name in %s against its number', (folder, marks, flags) => {
+  const roster = toWorksheet(ENGLISH, 'Participant ', '7');
+  expect(listMarks(inMoodle(folder), roster)).toEqual(marks);
+  expect(listFlags(inMoodle(folder), roster)).toEqual(flags);
+});
+
+it('trusts the number if a spreadsheet has garbled the name', () => {
+  const roster = toWorksheet(ENGLISH, 'Participant ', '7').replace('Mo Ray', '¼ubo ?ech');
+  expect(listMarks(inMoodle('Ľubo Čech_13'), roster)).toEqual(['13,7']);
+});
+
+it('writes no worksheet for groups whose members are unknown or unclear', () => {
+  expect(findWorksheetProblem(grade(inMoodle('Team 4_13')))).toContain('seems to be a group');
+  const twins = grade(inMoodle('Owls_1', 'Owls_2'), toGroupWorksheet(WITH_GROUPS, 'Owls', 'Owls'));
+  expect(findWorksheetProblem(twins)).toContain('Several groups');
+});
+
+it.each<Files>([
+  { 'LATE_anon_k7Qp2_4711_a.js': 'A', 'LATE_anon_k7Qp2_4712_a.pdf': '' },
+  { 'anon_23456_4711_a.js': 'A' },
+  inMoodle('Participant_4711'),
+])('names anonymous grading, and takes no number for a student %#', (files) => {
+  const { students, warnings } = grade(
+    files,
+    'Student,ID,SIS User ID,Section\nLi Wei,23456,4711,A',
+  );
+  expect(students.map(({ status }) => status)).toEqual(['graded', 'missing']);
+  expect(students[0]?.flags[0]?.message).toContain('anonymous grading');
+  expect(warnings.join()).toContain('anonymous grading');
+});
+
+it('says why an archive was not opened', () => {
+  const files = { 'a.zip': zip({ 'b.zip': zip({ 'a.js': 'A' }) }), 'b.7z': '7z\0', 'c.zip': '' };
+  expect(collect(files)).toMatchObject(
+    ['2 levels deep', 'Only ZIP', 'damaged'].map((text) => ({
+      problem: expect.stringContaining(text),
+    })),
+  );
 });

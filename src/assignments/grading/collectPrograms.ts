@@ -1,4 +1,5 @@
 /** Finds one program for each student, with the rosters and the LMS file names that homework uses. */
+import { resolveAccounts } from '../../lessons/homework/lmsAccounts';
 import type { Roster, RosterStudent } from '../../lessons/homework/roster';
 import { createRosterIndex, listUnclearNamesakes } from '../../lessons/homework/rosterIndex';
 import type { Sender } from '../../lessons/homework/senders';
@@ -15,6 +16,7 @@ export type StudentProgram = ChosenProgram & {
   readonly student: Pick<RosterStudent, 'id' | 'name' | 'email'>;
   readonly onRoster: RosterStudent | null;
   readonly lmsId?: Sender['lmsId'];
+  readonly sender?: Sender;
 };
 
 export interface CollectedPrograms {
@@ -67,7 +69,7 @@ export function collectPrograms(
   choice: ProgramChoice,
 ): CollectedPrograms {
   const students = roster?.students ?? [];
-  const all = splitIntoEntries(files);
+  const all = resolveAccounts(splitIntoEntries(files), students);
   const matches = matchRoster(all, students);
   const skipped = all.filter((entry) => entry.mayBeCourseFile && !matches.get(entry));
   const entries = all.filter((entry) => !skipped.includes(entry));
@@ -103,6 +105,7 @@ export function collectPrograms(
         name,
         student,
         onRoster,
+        sender,
         lmsId: sender.lmsId ?? group.find(getAccountKey)?.sender.lmsId,
       },
     ];

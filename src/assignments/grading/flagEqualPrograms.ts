@@ -20,7 +20,9 @@ export function flagEqualPrograms(
   assignment: Assignment,
   programs: readonly NamedProgram[],
 ): ReadonlyMap<string, string> {
-  const parsable = programs.filter(({ program }) => program.length <= MAX_PROGRAM_CODE_POINTS);
+  // The members of a group share one submission.
+  const distinct = [...new Map(programs.map((one) => [one.name, one])).values()];
+  const parsable = distinct.filter(({ program }) => program.length <= MAX_PROGRAM_CODE_POINTS);
   const groups = new Map(
     groupBy(parsable, ({ program, file }) =>
       getProgramStructure(program, findLanguage(program, file)),

@@ -1,6 +1,6 @@
 /** The detailed results of a class's programs, as the JSON of `conclave test` and as CSV. */
 import { listStandaloneConclusions } from '../../explanation/formatDetails';
-import type { ClassGrades, StudentGrade } from '../../lessons/homework/gradeTypes';
+import type { ClassGrades, Flag, StudentGrade } from '../../lessons/homework/gradeTypes';
 import { describeChange } from '../../lessons/homework/markChanges';
 import { formatCsvRow } from '../../lib/csvWriter';
 import { isUngraded } from '../testResults';
@@ -13,11 +13,13 @@ export interface GradedSubmission extends AssignmentReport {
   readonly file: string;
   readonly student?: Pick<StudentGrade, 'id' | 'name' | 'email'>;
   readonly status?: StudentGrade['status'];
-  /** Says which other program this one equals. */
+  /** Why to review the program: it equals another, does not load, or has a doubtful sender. */
   readonly flag?: string | undefined;
   /** The lecturer's decision and note. */
   readonly remarks?: readonly string[];
 }
+
+const LISTED_FLAGS: readonly Flag['kind'][] = ['equalProgram', 'loadError', 'nameMismatch'];
 
 export const countPassed = ({ tests }: AssignmentReport): number =>
   tests.filter(({ passed }) => passed).length;
@@ -46,7 +48,10 @@ export function listGradedSubmissions(
       file,
       student: { id, name, email },
       status,
-      flag: flags.find(({ kind }) => kind === 'equalProgram')?.message,
+      flag:
+        flags
+          .flatMap(({ kind, message }) => (LISTED_FLAGS.includes(kind) ? message : []))
+          .join(' ') || undefined,
       ...(grade.change && { remarks: describeChange(grade) }),
       ...report,
       ...(submission === '' && { graded: false }),

@@ -1,6 +1,10 @@
 /** Splits a folder or a ZIP file into the files and subfolders that students sent. */
 import type { Sender } from '../../lessons/homework/senders';
-import { findLmsSender, findSenderInPath } from '../../lessons/homework/senders';
+import {
+  findLmsSender,
+  findSenderInPath,
+  isAnonymousInCanvas,
+} from '../../lessons/homework/senders';
 import type { InputFile, UnpackedFile } from '../../lessons/homework/submissionFiles';
 import { unpackFiles } from '../../lessons/homework/submissionFiles';
 import { groupBy } from '../../lib/groupBy';
@@ -46,7 +50,11 @@ function createAccountFinder(entryNames: readonly string[]): (path: string) => S
   const isCanvas = accounts.length === 1 || new Set(accounts).size > 1;
   return (path) => {
     const account = findLmsSender(path);
-    return isCanvas || account?.lmsId?.column === 'Identifier' ? account : null;
+    return isCanvas ||
+      isAnonymousInCanvas(account?.lmsId) ||
+      account?.lmsId?.column === 'Identifier'
+      ? account
+      : null;
   };
 }
 

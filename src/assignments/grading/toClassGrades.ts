@@ -1,6 +1,12 @@
 /** Puts the results of programs into the form that the gradebook files of homework are written from. */
 import { listStandaloneConclusions } from '../../explanation/formatDetails';
 import type { ClassGrades, Flag, StudentGrade } from '../../lessons/homework/gradeTypes';
+import {
+  explainAnonymity,
+  flagMismatch,
+  noteGroup,
+  warnOfAnonymity,
+} from '../../lessons/homework/lmsAccounts';
 import type { Roster } from '../../lessons/homework/roster';
 import { NAMESAKE_HINT } from '../../lessons/homework/rosterIndex';
 import { warnOfStaff } from '../../lessons/homework/rosterNotes';
@@ -27,15 +33,28 @@ function getGradeStatus(tested: TestedProgram): StudentGrade['status'] {
   return 'program' in tested && tested.report.graded ? 'graded' : 'unreadable';
 }
 
-function listFlags(
-  { student, onRoster }: TestedProgram,
-  hasRoster: boolean,
-  equals?: string,
-): Flag[] {
-  const flags: Flag[] = equals === undefined ? [] : [{ kind: 'equalProgram', message: equals }];
-  if (!hasRoster || onRoster !== null) return flags;
+/** One stray character can cost all points, which is for the lecturer to decide. */
+function flagLoadError(tested: TestedProgram): Flag[] {
+  const { tests } = tested.report;
+  const [first] = tests;
+  if (getGradeStatus(tested) !== 'graded' || first?.passed !== false) return [];
+  const hasRun =
+    tests.some(({ runs }) => runs > 0) ||
+    first.programError?.handler !== undefined ||
+    first.programError?.kind === 'workLimit';
+  return hasRun
+    ? []
+    : [{ kind: 'loadError', message: `The program does not load. ${first.actual}` }];
+}
+
+function listFlags(tested: TestedProgram, hasRoster: boolean, equals?: string): Flag[] {
+  const { student, onRoster, sender } = tested;
+  const flags = [...flagMismatch(sender), ...flagLoadError(tested)];
+  if (equals !== undefined) flags.push({ kind: 'equalProgram', message: equals });
+  if (!hasRoster || onRoster !== null || sender?.mismatch) return flags;
   const hint =
-    student.name === '' ? 'Name the file or folder after the student ID.' : NAMESAKE_HINT;
+    (sender && explainAnonymity(sender)) ??
+    (student.name === '' ? 'Name the file or folder after the student ID.' : NAMESAKE_HINT);
   return [...flags, { kind: 'unknownId', message: `No match in the roster. ${hint}` }];
 }
 
@@ -64,7 +83,7 @@ function toStudentGrade(tested: TestedProgram, flags: readonly Flag[]): StudentG
       return { points: earned, ...(reason !== undefined && { reason }) };
     }),
     flags,
-    notes: listNotes(tested),
+    notes: [...noteGroup(tested.sender), ...listNotes(tested)],
     lmsId: tested.lmsId,
     source: tested.name,
     link: '',
@@ -80,18 +99,22 @@ export function toClassGrades(
   equalPrograms?: ReadonlyMap<string, string>,
 ): ClassGrades {
   const hasRoster = roster !== null;
+  const students = tested.map((one) =>
+    toStudentGrade(one, listFlags(one, hasRoster, equalPrograms?.get(one.name))),
+  );
   return {
     lesson: assignment.title,
     columns: assignment.tests.map((test) => ({ title: test.name, maxPoints: getMaxPoints(test) })),
     maxTotal: getMaxTotal(assignment),
     hasRoster,
-    students: tested.map((one) =>
-      toStudentGrade(one, listFlags(one, hasRoster, equalPrograms?.get(one.name))),
-    ),
+    students,
     unassigned: [],
-    warnings: warnOfStaff(
-      roster?.header ?? [],
-      tested.some(({ name }) => name === ''),
-    ),
+    warnings: [
+      ...warnOfAnonymity(students),
+      ...warnOfStaff(
+        roster?.header ?? [],
+        tested.some(({ name }) => name === ''),
+      ),
+    ],
   };
 }

@@ -24,7 +24,7 @@ export const gradingTexts = {
   'grading.paste': 'Or paste links here',
   'grading.roster': '3. Roster (optional)',
   'grading.rosterHelp':
-    'Moodle’s grading worksheet, Canvas’s gradebook export, or a list of IDs. It shows who is missing.',
+    'Moodle’s grading worksheet, Canvas’s gradebook export, a spreadsheet or a list of IDs. It shows who is missing.',
   'grading.openRoster': 'Open roster',
   'grading.rosterCount_one': '{{count}} student, with the ID from {{source}}.',
   'grading.rosterCount_other': '{{count}} students, with IDs from {{source}}.',
@@ -66,9 +66,10 @@ export const gradingTexts = {
   'grading.contains_one': '{{count}} grade, maximum {{max}}.',
   'grading.contains_other': '{{count}} grades, maximum {{max}}.',
   'grading.defaultWorksheet':
-    '100, in English. For other settings or a second upload, open Moodle’s worksheet as the roster',
+    '100, in English. For group work, other settings or a second upload, open Moodle’s worksheet as the roster',
   'grading.leftOut': '{{count}} left out, matching no student or several: {{names}}',
-  'grading.secondUpload': 'For a second upload, open a fresh worksheet as the roster.',
+  'grading.secondUpload':
+    'To replace earlier grades, allow updating newer records when you upload it.',
   'grading.needsRoster': 'Needs a roster with these students.',
   'grading.detailsHelp': 'All rows, with reasons.',
   'grading.copy': 'Copy as CSV',
@@ -99,6 +100,8 @@ export const gradingTexts = {
   'grading.flag.unknownId': 'Unknown ID or sender',
   'grading.flag.lessonChanged': 'Different homework version',
   'grading.flag.equalProgram': 'Equal program',
+  'grading.flag.nameMismatch': 'Check the sender',
+  'grading.flag.loadError': 'Program does not load',
   'grading.flag.outdatedChange': 'Check your change',
   'grading.flag.unreadable': 'Could not be graded',
 

@@ -4,6 +4,7 @@
  */
 import { groupBy } from '../../lib/groupBy';
 import { normalizeStudentId } from '../templates/instanceIdentity';
+import { resolveAccounts } from './lmsAccounts';
 import type { ReceivedItem } from './receiveSubmissions';
 import type { RosterStudent } from './roster';
 import { isEmailAddress } from './rosterColumns';
@@ -72,7 +73,7 @@ export function assignToStudents(
   received: readonly ReceivedItem[],
   roster: readonly RosterStudent[],
 ): Assignments {
-  const items = removeCollectors(received);
+  const items = resolveAccounts(removeCollectors(received), roster);
   const index = createRosterIndex(
     roster,
     items.flatMap(({ sender }) => sender ?? []),
@@ -140,12 +141,17 @@ export function assignToStudents(
 
   const resolve = (person?: Person | null): Person | null =>
     person ? (aliases.get(person) ?? person) : null;
+  const byGroup = groupBy(items, ({ sender }) => sender?.group);
+  /** A group may solve the variant of any member. */
+  const isInGroup = (person: Person, group?: string): boolean =>
+    group !== undefined && (byGroup.get(group) ?? []).some((one) => senders.get(one) === person);
   const assigned = items.map((item): AssignedItem => {
     const owner = resolve(owners.get(getClaimedId(item)));
     const person =
       resolve(senders.get(item)) ?? owner ?? toPerson(index.findById(item.claimedId ?? '')) ?? null;
     const isIdOnRoster = findClaimed(item) !== undefined;
-    return { ...item, person, isIdOnRoster, ...(owner !== null && owner !== person && { owner }) };
+    const isForeign = owner !== null && owner !== person && !isInGroup(owner, item.sender?.group);
+    return { ...item, person, isIdOnRoster, ...(isForeign && { owner }) };
   });
   const people = new Set([
     ...rosterPeople.values(),

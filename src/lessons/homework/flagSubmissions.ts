@@ -5,6 +5,7 @@ import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { AssignedItem, Person } from './assignToStudents';
 import { findCopiedAnswers } from './findCopiedAnswers';
 import type { Flag } from './gradeTypes';
+import { flagMismatch } from './lmsAccounts';
 import { isEmailAddress } from './rosterColumns';
 import { NAMESAKE_HINT } from './rosterIndex';
 import { findMismatchedScenes } from './scoreSubmission';
@@ -42,6 +43,7 @@ export const countMismatches = (works: readonly StudentWork[]): number =>
 
 /** One student may write from two addresses, so senders differ only if they cannot be one person. */
 function areDifferentSenders(a: Attempt, b: Attempt): boolean {
+  if (a.sender?.group !== undefined && a.sender.group === b.sender?.group) return false;
   if (a.person !== b.person) return true;
   if (a.sender === null || b.sender === null) return false;
   const [x, y] = [a.sender, b.sender];
@@ -174,6 +176,7 @@ export function createFlagger(works: readonly StudentWork[]): (work: StudentWork
   return ({ attempts, counted }) => {
     if (counted === null) return [];
     const flags = [
+      ...flagMismatch(counted.sender),
       ...attempts.flatMap((one) => flagSharedId(one, attemptsById.get(getId(one)) ?? [])),
       ...(counted.owner === undefined ? flagContent(counted) : []),
       ...(hasRoster ? flagUnknownId(counted, missing) : []),

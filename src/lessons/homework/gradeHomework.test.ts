@@ -16,7 +16,7 @@ import {
 import { findCopiedAnswers } from './findCopiedAnswers';
 import type { ClassGrades } from './gradeTypes';
 import { formatGradesCsv } from './gradesCsv';
-import { applyChange, matchChanges, recordChange } from './markChanges';
+import { applyChange, createChangeMatcher, recordChange } from './markChanges';
 import type { InstanceScene } from './studentInstance';
 import type { HomeworkSubmission } from './submission';
 import { formatSubmissionFile } from './submission';
@@ -52,6 +52,47 @@ const summarize = ({ students }: ClassGrades): string[] =>
 
 const mail = (from: string, body: string): string =>
   `From: ${from}\nSubject: Homework\n\n${body}\n\n`;
+
+describe('accounts', () => {
+  const roster = `Identifier,Full name,ID number,Group,Grade,Maximum grade
+Participant 1,Cy Young,s3003,Owls,,6
+Participant 2,Ada Lovelace,s1001,Larks,,6
+Participant 3,Bob Kahn,s2002,Larks,,6`;
+
+  it("gives a group the points of any member's variant, but not of another group's", async () => {
+    const larks = { 'Larks_1_assignsubmission_file/a.txt': toUrl(bob) };
+    const grades = await gradeZip(larks, roster);
+    expect(summarize(grades)).toEqual(['s3003 missing', 's1001 6', 's2002 6']);
+    expect(formatGradesCsv(grades, 'moodle-worksheet').match(/Participant \d,\d/g)).toEqual([
+      'Participant 2,6',
+      'Participant 3,6',
+    ]);
+    const copied = { ...larks, 'Owls_2_assignsubmission_file/a.txt': toUrl(bob) };
+    expect(summarize(await gradeZip(copied, roster))).toEqual([
+      's3003 0 otherStudent identical',
+      's1001 6 identical',
+      's2002 6 identical',
+    ]);
+    const withoutIds = roster
+      .replace('ID number', 'Email address')
+      .replaceAll(/s(\d)\d+/g, 'u$1@example.org');
+    expect(summarize(await gradeZip(larks, withoutIds)).slice(1)).toEqual([
+      'u1@example.org 6',
+      'u2@example.org 6',
+    ]);
+  });
+
+  it('ignores a number that contradicts the name', async () => {
+    const grades = await gradeZip({ 'Crows_1_assignsubmission_file/a.txt': toUrl(ada) }, roster);
+    expect(summarize(grades)).toEqual(['s3003 missing', 's1001 6 nameMismatch', 's2002 missing']);
+  });
+
+  it('counts an anonymous file for the ID in it, with a warning', async () => {
+    const grades = await gradeZip({ 'anon_k7Qp2_text.html': toUrl(ada) }, ROSTER);
+    expect(summarize(grades)).toEqual(['s1001 6', 's2002 missing']);
+    expect(grades.warnings.join()).toContain('anonymous grading');
+  });
+});
 
 describe('points', () => {
   it('gives a reason for each failure', async () => {
@@ -303,7 +344,7 @@ describe('Moodle', () => {
       students[1]!.flags,
     );
     expect(formatGradesCsv(withoutRoster, 'moodle')).not.toContain('s1001');
-    expect([...matchChanges(students, [change]).keys()]).toEqual([1]);
-    expect(matchChanges(students.slice(0, 1), [change]).size).toBe(0);
+    expect(createChangeMatcher(students)(change)).toBe(1);
+    expect(createChangeMatcher(students.slice(0, 1))(change)).toBeUndefined();
   });
 });

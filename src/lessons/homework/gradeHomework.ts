@@ -11,6 +11,7 @@ import { assignToStudents } from './assignToStudents';
 import type { Attempt, StudentWork } from './flagSubmissions';
 import { countMismatches, createFlagger, isIdUnverifiable } from './flagSubmissions';
 import type { ClassGrades, StudentGrade } from './gradeTypes';
+import { noteGroup, warnOfAnonymity } from './lmsAccounts';
 import type { ReceivedItem } from './receiveSubmissions';
 import { receiveSubmissions } from './receiveSubmissions';
 import type { Roster } from './roster';
@@ -79,6 +80,7 @@ function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedI
     ({ problem, link }) => problem && (counted === null || link !== ''),
   );
   return [
+    ...noteGroup(counted?.sender),
     ...(count > 1
       ? [`Sent ${count} submissions. The latest with the student's own ID counts.`]
       : []),
@@ -234,6 +236,7 @@ export async function* gradeHomework(
       ...listWarnings(works, students),
       ...listUnanswerableQuestions(works),
       ...warnOfUnverifiedIds(works),
+      ...warnOfAnonymity(students),
       ...warnOfStaff(
         roster?.header ?? [],
         students.some(({ status }) => status === 'missing'),

@@ -27,6 +27,8 @@ export interface Flag {
     | 'unknownId'
     | 'lessonChanged'
     | 'equalProgram'
+    | 'nameMismatch'
+    | 'loadError'
     | 'outdatedChange';
   readonly message: string;
 }

@@ -1,7 +1,7 @@
 /** Fills in Moodle's grading worksheet. Without the exported one as the roster, it is in English and out of 100. */
 import { roundDecimal } from '../../lib/roundDecimal';
 import { formatCsvRow } from '../../lib/csvWriter';
-import type { ClassGrades, StudentGrade } from './gradeTypes';
+import type { ClassGrades, Flag, StudentGrade } from './gradeTypes';
 import type { WorksheetColumns } from './worksheetColumns';
 import {
   ENGLISH_WORKSHEET,
@@ -13,12 +13,15 @@ import {
 export const findExportedColumns = ({ students }: ClassGrades): WorksheetColumns | null =>
   findWorksheetColumns(students.find(({ roster }) => roster !== null)?.roster ?? {});
 
+const isMismatch = ({ kind }: Flag): boolean => kind === 'nameMismatch';
+
 function findIdentifier(
-  { lmsId, roster }: StudentGrade,
+  { lmsId, roster, flags }: StudentGrade,
   exported: WorksheetColumns | null,
 ): string | undefined {
   const number = lmsId?.column === 'Identifier' ? lmsId.value : undefined;
-  if (exported === null) return number && `Participant ${number}`;
+  if (exported === null)
+    return number && !flags.some(isMismatch) ? `Participant ${number}` : undefined;
   // A row with another number is a namesake's, or from another assignment.
   const isOwnRow =
     roster !== null && (number === undefined || number === findParticipantNumber(roster));
@@ -40,8 +43,10 @@ export function findWorksheetProblem(grades: ClassGrades): string | null {
   const fits =
     !isFromZip || grades.students.some((one) => one.lmsId && findIdentifier(one, exported));
   if (fits && listWorksheetStudents(grades).length > 0) return null;
+  const mismatch = grades.students.flatMap(({ flags }) => flags).find(isMismatch);
+  if (mismatch !== undefined) return mismatch.message;
   return exported === null
-    ? 'No submission has a Moodle participant number. Use the ZIP file from Moodle, or its grading worksheet as the roster.'
+    ? 'No submission has a Moodle participant number. Use the ZIP file from Moodle, or its grading worksheet as the roster. Group work needs both.'
     : 'No submission matches a row of the worksheet. Download both from the same assignment.';
 }
 

@@ -19,7 +19,7 @@ function indexBy(
 }
 
 /** Returns the number that Canvas (`ID`) or Moodle (`Identifier`) puts in the student's file names, if the roster has it. */
-function findLmsNumber(
+export function findLmsNumber(
   { columns }: RosterStudent,
   column: 'ID' | 'Identifier',
 ): string | undefined {
@@ -31,6 +31,7 @@ export interface RosterIndex {
   /** Accepts the student's ID, username or email address, with or without its domain. */
   findById(id: string): RosterStudent | undefined;
   findByName(name: string): RosterStudent | undefined;
+  findByNumber(lmsId: Sender['lmsId']): RosterStudent | undefined;
   /** `claimed` is the student whose ID is in the submission, and decides between similar names. */
   findSender(sender: Sender, claimed?: RosterStudent): RosterStudent | undefined;
 }
@@ -71,16 +72,20 @@ export function createRosterIndex(
     const words = getNameWords(name);
     return others.some((one) => getNameWords(one.name) === words) ? undefined : byWords(words);
   };
+  const findByNumber: RosterIndex['findByNumber'] = (lmsId) =>
+    lmsId && byLmsId(`${lmsId.column} ${lmsId.value}`);
   return {
     findById,
+    findByNumber,
     findByName,
     findSender(sender, claimed) {
-      const { kind, name, ids, lmsId } = sender;
+      const { kind, name, ids, lmsId, mismatch } = sender;
+      if (mismatch?.isCredited === false) return undefined;
       const withoutDomains = ids.map((id) => id.replace(/@.*/, ''));
       const matches = [...ids, ...withoutDomains].map(findById);
       if (kind !== 'account' && claimed !== undefined && matches.includes(claimed)) return claimed;
       const student =
-        (lmsId && byLmsId(`${lmsId.column} ${lmsId.value}`)) ??
+        findByNumber(lmsId) ??
         ids.map(findById).find(Boolean) ??
         (claimed && areNamesCompatible(name, claimed.name) ? claimed : findByOwnName(sender));
       const number = student && lmsId && findLmsNumber(student, lmsId.column);

@@ -18,20 +18,34 @@ export interface Sender {
   readonly ids: readonly string[];
   /** The LMS's own number for the student, as it appears in a column of the LMS's exports. */
   readonly lmsId?: { readonly column: 'ID' | 'Identifier'; readonly value: string };
+  /** The group that handed in the file for this member. */
+  readonly group?: string;
+  /** Why the name and the number may not be one student's, and whether the number still counts. */
+  readonly mismatch?: { readonly message: string; readonly isCredited: boolean };
 }
 
-/** `Ada Lovelace_4711_assignsubmission_file`, as a folder or at the start of a file name. */
-const MOODLE_PATH = /(?:^|\/)([^/]+?)_(\d+)_assignsubmission_/;
+/** `Ada Lovelace_4711_assignsubmission_file`, as a folder or at the start of a file name. The default group has no number. */
+const MOODLE_PATH = /(?:^|\/)([^/]+?)(?:_(\d+))?_assignsubmission_/;
+export const DEFAULT_GROUP_NUMBER = '0';
+/** `LATE_anon_aB3xZ_9001_ring.js`. No export of Canvas says whose code that is. */
+const ANONYMOUS_CANVAS_PATH =
+  /(?:^|\/)(?:LATE_)?(anon_[a-zA-Z\d]{5})_(?:\d+_|(?:text|link)\.html$)/;
 /** `lovelaceada_LATE_501_9001_homework.txt`, `lovelaceada_501_text.html` or `…_link.html`. */
 const CANVAS_PATH =
   /(?:^|\/)([^\p{Lu}\s/._-]+)_(?:LATE_)?(\d+)_(?:(?:question_\d+_)?\d+_[^/]+(?:\/.*)?|(?:text|link)\.html)$/u;
 
 export function findLmsSender(path: string): Sender | null {
   const moodle = MOODLE_PATH.exec(path);
-  const [, name, value] = moodle ?? CANVAS_PATH.exec(path) ?? [];
-  if (name === undefined || value === undefined) return null;
+  const [, code] = ANONYMOUS_CANVAS_PATH.exec(path) ?? [];
+  if (moodle === null && code !== undefined)
+    return { kind: 'account', name: '', ids: [], lmsId: { column: 'ID', value: code } };
+  const [, name, value = DEFAULT_GROUP_NUMBER] = moodle ?? CANVAS_PATH.exec(path) ?? [];
+  if (name === undefined) return null;
   return { kind: 'account', name, ids: [], lmsId: { column: moodle ? 'Identifier' : 'ID', value } };
 }
+
+export const isAnonymousInCanvas = (lmsId: Sender['lmsId']): boolean =>
+  lmsId?.value.startsWith('anon_') === true;
 
 /** Short numbers, as in "Homework 2", are not taken for IDs. */
 const findIdsInText = (text: string): string[] =>
@@ -65,9 +79,10 @@ export function findSenderInText({ note, columns = {} }: StudentSubmission): Sen
   return note === '' ? null : { kind: 'label', name: name || note, ids: findIdsInText(note) };
 }
 
-export const describeSender = ({ name, ids }: Sender): string => name || (ids[0] ?? 'unknown');
+export const describeSender = ({ name, ids, lmsId }: Sender): string =>
+  name || (ids[0] ?? lmsId?.value ?? 'unknown');
 
-const splitName = (name: string): string[] =>
+export const splitName = (name: string): string[] =>
   name
     .normalize('NFKD')
     .toLowerCase()
