@@ -22,7 +22,8 @@ function formatSheet({ rows, cells }: Sheet): string[][] {
     row
       .slice(0, row.findLastIndex((value) => value !== null && value !== '') + 1)
       .map((value, x) => {
-        if (value instanceof Date) return formatValue(value, 'yyyy-mm-dd hh:mm');
+        if (typeof value === 'object' && value !== null)
+          return formatValue(value, 'yyyy-mm-dd hh:mm');
         const format = cells?.get(`${y},${x}`)?.style?.numFmt ?? '';
         return typeof value === 'number' && ID_FORMAT.test(format)
           ? formatValue(value, format)
