@@ -213,14 +213,15 @@ test('grades a group from a workbook, and saves a note with every key', FULL, as
     ['Participant 1', 'Li Wei', 'Larks', null, 10],
     ['Participant 2', 'Mo Ray', 'Owls', null, 10],
     ['Participant 3', 'Jo Ek', 'Owls', null, 10],
+    ...Array.from({ length: 148 }, (_, at) => [`Participant ${at + 4}`, `Student ${at + 4}`]),
   ];
   const zip = zipSync({ 'Owls_1_assignsubmission_file/a.js': Buffer.from('export default {{') });
   await page.goto('./#grade');
   await grading.openLesson(await readFile('examples/assignment.json'));
   await grading.openRoster(Buffer.from(await writeXlsx({ sheets: [{ name: 'Class', rows }] })));
   await grading.addFile('class.zip', Buffer.from(zip));
-  await expect(grading.rows).toHaveText(
-    [/Student/, /Mo Ray.*does not load/, /Jo Ek.*does not load/, /Li Wei.*No submission/],
+  await expect(grading.main.locator('tbody tr:nth-child(-n + 3)')).toHaveText(
+    [/Mo Ray.*does not load/, /Jo Ek.*does not load/, /Li Wei.*No submission/],
     { timeout: 30_000 },
   );
 
@@ -232,6 +233,13 @@ test('grades a group from a workbook, and saves a note with every key', FULL, as
   await note.press('End');
   await note.pressSequentially(' me');
   expect((await grading.saveWorksheet()).text).toMatch(/Participant 2,0,.*See me\./);
+
+  await expect(grading.totals).toHaveCount(150);
+  await grading.main.getByRole('combobox', { name: 'Rows' }).click();
+  await page.getByRole('option', { name: '151–151 of 151' }).click();
+  await expect(grading.students).toHaveText([/Student 151/]);
+  await grading.main.getByLabel('Find a student').fill('Jo');
+  await expect(grading.students).toHaveText([/Jo Ek/]);
 });
 
 test('grading offers a draft that was edited after it was chosen', FULL, async ({ page }) => {

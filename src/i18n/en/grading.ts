@@ -77,6 +77,9 @@ export const gradingTexts = {
   'grading.copyByHand': 'The browser blocked copying. Copy the text from the field.',
   'grading.table': 'Table',
 
+  'grading.rows': 'Rows',
+  'grading.rowRange': '{{from}}–{{to}} of {{all}}',
+  'grading.moreRows': 'For more students, choose the next rows above the table.',
   'grading.find': 'Find a student',
   'grading.onlyReview': 'Show only students to review',
   'grading.grades': 'Grades',

@@ -83,7 +83,7 @@ function* readArchive(
   } catch {
     yield {
       path,
-      problem: `The ZIP archive is damaged or encrypted. ${depth === 0 ? 'Download it again.' : 'Ask for a new one.'}`,
+      problem: `The ZIP archive is damaged or encrypted, or uses a compression method other than Deflate. ${depth === 0 ? 'Download it again.' : 'Ask for a new one.'}`,
     };
     return;
   }

@@ -7,13 +7,18 @@ import { roundDecimal } from '../../../lib/roundDecimal';
 import type { Activity } from '../../../assignments/activity';
 import type { ClassGrades } from '../../../lessons/homework/gradeTypes';
 import { Checkbox } from '../../components/Checkbox';
+import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';
 import { GradeDownloads } from './GradeDownloads';
 import type { GradedClass } from './gradedClass';
 import { GradesTable, needsReview } from './GradesTable';
+import { gradingStore } from './gradingStore';
 import { MarkForm } from './MarkForm';
 import { StudentDetails } from './StudentDetails';
 import { useChangedGrades } from './useChangedGrades';
+
+/** The browser lays out the whole table for each key that is typed in it. */
+const PAGE_ROWS = 150;
 
 function formatSummary(
   t: TFunction,
@@ -61,6 +66,19 @@ export function GradingResults({
       ? at
       : [],
   );
+  // A return from a student's run shows that student again.
+  const [wantedPage, setPage] = useState(() =>
+    Math.floor((gradingStore.getState().opened ?? 0) / PAGE_ROWS),
+  );
+  const pages = Array.from({ length: Math.ceil(shown.length / PAGE_ROWS) }, (_, at) => ({
+    value: String(at),
+    label: t('grading.rowRange', {
+      from: at * PAGE_ROWS + 1,
+      to: Math.min(shown.length, (at + 1) * PAGE_ROWS),
+      all: shown.length,
+    }),
+  }));
+  const page = wantedPage < pages.length ? wantedPage : 0;
   const warnings = [
     ...grades.warnings,
     ...(isUnsaved ? [t('grading.unsavedMarks')] : []),
@@ -112,13 +130,23 @@ export function GradingResults({
                 checked={toReview !== null}
                 onChange={(isOn) => setToReview(isOn ? students.map(needsReview) : null)}
               />
+              {pages.length > 1 && (
+                <Select
+                  label={t('grading.rows')}
+                  layout="row"
+                  value={String(page)}
+                  options={pages}
+                  onChange={(value) => setPage(Number(value))}
+                />
+              )}
             </div>
             <GradesTable
               grades={grades}
-              shown={shown}
+              shown={shown.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS)}
               hasMarks={hasMarks}
               renderDetails={renderDetails}
             />
+            {page + 1 < pages.length && <p className="note">{t('grading.moreRows')}</p>}
           </div>
         </>
       )}
