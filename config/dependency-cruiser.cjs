@@ -117,7 +117,7 @@ const ALLOWED_IMPORTS = {
   styles: { internal: [], packages: [] },
   export: {
     internal: [
-      '^src/scenario/(firstRelease|findRandomSetting|exercise/definitions)\\.ts$',
+      '^src/scenario/(findRandomSetting|initialTermsValidation|exercise/definitions)\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
       ...modulePaths('lessons'),

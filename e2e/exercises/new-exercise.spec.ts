@@ -161,7 +161,9 @@ test('logs can be pasted, typed and edited with the arrow keys', FULL, async ({ 
   const form = new ExerciseForm(conclave);
   await conclave.open();
   await form.open();
-  await form.paste(form.logCell('S1', 1), '(a) 1 1 2\n(b) 1 1\n(c) 1');
+  await form.paste(form.logCell('S1', 1), '(a) 1 1\n(b) 1 1\n(c) 2');
+  await expect(conclave.dialog).toContainText('The leader of term 2 ran with an empty log');
+  await form.paste(form.logCell('a', 1), '(a) 1 1 2\n(b) 1 1\n(c) 1');
   await form.type(form.logCell('c', 2), '1 2 3');
   await expect(form.logCell('c', 4)).toHaveValue('3');
   await page.keyboard.press('ArrowUp');
@@ -177,6 +179,7 @@ test('logs can be pasted, typed and edited with the arrow keys', FULL, async ({ 
   await expect
     .poll(() => conclave.getLinkInUrl()?.document['initial'])
     .toEqual({ logs: { a: [1, 1, 2], b: [1, 1, 2, 3], c: [1, 1, 2, 3] } });
+  expect(conclave.getLinkInUrl()?.document['params']).toEqual({ rejectedCandidate: 'candidate' });
 });
 
 test(

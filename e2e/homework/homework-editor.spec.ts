@@ -78,7 +78,9 @@ test('own questions get variants, parts, a pool and a ticked answer', FULL, asyn
 
   await editor.saveAndShare.click();
   await editor.title.fill('Week 3');
-  expect(JSON.parse((await editor.saveFile()).text) as Lesson).toMatchObject({
+  const saved = JSON.parse((await editor.saveFile()).text) as Lesson;
+  expect(Object.keys(saved.variants ?? {})).toHaveLength(2);
+  expect(saved).toMatchObject({
     mode: 'homework',
     scenes: [
       { title: 'Bully: OK messages', vary: { ids: true } },

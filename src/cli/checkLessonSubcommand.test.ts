@@ -10,6 +10,7 @@ import type { Lesson } from '../lessons/index';
 import { withOnStart } from '../programs/testing/runProgram';
 import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { runCommandLine } from './commandLineProgram';
+import { runCli } from './testing/runCli';
 
 const LESSON = {
   v: 1,
@@ -160,4 +161,20 @@ it("reports a template's spread of answers, and one student's instance", async (
     },
   ]);
   expect(out).toContain('Node n1 notices the crash and starts an election.');
+});
+
+it('records the variants of new homework, and refuses homework that may be handed out', async () => {
+  const scenes = [{ title: 'Q', scenario: 'bully/cs425', vary: { starters: 1 } }];
+  const old = { v: 1, title: 'T', mode: 'homework', scenes };
+  const argv = 'lesson in.json --student 7 --record out.json'.split(' ');
+  expect(await runCli(argv, { 'in.json': old })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('gives every student new variants'),
+    written: [],
+  });
+  const first = await runCli(argv, { 'in.json': { ...old, variants: {} } });
+  expect(first.stderr).toContain('not recorded yet');
+  const again = await runCli(argv, { 'in.json': JSON.parse(first.written.join('')) });
+  expect(again).toMatchObject({ code: 0, stdout: first.stdout, written: first.written });
+  expect(again.stderr).not.toContain('not recorded yet');
 });

@@ -8,6 +8,7 @@ import { readTaskSolutions } from '../lessons/readTaskSolutions';
 import type { TaskSolutions } from '../lessons/readTaskSolutions';
 import { formatResponse, instantiateLesson, normalizeStudentId } from '../lessons/index';
 import type { AnswerSpread, LoadedLesson } from '../lessons/index';
+import { recordVariants } from '../lessons/templates/recordVariants';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
@@ -15,6 +16,7 @@ import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
 import { loadLessonInput, readValidatedInputText } from './loadInput';
+import { writeLinesToFile } from './outputFiles';
 import { formatCountWithNoun, wrapText } from './terminalFormatting';
 
 async function loadSolutions(
@@ -95,6 +97,17 @@ async function loadStudentLesson(lesson: LoadedLesson, studentId: string): Promi
   return instance.value;
 }
 
+async function saveWithVariants(loaded: LoadedLesson, path: string, io: CliIo): Promise<void> {
+  if (loaded.lesson.variants === undefined)
+    throw createUsageError(
+      '--record needs "variants": {} in the lesson. Add it only if the lesson is not handed out yet, because it gives every student new variants.',
+    );
+  const recorded = recordVariants(loaded);
+  if (!recorded.ok) throw createInvalidInputError('The lesson', recorded.problems);
+  await writeLinesToFile(path, [JSON.stringify(recorded.value, null, 2)], io);
+  io.log(`The variants are recorded in ${path}. Hand out that file, and grade with it.`);
+}
+
 /** Runs the `lesson` subcommand, which fails if any step of the lesson has a problem. */
 export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
@@ -103,6 +116,8 @@ export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<Exi
   const loaded = studentId === undefined ? lesson : await loadStudentLesson(lesson, studentId);
   const path = args.options['solutions'];
   const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);
+  const { record } = args.options;
+  if (record !== undefined) await saveWithVariants(lesson, record, io);
   const report = createLessonCheckReport(loaded, { solutions, studentId });
   const { scenes, holds } = report;
   const passed = scenes.filter(({ problems }) => problems.length === 0).length;

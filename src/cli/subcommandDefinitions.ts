@@ -350,6 +350,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     options: [
       ['--solutions <file>', 'also verify that the solutions in this JSON file solve the tasks'],
       ['--student <id>', "check this student's variant of the lesson"],
+      ['--record <file>', 'also save the lesson with its variants recorded, ready to hand out'],
       REPORT_FORMAT_OPTION,
     ],
     examples: [

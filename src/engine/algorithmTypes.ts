@@ -264,8 +264,19 @@ export interface Algorithm {
   readonly textbookTiming?: TextbookTiming;
   /** Set only to repeat a run of an earlier release. */
   readonly runLimits?: RunLimitOverrides;
-  /** Set only to repeat the answers of the first release. See `scenario/firstRelease.ts`. */
-  readonly countsAsFirstRelease?: true;
+  /** Faults outside the algorithms that have been corrected. Only `scenario/formerReleases.ts` sets them. */
+  readonly formerBehavior?: {
+    /** An initial leader alone gives no disk state to a node that crashes at 0 ms. */
+    readonly losesInitialTerm?: true;
+    /** A message that is never handled takes until the scene's end. */
+    readonly timesUnhandledMessages?: true;
+    /** A late vote counts for the candidate's next attempt. */
+    readonly countsLateVotes?: true;
+    /** An election begins only when a node loses its leader, and outlasts that node's crash or a failover that it cannot see. */
+    readonly followsOnlyOpener?: true;
+    /** A server is a possible winner even if its pre-votes are ignored forever. */
+    readonly overlooksIgnoredPreVotes?: true;
+  };
   /** Omitted if the algorithm needs a full mesh. */
   readonly topology?: TopologySupport;
 }

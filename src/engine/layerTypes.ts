@@ -249,6 +249,11 @@ export interface ProtocolLayer<
     [initial: InitialState, cluster: Pick<NodeEnv<P>, 'all' | 'params'>],
     readonly InitialStateProblem[]
   >;
+  /** Says why no run can reach a scenario's `initial.logs`, or returns null. The scenario still runs. */
+  readonly explainImpossibleLogs?: Method<
+    [initial: InitialState, cluster: Pick<NodeEnv<P>, 'all' | 'params'>],
+    string | null
+  >;
   /**
    * Sets the persistent state of an embedded layer before the run begins. Such a layer is started
    * by its host, so it gets no `onInitialState` call.

@@ -34,7 +34,7 @@ export interface ParamSpec {
    * that a test run would contain only heartbeats.
    */
   readonly trial?: Json;
-  /** True if other values reproduce a known defect. Fuzz tests then keep the default. */
+  /** True if other values reproduce a known defect or another source. Fuzz tests then keep the default. */
   readonly reproducesDefect?: boolean;
   /** True if a `set` command may change the parameter during a run. */
   readonly live?: boolean;

@@ -18,10 +18,9 @@ export function writeInitialDiskState(world: World, actor: Actor): void {
   const runtime = actor.parts[0] as ProtocolLayerInstance;
   const { onInitialState } = runtime.part;
   if (initialState === null || onInitialState === undefined) return;
-  // In the first release, an initial leader alone gave no disk state to a node that crashed at 0 ms.
   const { logs, terms, votedFor } = initialState;
   const isDescribed = Object.hasOwn(logs, actor.id) || (terms ?? votedFor) !== undefined;
-  if (actor.up && !isDescribed && world.spec.algorithm.countsAsFirstRelease) return;
+  if (actor.up && !isDescribed && world.spec.algorithm.formerBehavior?.losesInitialTerm) return;
   const host: KernelHandlerApi = {
     us: world.us,
     wantsReasons: false,

@@ -33,6 +33,7 @@ const LESSON_KEYS: Readonly<Record<keyof Lesson, true>> = {
   seed: true,
   scenes: true,
   end: true,
+  variants: true,
 };
 
 /** All scene keys. The type makes a missing key a compile error. */

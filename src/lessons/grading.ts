@@ -9,7 +9,7 @@ import type { DecodedShareLink } from '../scenario/shareLink';
 import type { Result } from '../scenario/types';
 import { hasDifferentVersions } from '../scenario/simulatorVersions';
 import { parseWorkloadKind } from '../scenario/loadWorkload';
-import { findFormerRelease } from '../scenario/firstRelease';
+import { listPossibleReleases, withFormerAlgorithm } from '../scenario/formerReleases';
 import { findTaskByTitle } from './findByCurrentOrFormerTitle';
 import type { LessonTaskProgress } from './evaluateSceneProgress';
 import { SUBMISSION_LINK_PREFIX } from './homework/submission';
@@ -232,12 +232,13 @@ function* gradeRun(
         : createGradingResult(task, state, isOtherVersion);
     if (next.solved) return next;
     verdict ??= next;
-    const asReleased = isOtherVersion && findFormerRelease(made, task.scene);
-    if (!asReleased) continue;
+    if (!isOtherVersion) continue;
     // The answer also counts if it solved the task in the run as the student saw it.
-    const former = new TaskReplayer(asReleased(task.scene), task.task);
-    const formerState = yield* former.replay(scenario, eventsMax);
-    if (formerState?.solved === true) return createGradingResult(task, formerState, true);
+    for (const { revision } of listPossibleReleases(made, task.scene.scenario)) {
+      const former = new TaskReplayer(withFormerAlgorithm(task.scene, revision), task.task);
+      const formerState = yield* former.replay(scenario, eventsMax);
+      if (formerState?.solved === true) return createGradingResult(task, formerState, true);
+    }
   }
   if (verdict !== null) return verdict;
   return createUngradedResult(isOtherVersion ? OTHER_VERSION_MESSAGE : mismatch);

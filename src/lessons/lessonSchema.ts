@@ -51,6 +51,7 @@ import {
 } from './limits';
 import { createQuestionSchema, pointsSchema } from './questions/questionSchema';
 import { IDLE_SCENARIO } from './questions/textOnlyQuestion';
+import { recordedVariantsSchema } from './templates/drawPool';
 import { createTemplateSchema } from './templates/templateSchema';
 import type { Lesson, LessonFormatVersion, SceneBoundary, LessonScene } from './types';
 
@@ -193,6 +194,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     seed: optionalKey(seed),
     scenes: listSchema(scene, 1, MAX_SCENES_PER_LESSON, 'scenes'),
     end: optionalKey(prose),
+    variants: optionalKey(recordedVariantsSchema),
   });
 }
 
@@ -246,7 +248,7 @@ export function parseLessonSchema(document: unknown, mode: ValidationMode): Resu
   const { document: corrected, notes } = normalizeDocumentKeys(
     plain.value,
     [...keys],
-    ['scenario', 'beside'],
+    ['scenario', 'beside', 'variants'],
   );
   if (notes.length === 0) return written;
   const read = parseWithSchema(

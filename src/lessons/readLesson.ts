@@ -4,6 +4,8 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
+import type { FormerRelease } from '../scenario/formerReleases';
+import { listPossibleReleases } from '../scenario/formerReleases';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
@@ -25,6 +27,8 @@ import { validateLessonClosingText, validateLessonScene } from './semanticValida
 import { parseLessonSchema } from './lessonSchema';
 import { loadVotePredictor } from './questions/possibleWinners';
 import { validateTextOnlyQuestions } from './questions/textOnlyQuestion';
+import type { DrawPool } from './templates/drawPool';
+import { findDrawPool } from './templates/drawPool';
 import { hashInstance } from './templates/instanceIdentity';
 import { listScenesSharingRun, validateSceneGroups } from './templates/sceneGroups';
 import type { Lesson, LessonScene } from './types';
@@ -46,8 +50,10 @@ export interface LoadedLessonScene extends PlayableScene {
   readonly instanceHash: string;
   /** All scenes that share this scene's run through `sameRunAs`, starting with the one they name. */
   readonly sharedBy?: readonly LessonScene[];
-  /** The versions that saved the scene's scenario, if it records them. They decide how variants are drawn. */
-  readonly made?: SimulatorVersions;
+  /** The draws from which students get their instances, if the lesson has `variants`. */
+  readonly drawPool?: DrawPool;
+  /** The releases with which the scene may have been handed out, oldest first. */
+  readonly formerReleases?: readonly FormerRelease[];
 }
 
 export interface LoadedLesson {
@@ -105,6 +111,12 @@ async function loadScenario(
   return failWithProblem('', problem, 'Use a scenario library ID, such as raft/old-leader.');
 }
 
+const UNRECORDED_VARIANTS: Omit<Problem, 'path'> = {
+  problem:
+    'The variants of this scene are not recorded yet, so an update of Conclave could change them.',
+  hint: 'Before you hand out the lesson, save it from the editor or with "conclave lesson --record".',
+};
+
 /** Validates a lesson document and loads each scene's scenario, algorithm and properties. */
 export async function readLesson(
   document: unknown,
@@ -126,8 +138,11 @@ export async function readLesson(
       continue;
     }
     if (source === scene) notes.push(...prefixProblemPaths(path, run.notes ?? []));
-    const { algorithm, made } = run.value;
+    const { algorithm, made = null } = run.value;
     const scenario = convertUserCommandsToScript(run.value.scenario);
+    const drawPool = findDrawPool(shape.value, sharedBy, scenario);
+    if (mode === 'file' && source === scene && drawPool?.accepted === null)
+      notes.push({ path: `scenes[${at}].vary`, ...UNRECORDED_VARIANTS });
     await loadProperties(algorithm);
     validateLessonScene(shape.value, at, createSession(scenario, algorithm), found);
     const others = await loadSceneComparisonClusters(
@@ -151,7 +166,8 @@ export async function readLesson(
         questionId: scene.pool ?? scene.title,
         instanceHash: hashInstance(scene, scenario),
         ...(sharedBy.length > 1 && { sharedBy }),
-        ...(made && { made }),
+        ...(drawPool && { drawPool }),
+        formerReleases: shape.value.variants ? [] : listPossibleReleases(made, scenario),
       });
     }
   }

@@ -22,7 +22,12 @@ export interface Lesson {
    * The text shown at the end of the lesson. It supports `**bold**`, and each line is a paragraph.
    */
   readonly end?: string;
+  /** If present, students get their instances from pools of accepted draws. */
+  readonly variants?: RecordedVariants;
 }
+
+/** The accepted draws of each template, by a hash of the template. */
+export type RecordedVariants = { readonly [template: string]: string };
 
 /**
  * One step of a lesson: a simulation run with its explanation, question and task. Its texts support

@@ -95,7 +95,7 @@ export class LeadershipHistory {
     private readonly candidates: readonly NodeId[],
     private readonly hasInitialLeader = false,
     private readonly topology?: Topology | null,
-    private readonly countsAsFirstRelease = false,
+    private readonly followsOnlyOpener = false,
   ) {
     this.reset();
   }
@@ -153,8 +153,8 @@ export class LeadershipHistory {
     }
     if (this.losses.length === 0) return;
     if (this.getOpenElection() === null) this.openAfterLosses(facts);
-    else if (!this.countsAsFirstRelease) this.hadOutage ||= this.openPeriods.size === 0;
-    if (!this.countsAsFirstRelease) this.recordHandover(facts, event, us);
+    else if (!this.followsOnlyOpener) this.hadOutage ||= this.openPeriods.size === 0;
+    if (!this.followsOnlyOpener) this.recordHandover(facts, event, us);
     if (this.getOpenElection() === null || this.losses.every(({ isCutOff }) => isCutOff)) return;
     // A restarted node has no leader to abandon, so its campaign starts before the election.
     for (const [node, key] of this.openAttempts)
@@ -306,7 +306,7 @@ export class LeadershipHistory {
     if (election === null || opener === null) return;
     const isUp = (id: NodeId): boolean => this.known.get(id)?.up === true;
     const waiting =
-      isUp(opener) || this.countsAsFirstRelease ? [opener] : this.candidates.filter(isUp);
+      isUp(opener) || this.followsOnlyOpener ? [opener] : this.candidates.filter(isUp);
     const leader = this.known.get(waiting[0] ?? opener)?.leader ?? null;
     if (leader === null || leader === opener || !this.openPeriods.has(leader)) return;
     if (

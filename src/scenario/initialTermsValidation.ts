@@ -1,5 +1,5 @@
 /**
- * Validates `initial.terms` and `initial.votedFor`. Each protocol layer that has terms decides which
+ * Checks the initial terms, votes and logs. Each protocol layer that has terms decides which
  * combinations a real run could reach.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
@@ -12,8 +12,9 @@ import { formatOrList } from './validationProblems';
 /** Returns the kind of node that has terms and the check for them, or null if there is none. */
 function findLayerWithTerms({ kinds }: Algorithm) {
   for (const [kind, { parts }] of Object.entries(kinds)) {
-    const check = Object.values(parts).find((part) => part.checkInitialTerms)?.checkInitialTerms;
-    if (check !== undefined) return { kind, check };
+    const { checkInitialTerms: check, explainImpossibleLogs } =
+      Object.values(parts).find((part) => part.checkInitialTerms) ?? {};
+    if (check !== undefined) return { kind, check, explainImpossibleLogs };
   }
   return null;
 }
@@ -45,4 +46,15 @@ export function checkInitialTerms(
   for (const { path, problem, hint } of layer.check(initial.state, { all, params })) {
     found.add(['initial', ...path], problem, hint);
   }
+}
+
+/** Returns a warning if no run can reach the initial logs of a valid scenario, or else null. */
+export function findInitialLogsWarning(scenario: Scenario, algorithm: Algorithm): string | null {
+  if (scenario.initial?.logs === undefined) return null;
+  const layer = findLayerWithTerms(selectAlgorithmVariant(algorithm, scenario.params));
+  if (layer?.explainImpossibleLogs === undefined) return null;
+  const { actors, params, initial } = buildRunSpec(scenario, algorithm);
+  const all = actors.filter(({ kind }) => kind === layer.kind).map(({ id }) => id);
+  const reason = initial.state && layer.explainImpossibleLogs(initial.state, { all, params });
+  return reason && `No real run reaches these logs and terms. ${reason}`;
 }

@@ -9,7 +9,7 @@ import { algorithmRegistry } from '../algorithms/registry';
 import { findBugConflict } from './bugSettings';
 import { sortScenarioKeys } from './canonicalKeyOrder';
 import { getNonCandidateNodeIds } from './buildRunSpec';
-import { getParamWarnings } from './paramWarnings';
+import { listScenarioWarnings } from './scenarioWarnings';
 import { checkAlgorithmCompatibility } from './algorithmCompatibility';
 import { checkInitialTerms } from './initialTermsValidation';
 import { parseWithSchema } from './schemaErrors';
@@ -151,8 +151,10 @@ export function validateScenario(
     if (found.problems.length === 0) checkInitialTerms(scenario, algorithm, found);
   }
   if (found.problems.length > 0) return failWithProblems(found.problems);
-  for (const warning of algorithm === null ? [] : getParamWarnings(scenario, algorithm)) {
-    notes.push(createValidationProblem('params', warning, 'The simulation will run anyway.'));
+  for (const { path, problem } of algorithm === null
+    ? []
+    : listScenarioWarnings(scenario, algorithm)) {
+    notes.push(createValidationProblem(path, problem, 'The simulation will run anyway.'));
   }
   return {
     ok: true,

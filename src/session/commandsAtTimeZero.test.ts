@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
-import { withFirstReleaseAlgorithm } from '../scenario/firstRelease';
+import { FIRST_REVISION, withFormerAlgorithm } from '../scenario/formerReleases';
 import { runToEnd } from './runToEnd';
 import { getSummaryExitCode, buildRunSummary } from './runSummary';
 import type { Summary } from './runSummary';
@@ -41,10 +41,13 @@ describe('a command at 0 ms', () => {
       commands: [{ atMs: 0, do: 'crash', node: 'n1' }],
     });
     expect(run.world.node('n1').durable).toMatchObject({ currentTerm: 1, votedFor: 'n1' });
-    const { scenario, algorithm } = withFirstReleaseAlgorithm({
-      scenario: run.scenario,
-      algorithm: run.algorithm,
-    });
+    const { scenario, algorithm } = withFormerAlgorithm(
+      {
+        scenario: run.scenario,
+        algorithm: run.algorithm,
+      },
+      FIRST_REVISION,
+    );
     expect(runToEnd(scenario, algorithm, () => []).world.node('n1').durable).toMatchObject({
       currentTerm: 0,
       votedFor: null,

@@ -127,7 +127,7 @@ class SessionImpl implements Session {
       candidates,
       (this.spec.initial.state?.leader ?? null) !== null,
       this.spec.topology,
-      this.algorithm.countsAsFirstRelease,
+      this.algorithm.formerBehavior?.followsOnlyOpener,
     );
     this.head = { event: 0, us: 0 };
     this.dropped = [];

@@ -4,7 +4,6 @@ import { formatFullList } from '../lib/formatNameList';
 import { groupBy } from '../lib/groupBy';
 import { findDefinition, getNamedVariant } from '../scenario/exercise/definitions';
 import { describeArrivalOrder } from '../scenario/exercise/describeArrivalOrder';
-import { omitLinkDelays } from '../scenario/exercise/linkDelays';
 import { listTimeoutParams } from '../scenario/exercise/timeouts';
 import {
   TEXTBOOK_DELAY_US,
@@ -14,8 +13,13 @@ import {
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { Command, Scenario } from '../scenario/types';
 import { describeCommandOutcome } from './describeCommand';
-import { describeLinkDelays, describeTimeRules, describeTimeout } from './describeTwists';
-import { hasLinkDelays } from './displayUnit';
+import {
+  describeLinkDelays,
+  describeTimeRules,
+  describeTimeout,
+  listOtherNetworkSettings,
+} from './describeTwists';
+import { hasGivenDelays } from './displayUnit';
 import { convertDurations, formatDuration } from './exerciseTime';
 import { getNodeCapacity } from './getNodeCapacity';
 import { countStartupEvents } from '../lib/countStartupEvents';
@@ -323,7 +327,7 @@ function describeParams(run: RunView, described: readonly string[]): readonly st
       // A default matters once a node differs from it, or a slow link can make it expire.
       const needsDefault =
         nodes.some(({ params }) => params?.[name] !== undefined) ||
-        (hasLinkDelays(scenario) && textbook?.timerParams?.[name] === undefined);
+        (hasGivenDelays(scenario) && textbook?.timerParams?.[name] === undefined);
       const values = { ...(needsDefault && textbook?.params), ...shared };
       const value = described.includes(name) ? undefined : values[name];
       return describeTimeout(scenario, timeout, value, (ids) => formatNodesInSentence(run, ids));
@@ -364,7 +368,7 @@ export function describeExercise(
   }: ExerciseTextOptions = {},
 ): readonly string[] {
   const { world, algorithm, scenario } = run;
-  const { params = {}, network } = scenario;
+  const { params = {} } = scenario;
   const definition = findDefinition(scenario);
   const isRing = algorithm.presentation.layout === 'ring';
   const areIdsNeeded = canIdsDecide(run);
@@ -412,7 +416,7 @@ export function describeExercise(
       ...conventions.map(({ text }) => text),
       ...describeParams(run, described),
       ...describeLinkDelays(scenario),
-      ...formatValues('Network', omitLinkDelays(network)),
+      ...formatValues('Network', listOtherNetworkSettings(scenario)),
       ...(omitsTimeRules ? [] : describeTimeRules(run)),
     ],
   ];

@@ -2,10 +2,11 @@
 import type { Json, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { groupBy } from '../lib/groupBy';
-import { listLinkDelays } from '../scenario/exercise/linkDelays';
+import { listLinkDelays, omitLinkDelays } from '../scenario/exercise/linkDelays';
 import type { TimeoutParam } from '../scenario/exercise/timeouts';
 import { TEXTBOOK_DELAY_US } from '../scenario/textbookTiming';
-import type { Scenario } from '../scenario/types';
+import type { NetworkConfig, Scenario } from '../scenario/types';
+import { getFixedDelayMs, hasGivenDelays } from './displayUnit';
 import { findQuestionEnd, formatDuration, formatInstant } from './exerciseTime';
 import type { RunView } from './types';
 
@@ -37,11 +38,19 @@ export function describeLinkDelays(scenario: Scenario): readonly string[] {
     ({ from, to, delayMs, isOneWay }) =>
       `${formatDuration(scenario, delayMs)} on link ${from}${isOneWay ? '→' : '–'}${to}`,
   );
-  if (delays.length === 0) return [];
-  const hasUnitDelay = timing === 'textbook' && network?.delayMs === undefined;
-  return [
-    `A message takes ${formatFullList([...delays, ...(hasUnitDelay ? ['1 round on any other link'] : [])])}.`,
-  ];
+  const shared = getFixedDelayMs(network?.delayMs ?? (timing === 'textbook' ? 1 : undefined));
+  if (shared !== null && hasGivenDelays(scenario)) {
+    const duration = formatDuration(scenario, shared);
+    delays.push(delays.length === 0 ? duration : `${duration} on any other link`);
+  }
+  return delays.length === 0 ? [] : [`A message takes ${formatFullList(delays)}.`];
+}
+
+/** Returns the network settings that `describeLinkDelays` leaves out. */
+export function listOtherNetworkSettings({ network }: Scenario): NetworkConfig {
+  const settings = omitLinkDelays(network);
+  const { delayMs, ...others } = settings;
+  return getFixedDelayMs(delayMs) === null ? settings : others;
 }
 
 /** Says how an event relates to the rounds, and up to when the question asks. */

@@ -1,15 +1,27 @@
 /** The unit in which a scenario's times are shown. */
-import type { Scenario } from '../scenario/types';
+import type { NetworkDelay, Scenario } from '../scenario/types';
 
-export const hasLinkDelays = ({ network }: Pick<Scenario, 'network'>): boolean =>
-  Object.values(network?.links ?? {}).some(({ delayMs }) => typeof delayMs === 'number');
+/** Returns null if the delay is random or not given. */
+export function getFixedDelayMs(delay: NetworkDelay | undefined): number | null {
+  if (typeof delay === 'number') return delay;
+  return delay !== undefined && !('dist' in delay) && delay[0] === delay[1] ? delay[0] : null;
+}
+
+/** True if a link has its own fixed delay, or all links have one that their timing does not imply. */
+export function hasGivenDelays({ timing, network }: Pick<Scenario, 'timing' | 'network'>): boolean {
+  const shared = getFixedDelayMs(network?.delayMs);
+  return (
+    (shared !== null && (timing !== 'textbook' || shared !== 1)) ||
+    Object.values(network?.links ?? {}).some(({ delayMs }) => getFixedDelayMs(delayMs) !== null)
+  );
+}
 
 /** A message delay is no unit if the links differ, or if all of them are slower or faster. */
 export function getTimeUnit(
   scenario: Pick<Scenario, 'timing' | 'network'>,
 ): 'ms' | 'rounds' | 'message delays' {
   if (scenario.timing !== 'textbook') return 'ms';
-  return hasLinkDelays(scenario) || (scenario.network?.delayMs ?? 1) !== 1
+  return hasGivenDelays(scenario) || (scenario.network?.delayMs ?? 1) !== 1
     ? 'rounds'
     : 'message delays';
 }

@@ -144,7 +144,7 @@ export function listVoters(
   event: number,
 ): readonly NodeId[] {
   const answersThisAttempt = ({ sentBy }: SentMessageRecord): boolean => {
-    if (run.algorithm.countsAsFirstRelease) return true;
+    if (run.algorithm.formerBehavior?.countsLateVotes) return true;
     const cause = findMessageThatCausedEvent(run.trace, sentBy);
     const askedAt = cause < 0 ? event : run.trace.sent(cause).sentBy;
     // A request from before belongs to an earlier attempt, and one from a later timeout to a pre-vote.

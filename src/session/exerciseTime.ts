@@ -1,7 +1,7 @@
 /** How an exercise measures time, and when its question ends. */
-import type { SentMessageRecord } from '../engine/protocol';
+import type { NodeId, SentMessageRecord } from '../engine/protocol';
 import { getCandidateIds } from '../scenario/expandNodeList';
-import { getTimeUnit, hasLinkDelays } from './displayUnit';
+import { getFixedDelayMs, getTimeUnit, hasGivenDelays } from './displayUnit';
 import type { Scenario } from '../scenario/types';
 import { DEFAULT_HEADLESS_UNTIL_MS } from './runToEnd';
 
@@ -24,7 +24,7 @@ export const formatInstant = ({ timing }: Scenario, ms: number): string =>
 export function findQuestionEnd(scenario: Scenario): number | null {
   const { untilMs = DEFAULT_HEADLESS_UNTIL_MS, commands = [], nodes } = scenario;
   const hasTwist =
-    hasLinkDelays(scenario) ||
+    hasGivenDelays(scenario) ||
     commands.some((command) => command.atMs !== 0 || command.do !== 'timeout') ||
     [scenario, ...(typeof nodes === 'number' ? [] : nodes)].some(({ params = {} }) =>
       Object.keys(params).some((name) => name.endsWith('Ms')),
@@ -32,17 +32,19 @@ export function findQuestionEnd(scenario: Scenario): number | null {
   return hasTwist && untilMs !== DEFAULT_HEADLESS_UNTIL_MS ? untilMs : null;
 }
 
+const hasFixedDelay = (network: Scenario['network'], from: NodeId, to: NodeId): boolean =>
+  getFixedDelayMs(network?.links?.[`${from}>${to}`]?.delayMs ?? network?.delayMs) !== null;
+
 /** True for a question in milliseconds: it has an end, and gives the delay of every link between live nodes. */
 export function hasExplicitTiming(scenario: Scenario): boolean {
-  const { nodes, initial, network, workload } = scenario;
-  if (workload !== undefined || !hasLinkDelays(scenario) || findQuestionEnd(scenario) === null)
+  const { nodes, initial, network, workload, point, bug, view } = scenario;
+  if (workload !== undefined || !hasGivenDelays(scenario) || findQuestionEnd(scenario) === null)
     return false;
+  // A demonstration or a counterexample fixes the common delay only to be easy to follow.
+  const given =
+    (point ?? bug ?? view?.explain) === undefined ? network : { links: network?.links ?? {} };
   const live = getCandidateIds(nodes).filter((id) => !initial?.down?.includes(id));
-  return live.every((from) =>
-    live.every(
-      (to) => from === to || typeof network?.links?.[`${from}>${to}`]?.delayMs === 'number',
-    ),
-  );
+  return live.every((from) => live.every((to) => from === to || hasFixedDelay(given, from, to)));
 }
 
 /** True for a message to a crashed node on a link whose delay is random. It must not add to the answer's time. */
@@ -51,7 +53,7 @@ export function isUntimed(
   { from, to, fate }: SentMessageRecord,
 ): boolean {
   if (timing === 'textbook' || fate === 'delivered' || !initial?.down?.includes(to)) return false;
-  return typeof (network?.links?.[`${from}>${to}`]?.delayMs ?? network?.delayMs) !== 'number';
+  return !hasFixedDelay(network, from, to);
 }
 
 /** The question of an exercise that has none of its own. */

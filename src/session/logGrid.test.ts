@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createFigure7Logs } from '../algorithms/raft/scenarios/figure7Logs';
 import type { VotePrediction } from '../engine/protocol';
 import { listPossibleWinners, loadVotePredictor } from '../lessons/questions/possibleWinners';
-import { withFirstReleaseAlgorithm } from '../scenario/firstRelease';
+import { FIRST_REVISION, withFormerAlgorithm } from '../scenario/formerReleases';
 import { runToEnd } from './runToEnd';
 import type { LogGrid } from './logGrid';
 import { haveLogsDiverged } from './haveLogsDiverged';
@@ -180,10 +180,13 @@ describe("Raft's vote prediction", () => {
     expect(listPossibleWinners(session, session.world)).toEqual(
       ignoreStalePreVote ? [] : ['a', 'b'],
     );
-    const { scenario, algorithm } = withFirstReleaseAlgorithm({
-      scenario: session.scenario,
-      algorithm: session.algorithm,
-    });
+    const { scenario, algorithm } = withFormerAlgorithm(
+      {
+        scenario: session.scenario,
+        algorithm: session.algorithm,
+      },
+      FIRST_REVISION,
+    );
     const released = runToEnd({ ...scenario, untilMs: 1 }, algorithm, () => []);
     expect(listPossibleWinners(released, released.world)).toEqual(['a', 'b']);
   });

@@ -1,8 +1,19 @@
 /** Raft exercises. There is no worst-case formula, because split votes can repeat indefinitely. */
-import type { ExerciseDefinitions } from '../../scenario/types';
+import type { Convention, ExerciseDefinitions } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
 import { describeHeartbeats } from '../shared/derivations';
 import type { RaftParams } from './protocol/types';
+
+const REJECTED_CANDIDATE: Convention = {
+  id: 'rejectedCandidate',
+  storedIn: 'params',
+  label: 'A candidate that cannot win',
+  options: [
+    { value: 'follower', label: 'becomes a follower (etcd)' },
+    { value: 'candidate', label: 'stays a candidate (paper)' },
+  ],
+  recommended: 'candidate',
+};
 
 /** This period applies even if no election timer runs. */
 function describeLeaderContact(params: RaftParams): string | false {
@@ -16,10 +27,13 @@ function describeLeaderContact(params: RaftParams): string | false {
 export const exercises: ExerciseDefinitions = {
   default: {
     nodeNoun: 'server',
-    describeRules: (params, { asksRounds, counts, runsTimer }) => [
+    describeRules: (params, { asksAnything, asksRounds, counts, runsTimer }) => [
       runsTimer('election')
         ? 'A server that has an election timeout, given in rounds, starts an election whenever it expires.'
         : 'No other election starts, and a candidate that loses does not retry.',
+      asksAnything &&
+        (params as RaftParams).rejectedCandidate === 'follower' &&
+        'A candidate becomes a follower once too many servers have refused it.',
       runsTimer('heartbeat') && describeHeartbeats((params as RaftParams).heartbeatUs),
       describeLeaderContact(params as RaftParams),
       (asksRounds || counts('AppendEntries')) && 'Log replication is not part of the election.',
@@ -28,7 +42,7 @@ export const exercises: ExerciseDefinitions = {
     fields: ['leader', 'down', 'starters', 'logs', 'terms', 'votes'],
     startingTimeout: 'electionTimeoutMs',
     majority: 'votes',
-    conventions: [TO_CRASHED_NODES],
+    conventions: [TO_CRASHED_NODES, REJECTED_CANDIDATE],
     getFormulas: () => [
       {
         case: 'best',

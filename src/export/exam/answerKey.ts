@@ -32,17 +32,21 @@ const formatKeyEntry = (answer: ExamAnswer): string =>
     : formatCorrectAnswer(answer);
 
 function addFormerAnswers(key: SvgNode, { isFromRoster, sheets }: WorksheetSet): void {
-  const lines = sheets.flatMap(({ id, name, problems }) => {
-    const changes = listParts(problems).flatMap(({ number, formerAnswer }) =>
-      formerAnswer ? `Question ${number}: ${formatKeyEntry(formerAnswer)}.` : [],
-    );
-    const sheet = isFromRoster ? `${name} (ID ${id})`.trim() : `Sheet ${id}`;
-    return changes.length === 0 ? [] : `${sheet}. ${changes.join(' ')}`;
-  });
-  if (lines.length === 0) return;
-  const note = 'If the sheets were printed with version 0.2.0, these answers apply instead:';
-  add(add(key, 'p'), 'strong', {}, note);
-  for (const line of lines) add(key, 'p', {}, line);
+  const changes = sheets.flatMap(({ id, name, problems }) =>
+    listParts(problems).flatMap(({ number, formerAnswers = [] }) =>
+      formerAnswers.map(({ release, answer }) => ({
+        release,
+        sheet: isFromRoster ? `${name} (ID ${id})`.trim() : `Sheet ${id}`,
+        text: `Question ${number}: ${formatKeyEntry(answer)}.`,
+      })),
+    ),
+  );
+  for (const [release, ofRelease] of groupBy(changes, (one) => one.release)) {
+    const note = `If the sheets were printed with version ${release}, these answers apply instead:`;
+    add(add(key, 'p'), 'strong', {}, note);
+    for (const [sheet, ofSheet] of groupBy(ofRelease, (one) => one.sheet))
+      add(key, 'p', {}, `${sheet}. ${ofSheet.map(({ text }) => text).join(' ')}`);
+  }
 }
 
 export function addAnswerKey(parent: SvgNode, set: WorksheetSet): void {

@@ -9,10 +9,11 @@ import {
   startSceneDryRun,
 } from '../../lessons';
 import { findPlaceholderNames } from '../../lessons/fillMetricPlaceholders';
+import { listFormerResponses } from '../../lessons/questions/listFormerResponses';
 import { getNumberTolerance, isCorrectResponse } from '../../lessons/questions/responses';
 import { hasRounds } from '../../narration/rounds';
 import { findRandomSetting } from '../../scenario/findRandomSetting';
-import { mayBeFromFirstRelease, withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
+import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
 import { createSession } from '../../session/createSession';
 import { formatBugLabel } from '../bugLabel';
 import { createExportTextFormatter } from '../exportTextFormatter';
@@ -41,16 +42,6 @@ function createAnswer(dryRun: SceneDryRun, correct: QuestionResponse): ExamAnswe
   return { type: correct.type, options: options.map((one) => ({ ...one, explanation: '' })) };
 }
 
-/** Sheets that were printed before a correction may be marked with a key that is printed after it. */
-function findFormerResponse(
-  scene: LoadedLessonScene,
-  correct: QuestionResponse,
-): QuestionResponse | null {
-  if (!mayBeFromFirstRelease(scene.made ?? null, scene)) return null;
-  const former = computeCorrectResponse(withFirstReleaseAlgorithm(scene));
-  return former === null || isCorrectResponse(former, correct, scene.scene.ask) ? null : former;
-}
-
 /** Returns the scene's question and task, or null if the question has no single correct answer. */
 function listParts(loaded: LoadedLessonScene, dryRun: SceneDryRun): ExamPart[] | null {
   const { scene, questionId } = loaded;
@@ -60,14 +51,17 @@ function listParts(loaded: LoadedLessonScene, dryRun: SceneDryRun): ExamPart[] |
   if (ask !== undefined) {
     const correct = computeCorrectResponse(dryRun);
     if (correct === null) return null;
-    const former = findFormerResponse(loaded, correct);
+    // Sheets that were printed before a correction may be marked with a key that is printed after it.
+    const formerAnswers = listFormerResponses(loaded)
+      .filter(({ response }) => !isCorrectResponse(response, correct, ask))
+      .map(({ release, response }) => ({ release, answer: createAnswer(dryRun, response) }));
     parts.push({
       ...common,
       id: `question ${questionId}`,
       text: dryRun.fill(ask.text),
       points: ask.points ?? 1,
       answer: createAnswer(dryRun, correct),
-      ...(former && { formerAnswer: createAnswer(dryRun, former) }),
+      ...(formerAnswers.length > 0 && { formerAnswers }),
       explanation: ask.answer === undefined ? '' : dryRun.fill(ask.because ?? ''),
     });
   }
@@ -97,6 +91,7 @@ function listWarnings(
 ): readonly string[] {
   const title = `“${scene.title}”`;
   const isAboutRun = scene.ask !== undefined && !scene.textOnly;
+  const logsWarning = findInitialLogsWarning(scenario, algorithm);
   const random = findRandomSetting(scenario, algorithm);
   return [
     scene.task !== undefined &&
@@ -107,8 +102,13 @@ function listWarnings(
     isAboutRun &&
       random !== null &&
       `In ${title}, ${random} is random, so the answer may depend on the seed. Check that students can answer it without the simulator.`,
-    parts.some(({ formerAnswer }) => formerAnswer !== undefined) &&
-      `${title} had another answer in version 0.2.0, for some or all students. Grade what that version printed or exported by its answers. A worksheet’s answer key lists them at the end.`,
+    ...parts
+      .flatMap(({ formerAnswers = [] }) => formerAnswers)
+      .map(
+        ({ release }) =>
+          `${title} had another answer in version ${release}, for some or all students. Grade what that version printed or exported by its answers. A worksheet’s answer key lists them at the end.`,
+      ),
+    logsWarning !== null && `${title}: ${logsWarning}`,
     beside !== undefined && `${title} compares clusters, but only the main cluster is shown.`,
   ].filter((warning) => warning !== false);
 }

@@ -28,8 +28,8 @@ export interface ExamPart {
   readonly text: string;
   readonly points: number;
   readonly answer: ExamAnswer;
-  /** The answer on a sheet that version 0.2.0 printed, if it was another one. */
-  readonly formerAnswer?: ExamAnswer;
+  /** The answers on sheets that former releases printed, where they differ. */
+  readonly formerAnswers?: readonly { readonly release: string; readonly answer: ExamAnswer }[];
   /** Empty if the author gave none. */
   readonly explanation: string;
 }

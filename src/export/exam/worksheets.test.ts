@@ -5,6 +5,7 @@ import { textContent } from 'domutils';
 import { parseDocument } from 'htmlparser2';
 import { describe, expect, it } from 'vitest';
 import { computeCorrectResponse, formatResponse, instantiateLesson } from '../../lessons';
+import second from '../../lessons/testing/secondReleaseHomework.json';
 import { buildExamProblems } from './examProblems';
 import { loadExamLesson, unwrap } from './testing/loadExamLesson';
 import { renderWorksheetHtml } from './worksheetDocument';
@@ -141,4 +142,16 @@ describe('a question with timeouts', () => {
     const { warnings } = await build({ nodes: 3, ...settings });
     expect(/In “Q”, (.+) is random/.exec(warnings)?.[1]).toBe(name);
   });
+});
+
+it('lists the answers of a sheet that version 0.3.0 printed', { tags: ['full'] }, async () => {
+  const built = await buildWorksheets(
+    await loadExamLesson({ ...second.lesson, seed: second.lesson.title }),
+    1,
+  );
+  const key = parseDocument(renderWorksheetHtml(unwrap(built), { contents: 'key' }));
+  expect(readTexts('p', key).slice(-2)).toEqual([
+    expect.stringContaining('printed with version 0.3.0'),
+    expect.stringContaining(`Question 2: ${second.firstSheet[1]}.`),
+  ]);
 });

@@ -11,7 +11,7 @@ import {
 } from '../../session/describeAnswer';
 import { formatNodes, formatNodesInSentence } from '../../session/describeExercise';
 import { countByType, formatFormulaInputs } from '../../session/exerciseAnswer';
-import { getTimeUnit, hasLinkDelays } from '../../session/displayUnit';
+import { getTimeUnit, hasGivenDelays } from '../../session/displayUnit';
 import { formatDuration, formatInstant, formatDefaultQuestion } from '../../session/exerciseTime';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
@@ -91,7 +91,7 @@ function formatStepHeading(
   const time = formatRange(...times);
   const rounds = `Round${lastRound > firstRound ? 's' : ''} ${formatRange(firstRound, lastRound)}`;
   if (scenario.timing !== 'textbook') return `${time} ms`;
-  if (hasLinkDelays(scenario)) return `Time ${time} (${rounds.toLowerCase()})`;
+  if (hasGivenDelays(scenario)) return `Time ${time} (${rounds.toLowerCase()})`;
   if (kind === 'closing') return 'End: the last messages arrive';
   if (kind === 'ending') return 'End: no more messages';
   return rounds;
@@ -131,7 +131,7 @@ function addStep(list: SvgNode, step: Step, total: number, scenario: Scenario): 
   const isClear = labelStyle === 'full' || (labelStyle === 'short' && layout?.isRing === true);
   if (kind !== 'aftermath' && kind !== 'idle' && !isClear)
     for (const line of messageLines) addNote(item, line);
-  if (hasLinkDelays(scenario))
+  if (hasGivenDelays(scenario))
     for (const line of listArrivalLines(messages, scenario)) addNote(item, line);
   const counted = countByType(messages.filter(({ isCounted }) => isCounted));
   const others = countByType(messages.filter(({ isCounted }) => !isCounted));
@@ -331,6 +331,8 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   const words = add(task, 'div');
   for (const text of asked?.givens ?? [question.join(' ')]) add(words, 'p', {}, text);
   add(words, 'p', {}, asked?.text ?? formatDefaultQuestion(solution.scenario));
+  if (solution.logsWarning !== null)
+    add(add(words, 'p'), 'strong', {}, `Warning: ${solution.logsWarning}`);
   addDrawing(task, solution.questionFigure);
   if (asked) addAskedAnswer(article, asked);
   addSteps(article, asked ? 'The run, round by round' : 'Solution', solution);

@@ -10,7 +10,7 @@ import { describeStep } from '../../narration/stepCaptions';
 import { formatNodesInSentence } from '../../session/describeExercise';
 import { createCountingTest, listSends } from '../../session/exerciseAnswer';
 import { isUntimed } from '../../session/exerciseTime';
-import { hasLinkDelays } from '../../session/displayUnit';
+import { hasGivenDelays } from '../../session/displayUnit';
 import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { readFigure } from './bareFigure';
@@ -181,7 +181,7 @@ function isUneventful(
   return (
     [...sent, ...delivered].every(isRoutine) &&
     dropped.every(
-      (index) => isRoutine(index) || (hasLinkDelays(scenario) && wasAlwaysDown(trace.sent(index))),
+      (index) => isRoutine(index) || (hasGivenDelays(scenario) && wasAlwaysDown(trace.sent(index))),
     ) &&
     getRunHistory(run).factsIn(start, end).length === 0 &&
     !commands.some(({ outcome }) => outcome && outcome.event >= start && outcome.event < end)
@@ -270,7 +270,7 @@ export function listSolutionSteps(
   return steps
     .filter(
       ({ kind, messages }) =>
-        !hasLinkDelays(run.scenario) || kind !== 'idle' || messages.length > 0,
+        !hasGivenDelays(run.scenario) || kind !== 'idle' || messages.length > 0,
     )
     .map((step) => ({ ...step, times: findEventTimes(run, step.firstRound, step.lastRound) }));
 }

@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { getRoundNumber } from '../../narration/rounds';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { findScenarioLibraryEntry } from '../../scenario/scenarioLibrary';
+import { hasAnswer } from '../../session/exerciseAnswer';
 import { renderBareFigureSvg } from './bareFigure';
 import { areBoxesTouching, getDistance, measureFromBox } from './figureGeometry';
 import { renderSolutionHtml } from './solutionDocument';
@@ -167,4 +168,44 @@ describe('the pictures of a graph', () => {
     ]);
     expect(html).toContain('Broad gray arrows form the spanning tree');
   });
+});
+
+it('warns of logs that no election can produce', async () => {
+  const solveWith = (n3: readonly number[]) =>
+    solve({
+      algorithm: 'raft',
+      nodes: 3,
+      initial: { logs: { n1: [1, 1], n2: [1, 1], n3 } },
+      commands: [{ atMs: 0, do: 'timeout', node: 'n3' }],
+    });
+  expect((await solveWith([1, 2])).html).toContain('Warning: No real run reaches these logs');
+  expect((await solveWith([1, 1, 2])).html).not.toContain('Warning');
+});
+
+it.each([{ delayMs: 4 }, { delayMs: [4, 4] }, { delayMs: 4, links: { 'n1>n2': { delayMs: 4 } } }])(
+  'solves the network %j like one that lists every link',
+  async (network) => {
+    const solveWith = (given: object) =>
+      solve({
+        algorithm: 'bully',
+        nodes: 3,
+        timing: undefined,
+        network: given,
+        untilMs: 60,
+        params: { okWaitMs: 9, coordinatorWaitMs: 30 },
+        initial: { leader: 'n3', down: ['n3'] },
+        commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+      });
+    const links = Object.fromEntries(
+      ['n1>n2', 'n2>n1', 'n1>n3', 'n2>n3'].map((name) => [name, { delayMs: 4 }]),
+    );
+    const { answer, html } = await solveWith(network);
+    expect(answer).toMatchObject({ winner: 'n2', total: 5, duration: 17 });
+    expect(answer).toEqual((await solveWith({ links })).answer);
+    expect(html).toContain('A message takes 4');
+  },
+);
+
+it('does not take a demonstration with a fixed delay for an exercise', async () => {
+  expect(hasAnswer((await load('raft/first-timeout')).scenario)).toBe(false);
 });

@@ -12,6 +12,7 @@ import { readAtEvent } from '../../session/readAtEvent';
 import { computeExerciseAnswer } from '../../session/exerciseAnswer';
 import type { ExerciseSource } from '../../session/exerciseSource';
 import { findExerciseSource } from '../../session/exerciseSource';
+import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
 import { findQuestionEnd } from '../../session/exerciseTime';
 import { explainIgnoredTimeouts } from '../../session/explainIgnoredTimeouts';
 import { describeRunEndReason } from '../../session/runEndReasonAndTime';
@@ -64,6 +65,7 @@ export interface WorkedSolution {
   readonly scenario: Scenario;
   /** The rule for simultaneous messages, if it can change the answer. */
   readonly arrivalOrder: string | null;
+  readonly logsWarning: string | null;
   readonly ignoredTimeouts: readonly string[];
 }
 
@@ -148,6 +150,7 @@ export async function buildWorkedSolution(
       answer,
       scenario: run.scenario,
       arrivalOrder: describeRunArrivalOrder(run),
+      logsWarning: findInitialLogsWarning(run.scenario, run.algorithm),
       ignoredTimeouts: explainIgnoredTimeouts(run),
     };
   });

@@ -181,6 +181,7 @@ export const lessonEditorTexts = {
   'writing.sampling': 'Computing the spread of answers…',
   'writing.spread_one': 'The same answer in all {{instances}} sampled variants.',
   'writing.spread_other': '{{count}} different answers in {{instances}} sampled variants.',
+  'writing.recording': 'Preparing the students’ variants…',
   'writing.repeatedVariants': 'Some variants repeat: {{count}} are different.',
   'writing.spreadAnswer': 'Correct answer',
   'writing.spreadShare': 'Share of variants',

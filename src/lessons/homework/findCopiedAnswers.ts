@@ -9,15 +9,15 @@ import type { HomeworkSubmission } from './submission';
 const MAX_CHANCE = 0.01;
 
 /**
- * Returns the index in `instances` of a student for whom every answer is correct, or -1 if there is
- * none or if that could be a coincidence. The chance of a wrong answer is estimated by how often it
+ * Returns the `instances` for which every answer is correct, or none if that could be a coincidence.
+ * There are several if students share their draws. The chance of a wrong answer is estimated by how often it
  * is correct in the class. Questions about one run are not independent, so they count as one.
  */
 export function findCopiedAnswers(
   submission: HomeworkSubmission,
   own: StudentInstance,
   instances: readonly StudentInstance[],
-): number {
+): readonly StudentInstance[] {
   const answered = own.flatMap((scene, at) => {
     const response = findAnswer(submission, scene)?.response;
     if (response === undefined || scene.correct === null) return [];
@@ -27,13 +27,13 @@ export function findCopiedAnswers(
   });
   const wrong = answered.filter(({ fits }) => !fits(own));
   const runs = [...groupBy(wrong, ({ scene }) => JSON.stringify(scene.scenario)).values()];
-  if (runs.length < 2) return -1;
+  if (runs.length < 2) return [];
   const matches = (instance: StudentInstance, answers: typeof answered): boolean =>
     answers.every(({ fits }) => fits(instance));
-  const source = instances.findIndex((instance) => matches(instance, answered));
-  if (source < 0) return -1;
+  const sources = instances.filter((instance) => matches(instance, answered));
+  if (sources.length === 0) return [];
   const chance = runs
     .map((run) => (instances.filter((one) => matches(one, run)).length + 1) / instances.length)
     .reduce((product, share) => product * share, instances.length);
-  return chance <= MAX_CHANCE ? source : -1;
+  return chance <= MAX_CHANCE ? sources : [];
 }

@@ -34,6 +34,15 @@ export const describePerson = ({ id, name }: Pick<Person, 'id' | 'name'>): strin
 
 const listDistinct = (names: readonly string[]): string => [...new Set(names)].join('; ');
 
+const MAX_NAMED_SOURCES = 5;
+
+/** Students can share a draw, and nothing tells which of them was copied. */
+function describeSources(sources: readonly Pick<StudentWork, 'person'>[]): string {
+  return sources.length > MAX_NAMED_SOURCES
+    ? `${sources.length} other students`
+    : sources.map(({ person }) => describePerson(person)).join(' or ');
+}
+
 const hasMismatch = ({ submission, instance }: Attempt): boolean =>
   findMismatchedScenes(submission, instance).length > 0;
 
@@ -156,16 +165,17 @@ export function createFlagger(works: readonly StudentWork[]): (work: StudentWork
   function flagContent({ submission, instance }: Attempt): Flag[] {
     const mismatched = findMismatchedScenes(submission, instance);
     if (mismatched.length === 0) {
-      const source = known[findCopiedAnswers(submission, instance, instances)];
-      if (source === undefined) return [];
-      const message = `The wrong answers are exactly the correct answers of ${describePerson(source.person)}. This is a hint, not proof.`;
+      const copied = findCopiedAnswers(submission, instance, instances);
+      if (copied.length === 0) return [];
+      const sources = known.filter((one) => copied.includes(one.instance));
+      const message = `The wrong answers are exactly the correct answers of ${describeSources(sources)}. This is a hint, not proof.`;
       return [{ kind: 'matchingAnswers', message }];
     }
-    const source = isLessonEdited
-      ? undefined
-      : known.find((one) => findMismatchedScenes(submission, one.instance).length === 0);
-    if (source !== undefined) {
-      const message = `The submission was made for the variant of ${describePerson(source.person)}.`;
+    const sources = isLessonEdited
+      ? []
+      : known.filter((one) => findMismatchedScenes(submission, one.instance).length === 0);
+    if (sources.length > 0) {
+      const message = `The submission was made for the variant of ${describeSources(sources)}.`;
       return [{ kind: 'otherStudent', message }];
     }
     const titles = listDistinct(mismatched.map(({ questionId }) => questionId));

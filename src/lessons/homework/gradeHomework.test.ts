@@ -233,7 +233,7 @@ describe('attribution', () => {
 });
 
 it("hints at another student's answers only if a coincidence is unlikely", () => {
-  const findSource = (distinctAnswers: number): number => {
+  const findSources = (distinctAnswers: number): number[] => {
     const instances = Array.from({ length: 120 }, (_, at) =>
       lesson.scenes.slice(0, 3).map((scene): InstanceScene => ({
         ...scene,
@@ -245,10 +245,12 @@ it("hints at another student's answers only if a coincidence is unlikely", () =>
       instanceHash,
       response: correct!,
     }));
-    return findCopiedAnswers({ ...ada, answers }, instances[0]!, instances);
+    return findCopiedAnswers({ ...ada, answers }, instances[0]!, instances).map((one) =>
+      instances.findIndex((other) => other === one),
+    );
   };
-  expect(findSource(60)).toBe(1);
-  expect(findSource(5)).toBe(-1);
+  expect(findSources(60)).toEqual([1, 61]);
+  expect(findSources(5)).toEqual([]);
 });
 
 describe('CSV', () => {

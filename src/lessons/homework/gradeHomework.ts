@@ -140,11 +140,12 @@ function listWarnings(works: readonly StudentWork[], students: readonly StudentG
 
 function listUnanswerableQuestions(works: readonly StudentWork[]): string[] {
   const scenes = works.flatMap(({ counted }) => counted?.instance ?? []);
-  const titles = scenes.flatMap((one) => (one.hasOnlyFormerAnswer ? one.questionId : []));
-  return [...new Set(titles)].map(
-    (title) =>
-      `The simulator has been corrected, and some variants of "${title}" no longer have exactly one correct answer. They were graded with the answer that version 0.2.0 gave, so check this question.`,
+  const warnings = scenes.flatMap(({ questionId, answeredByRelease }) =>
+    answeredByRelease === undefined
+      ? []
+      : `The simulator has been corrected, and some variants of "${questionId}" no longer have exactly one correct answer. They were graded with the answer that version ${answeredByRelease} gave, so check this question.`,
   );
+  return [...new Set(warnings)];
 }
 
 /** Fails only if the lesson cannot be graded, or there are too many submissions. */

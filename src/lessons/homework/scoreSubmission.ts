@@ -1,7 +1,7 @@
 /** Scores a submission against one student's instance. Answers are recomputed and tasks are replayed. */
 import type { Command } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validateScenario';
-import { withFirstReleaseAlgorithm, withSecondReleaseAlgorithm } from '../../scenario/firstRelease';
+import { listReleasesSince, withFormerAlgorithm } from '../../scenario/formerReleases';
 import { isRunOfLessonScene } from '../isRunOfLessonScene';
 import { MAX_EVENTS_PER_ANSWER } from '../limits';
 import { computeCorrectResponse } from '../questions/computeCorrectResponse';
@@ -70,16 +70,14 @@ function wasCorrect(scene: InstanceScene, response: QuestionResponse): boolean {
 
 /**
  * Returns one score for each column. Work that was done with a former release earns its points if it
- * is right for the corrected run, or for the run as the student saw it.
+ * is right for the run as the student saw it, or for any later correction of that run.
  */
 export function* scoreSubmission(
   submission: HomeworkSubmission,
   instance: StudentInstance,
 ): IncrementalWork<Score[]> {
   const scores: Score[] = [];
-  const asReleased = submission.isFromFirstRelease
-    ? withFirstReleaseAlgorithm
-    : submission.isFromSecondRelease && withSecondReleaseAlgorithm;
+  const releases = listReleasesSince(submission.revision);
   for (const scene of instance) {
     const answer = findAnswer(submission, scene);
     const isOtherInstance = answer !== undefined && answer.instanceHash !== scene.instanceHash;
@@ -96,17 +94,19 @@ export function* scoreSubmission(
         ? { points, ...alternative }
         : { points: 0, reason: reason + suffix, ...alternative };
     const { response, commands = [] } = answer ?? {};
-    const former = !isOtherInstance && asReleased?.(scene);
+    const former = isOtherInstance
+      ? []
+      : releases.map(({ revision }) => withFormerAlgorithm(scene, revision));
     if (ask) {
       const error = explainError(scene, response, isOtherInstance);
-      const wasRight = error && former && response && wasCorrect(former, response);
+      const wasRight = error && response && former.some((one) => wasCorrect(one, response));
       scores.push(toScore(ask.points ?? 1, wasRight ? undefined : error));
     }
     if (task) {
-      const error = yield* replayTask(scene, task, commands);
-      const wasSolved =
-        error && former && (yield* replayTask(former, task, commands)) === undefined;
-      scores.push(toScore(task.points ?? 1, wasSolved ? undefined : error));
+      let error = yield* replayTask(scene, task, commands);
+      for (const one of former)
+        if (error && (yield* replayTask(one, task, commands)) === undefined) error = undefined;
+      scores.push(toScore(task.points ?? 1, error));
     }
     yield;
   }

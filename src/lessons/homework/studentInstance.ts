@@ -1,8 +1,8 @@
 /** Recreates the questions and tasks that one student got, with their correct answers. */
 import type { Result } from '../../scenario/types';
 import { failWithProblem, truncateWithEllipsis } from '../../scenario/validationProblems';
-import { mayBeFromFirstRelease, withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
 import { computeCorrectResponse } from '../questions/computeCorrectResponse';
+import { listFormerResponses } from '../questions/listFormerResponses';
 import { formatResponse, isCorrectResponse } from '../questions/responses';
 import type { LoadedLesson, LoadedLessonScene } from '../readLesson';
 import { instantiateLesson } from '../templates/instantiate';
@@ -12,8 +12,8 @@ import type { GradeColumn } from './gradeTypes';
 export interface InstanceScene extends LoadedLessonScene {
   /** The correct answer. Null if the scene has only a task. */
   readonly correct: QuestionResponse | null;
-  /** True if the corrected run has no answer, so that `correct` is the first release's. */
-  readonly hasOnlyFormerAnswer?: boolean;
+  /** The former release that gave `correct`, if the corrected run has no answer. */
+  readonly answeredByRelease?: string;
 }
 
 /** The scenes with a question or a task, in the order of the grade columns. */
@@ -40,11 +40,10 @@ function addCorrectAnswer(scene: LoadedLessonScene): InstanceScene {
   if (scene.scene.ask === undefined) return { ...scene, correct: null };
   const correct = computeCorrectResponse(scene);
   // A correction must not make a homework that was handed out impossible to grade.
-  const former =
-    correct === null && mayBeFromFirstRelease(scene.made ?? null, scene)
-      ? computeCorrectResponse(withFirstReleaseAlgorithm(scene))
-      : null;
-  return { ...scene, correct: correct ?? former, hasOnlyFormerAnswer: former !== null };
+  const former = correct === null ? listFormerResponses(scene).at(-1) : undefined;
+  return former
+    ? { ...scene, correct: former.response, answeredByRelease: former.release }
+    : { ...scene, correct };
 }
 
 export async function createStudentInstance(

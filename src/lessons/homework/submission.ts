@@ -6,6 +6,7 @@
 import type { Json } from '../../engine/protocol';
 import { hashText } from '../../lib/rollingHash';
 import { findPastedLinks } from '../../scenario/findPastedLinks';
+import { CURRENT_REVISION, FIRST_REVISION } from '../../scenario/formerReleases';
 import type { Command, Result, Scenario } from '../../scenario/types';
 import type { ShareLinkKind } from '../../scenario/urlFragmentCodec';
 import {
@@ -41,10 +42,8 @@ export interface HomeworkSubmission {
   /** `Date.now()` on the student's device. It orders one student's submissions. */
   readonly createdAtMs?: number;
   readonly answers: readonly SubmittedAnswer[];
-  /** True if the student worked with the first release, in which some runs had another outcome. */
-  readonly isFromFirstRelease?: true;
-  /** The same for 0.3.0. */
-  readonly isFromSecondRelease?: true;
+  /** The oldest release that the student worked with, by default this one. See `scenario/formerReleases.ts`. */
+  readonly revision?: number;
 }
 
 export const SUBMISSION_LINK_PREFIX = '#h=';
@@ -58,10 +57,6 @@ export const getUserCommands = ({ commands = [] }: Scenario): readonly Command[]
 const computeChecksum = (fields: readonly unknown[]): string =>
   hashText(JSON.stringify(fields)).toString(36);
 
-/** Follows the answers. The first release wrote no such field, and ignores it. */
-export const SIMULATOR_REVISION = 3;
-export const SECOND_RELEASE_REVISION = 2;
-
 /** Positional fields keep the link short. The checksum is the last field. */
 function pack(submission: HomeworkSubmission): readonly unknown[] {
   const { v, lesson, studentId, name = '', createdAtMs = null, answers } = submission;
@@ -71,7 +66,7 @@ function pack(submission: HomeworkSubmission): readonly unknown[] {
     response === undefined ? null : [response.type, response.value, ...(options ?? [])],
     ...(commands === undefined ? [] : [commands]),
   ]);
-  const revision = submission.isFromSecondRelease ? SECOND_RELEASE_REVISION : SIMULATOR_REVISION;
+  const { revision = CURRENT_REVISION } = submission;
   const fields = [
     v,
     lesson,
@@ -79,7 +74,7 @@ function pack(submission: HomeworkSubmission): readonly unknown[] {
     name,
     createdAtMs,
     packedAnswers,
-    ...(submission.isFromFirstRelease ? [] : [revision]),
+    ...(revision === FIRST_REVISION ? [] : [revision]),
   ];
   return [...fields, computeChecksum(fields)];
 }
@@ -113,7 +108,7 @@ function unpackAnswer(packed: Json): SubmittedAnswer | null {
 
 function unpack(packed: Json): Result<HomeworkSubmission> {
   const fields = toList(packed) ?? [];
-  const [v, lesson, studentId, name, createdAtMs, packedAnswers, revision] = fields;
+  const [v, lesson, studentId, name, createdAtMs, packedAnswers, afterAnswers] = fields;
   if (typeof v === 'number' && v > 1 && fields.at(-1) === computeChecksum(fields.slice(0, -1))) {
     const problem = 'The submission was created with a newer version of Conclave.';
     return failWithProblem('link', problem, 'Update Conclave.');
@@ -131,11 +126,11 @@ function unpack(packed: Json): Result<HomeworkSubmission> {
     const hint = 'Copy the entire link again, or ask for the submission as a file.';
     return failWithProblem('link', 'The submission is damaged or was edited.', hint);
   }
+  const revision = typeof afterAnswers === 'number' ? afterAnswers : FIRST_REVISION;
   const optional = {
     ...(name !== '' && { name }),
     ...(typeof createdAtMs === 'number' && { createdAtMs }),
-    ...(typeof revision !== 'number' && { isFromFirstRelease: true as const }),
-    ...(revision === SECOND_RELEASE_REVISION && { isFromSecondRelease: true as const }),
+    ...(revision !== CURRENT_REVISION && { revision }),
   };
   return { ok: true, value: { v, lesson, studentId, ...optional, answers } };
 }

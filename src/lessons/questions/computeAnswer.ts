@@ -76,7 +76,7 @@ function computeNumber(
   const isOver = run.ended?.reason === 'quiet' && to.event >= run.trace.length;
   const times = isOver ? countToEnd(run, from.event) : counts;
   if (of === 'duration') return times?.duration ?? null;
-  const delays = (run.algorithm.countsAsFirstRelease ? counts : times)?.delays;
+  const delays = (run.algorithm.formerBehavior?.timesUnhandledMessages ? counts : times)?.delays;
   if (of === 'time') return delays ?? (to.us - from.us) / 1000;
   if (of === 'rounds')
     return delays ?? new Set(listAttempts(run, from, to).map(({ key }) => key)).size;

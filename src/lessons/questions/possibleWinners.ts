@@ -37,6 +37,8 @@ export function listPossibleWinners(run: RunView, world: WorldView): readonly No
   if (canWin === undefined) return null;
   const servers = listServers(run);
   return servers.filter(
-    (id) => world.node(id).up && canWin(world, servers, id, run.algorithm.countsAsFirstRelease),
+    (id) =>
+      world.node(id).up &&
+      canWin(world, servers, id, run.algorithm.formerBehavior?.overlooksIgnoredPreVotes),
   );
 }

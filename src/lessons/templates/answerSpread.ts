@@ -5,7 +5,7 @@ import { computeCorrectResponse } from '../questions/computeCorrectResponse';
 import { formatResponse } from '../questions/responses';
 import type { AnswerSpread } from '../reportTypes';
 import { instantiateScene } from './instantiate';
-import type { TemplateScene } from './instantiate';
+import type { TemplateScene } from './findAcceptedDraw';
 
 const tally = (texts: readonly string[]): (readonly [string, number])[] =>
   [...groupBy(texts, (text) => text)]

@@ -12,7 +12,7 @@ import {
 import type { AskedTopics, ExerciseDefinition } from '../../scenario/types';
 import { computeExerciseAnswer, listSends } from '../../session/exerciseAnswer';
 import { formatAlgorithmName } from '../../session/exerciseSource';
-import { hasLinkDelays } from '../../session/displayUnit';
+import { hasGivenDelays } from '../../session/displayUnit';
 import { formatInstant } from '../../session/exerciseTime';
 import type { RunView } from '../../session/types';
 import type { PlayableScene } from '../readLesson';
@@ -44,6 +44,7 @@ function findAskedTopics(run: RunView, parts: readonly LessonScene[]): AskedTopi
     runsTimer: (name) => timers.includes(name),
     // A restart or a timeout can start another election later.
     starters: hasLaterFaults ? 'some' : length === 1 ? 'one' : length === live ? 'all' : 'some',
+    asksAnything: asks(),
     asksWinner: asks(...OUTCOME_ANSWERS),
     asksRounds: asks('rounds', 'time', 'duration'),
     counts,
@@ -111,7 +112,7 @@ function describeTiming(
   asked: AskedTopics,
   { majority, fields }: ExerciseDefinition,
 ): readonly string[] {
-  if (hasLinkDelays(run.scenario)) return [];
+  if (hasGivenDelays(run.scenario)) return [];
   const hasVotes = majority !== undefined && fields.includes('starters');
   const isRace =
     run.commands.some(({ us }) => us > 0) || (hasVotes && listStarters(run).length > 1);

@@ -1,31 +1,17 @@
 /** Turns a lesson with pools and templates into the ordinary lesson that one student gets. */
-import type { NodeId } from '../../engine/protocol';
-import { groupBy } from '../../lib/groupBy';
-import type { Goal, Result } from '../../scenario/types';
-import { validateScenario } from '../../scenario/validateScenario';
+import type { Result } from '../../scenario/types';
 import {
   failWithProblem,
   failWithProblems,
   formatValueForErrorMessage,
 } from '../../scenario/validationProblems';
-import type { FormerRelease } from '../../scenario/firstRelease';
-import { findFormerRelease } from '../../scenario/firstRelease';
-import { MAX_DRAWS_PER_INSTANCE } from '../limits';
 import type { LoadedLesson, LoadedLessonScene, PlayableScene } from '../readLesson';
-import type { Lesson, LessonQuestion, LessonScene, SceneBoundary, SceneTemplate } from '../types';
-import { drawScenario } from './drawScenario';
+import type { Lesson, LessonScene, SceneTemplate } from '../types';
+import { chooseSlot, getSlotKey } from './drawPool';
+import type { AcceptedDraw, TemplateScene } from './findAcceptedDraw';
+import { createJudge, drawScenes, findAcceptedDraw } from './findAcceptedDraw';
 import { getInstanceKey, hashInstance } from './instanceIdentity';
-import { findRejectionReason } from './rejectInstance';
 import { chooseScenes, gatherPools } from './sceneGroups';
-import { formatClause } from '../../lib/nodeNames';
-
-/** A scene to draw from. Without `sharedBy`, only its own question decides which draws are rejected. */
-export type TemplateScene = PlayableScene & Partial<Pick<LoadedLessonScene, 'sharedBy' | 'made'>>;
-
-type Rename = (id: NodeId) => NodeId;
-
-/** Returns why an instance is rejected, or null if it is usable. */
-type Judge = (instances: readonly PlayableScene[]) => string | null;
 
 /** True if students can get different scenes or instances. */
 export function hasVariants(lesson: Lesson | LoadedLesson): boolean {
@@ -33,89 +19,38 @@ export function hasVariants(lesson: Lesson | LoadedLesson): boolean {
   return scenes.some(({ vary, pool }) => vary !== undefined || pool !== undefined);
 }
 
-function renameInGoal(goal: Goal, rename: Rename): Goal {
-  const renameAll = (goals: readonly Goal[]): Goal[] =>
-    goals.map((one) => renameInGoal(one, rename));
-  if ('all' in goal) return { all: renameAll(goal.all) };
-  if ('any' in goal) return { any: renameAll(goal.any) };
-  if ('then' in goal) return { then: renameAll(goal.then) };
-  if ('not' in goal) return { not: renameInGoal(goal.not, rename) };
-  if ('figure' in goal || goal.node === undefined) return goal;
-  return {
-    ...goal,
-    node: typeof goal.node === 'string' ? rename(goal.node) : goal.node.map(rename),
-  };
-}
-
-function renameInQuestion(ask: LessonQuestion, rename: Rename): LessonQuestion {
-  if (ask.answer !== undefined) {
-    const { answer } = ask;
-    return answer.type === 'nodes' && answer.candidate !== undefined
-      ? { ...ask, answer: { ...answer, candidate: rename(answer.candidate) } }
-      : ask;
-  }
-  const options = ask.options.map((option) => {
-    const { text, right } = option;
-    if (typeof right === 'boolean') return option;
-    // An option such as "3" is a node's name only if its condition is about that node.
-    const isName = 'node' in right && [right.node].flat().includes(text);
-    return { ...option, text: isName ? rename(text) : text, right: renameInGoal(right, rename) };
-  });
-  return { ...ask, options };
-}
-
-function renameInScene(scene: LessonScene, rename: Rename): LessonScene {
-  const { from, until, ask, task, show } = scene;
-  const renameInBoundary = (boundary: SceneBoundary): SceneBoundary =>
-    'atMs' in boundary ? boundary : renameInGoal(boundary, rename);
-  return {
-    ...scene,
-    ...(from && { from: renameInBoundary(from) }),
-    ...(until && { until: renameInBoundary(until) }),
-    ...(ask && { ask: renameInQuestion(ask, rename) }),
-    ...(task && { task: { ...task, goal: renameInGoal(task.goal, rename) } }),
-    ...(show?.select !== undefined && { show: { ...show, select: rename(show.select) } }),
-  };
-}
-
-/** Returns one draw of the scenes, or the reason why it is rejected. */
-function drawOnce(
-  base: PlayableScene,
-  scenes: readonly LessonScene[],
+function findStudentDraw(
+  base: TemplateScene,
   vary: SceneTemplate,
+  question: string,
   key: string,
-  judge: Judge,
-): readonly PlayableScene[] | string {
-  const { algorithm } = base;
-  const drawn = drawScenario(base, vary, key);
-  const renamed = scenes.map((scene) => renameInScene(scene, drawn.rename));
-  if (drawn.missing.size > 0)
-    return formatClause`the scene refers to ${[...drawn.missing][0]}, but too few nodes were drawn to include it`;
-  const checked = validateScenario(drawn.scenario, algorithm, 'link');
-  if (!checked.ok)
-    return `the scenario is invalid (${checked.problems[0]?.path}: ${checked.problems[0]?.problem})`;
-  const scenario = checked.value;
-  const instances = renamed.map((scene) => ({
-    scene: { ...scene, scenario },
-    scenario,
-    algorithm,
-  }));
-  return judge(instances) ?? instances;
+): Result<AcceptedDraw> {
+  const { drawPool, formerReleases = [] } = base;
+  if (drawPool === undefined) {
+    // If a release found no variant, the student can only have got one from a later release.
+    for (const release of formerReleases) {
+      const found = findAcceptedDraw(base, key, createJudge(vary, release));
+      if (found.ok) return found;
+    }
+    return findAcceptedDraw(base, key, createJudge(vary));
+  }
+  const slot = chooseSlot(key, question);
+  const slotKey = getSlotKey(drawPool, slot);
+  const number = drawPool.accepted?.[slot];
+  if (number === undefined) return findAcceptedDraw(base, slotKey, createJudge(vary));
+  const instances = drawScenes(base, slotKey, number);
+  if (typeof instances !== 'string') return { ok: true, value: { instances, rejections: [] } };
+  return failWithProblem(
+    'vary',
+    `In a recorded variant of ${formatValueForErrorMessage(question)}, ${instances}.`,
+    'Use the lesson as it was handed out, or set "variants" to {} and record them again.',
+  );
 }
 
-function createJudge(vary: SceneTemplate, asReleased?: FormerRelease): Judge {
-  // A template with few different draws would otherwise play the same ones over and over.
-  const rejected = new Map<string, string>();
-  return (instances) => {
-    const text = JSON.stringify(instances[0]?.scenario);
-    const played = asReleased ? instances.map(asReleased) : instances;
-    const reason = rejected.get(text) ?? findRejectionReason(played, vary);
-    if (reason !== null) rejected.set(text, reason);
-    return reason;
-  };
-}
-
-function finishScene(instance: PlayableScene): LoadedLessonScene {
+function finishScene(
+  instance: PlayableScene,
+  { formerReleases }: TemplateScene,
+): LoadedLessonScene {
   const { vary: _vary, pool, ...scene } = instance.scene;
   const { scenario, algorithm, beside } = instance;
   return {
@@ -123,6 +58,7 @@ function finishScene(instance: PlayableScene): LoadedLessonScene {
     scenario,
     algorithm,
     ...(beside && { beside }),
+    ...(formerReleases && { formerReleases }),
     questionId: pool ?? scene.title,
     instanceHash: hashInstance(instance.scene, scenario),
   };
@@ -142,31 +78,12 @@ export function instantiateSharedScenes(
   if (vary === undefined)
     return {
       ok: true,
-      value: scenes.map((scene) => finishScene({ ...base, scene: { ...scene, scenario } })),
+      value: scenes.map((scene) => finishScene({ ...base, scene: { ...scene, scenario } }, base)),
     };
-  const draw = (judge: Judge) => {
-    const reasons: string[] = [];
-    while (reasons.length < MAX_DRAWS_PER_INSTANCE) {
-      const drawn = drawOnce(base, scenes, vary, `${key}/${pool}/${reasons.length}`, judge);
-      if (typeof drawn !== 'string') return { drawn, reasons };
-      reasons.push(drawn);
-    }
-    return { drawn: null, reasons };
-  };
-  const asReleased = findFormerRelease(base.made ?? null, base);
-  const handedOut = asReleased && draw(createJudge(vary, asReleased));
-  // If that release found no variant, the student never got one.
-  const { drawn, reasons } = handedOut?.drawn ? handedOut : draw(createJudge(vary));
-  for (const one of reasons) onRejected?.(one);
-  if (drawn !== null) return { ok: true, value: drawn.map(finishScene) };
-  const [[reason, { length }] = ['', []]] = [...groupBy(reasons, (one) => one)].sort(
-    ([, a], [, b]) => b.length - a.length,
-  );
-  return failWithProblem(
-    'vary',
-    `${formatValueForErrorMessage(title)} has no usable variant: in ${length} of ${reasons.length} draws, ${reason}.`,
-    'Change what the scene varies, or what it asks.',
-  );
+  const found = findStudentDraw(base, vary, pool, key);
+  if (!found.ok) return found;
+  for (const reason of found.value.rejections) onRejected?.(reason);
+  return { ok: true, value: found.value.instances.map((one) => finishScene(one, base)) };
 }
 
 /** Draws one instance of a scene. Any text is a valid `key`, and `getInstanceKey` gives a student's. */
@@ -188,7 +105,7 @@ export async function instantiateLesson(
   loaded: LoadedLesson,
   studentId: string,
 ): Promise<Result<LoadedLesson>> {
-  const { lesson } = loaded;
+  const { variants: _variants, ...lesson } = loaded.lesson;
   if (!hasVariants(lesson)) return { ok: true, value: loaded };
   const key = getInstanceKey(lesson, studentId);
   const chosen = chooseScenes(lesson, key);

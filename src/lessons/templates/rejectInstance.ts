@@ -1,10 +1,10 @@
 /**
  * Decides whether a drawn instance is trivial or ambiguous, as docs/reference/lessons.md defines it. These rules
- * select each student's instance, so they are as stable as the draw itself. So are the runs that they
- * judge: see `scenario/firstRelease.ts`.
+ * select the instances of lessons that record no variants, so they are as stable as the draw itself.
  */
 import type { NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/groupBy';
+import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
 import type { NetworkLinkSettings, Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import { listStarters } from '../../session/describeExercise';
@@ -147,4 +147,15 @@ export function findRejectionReason(
     ),
   );
   return isAmbiguous ? 'the answer depends on the order of simultaneous messages' : null;
+}
+
+/** Former releases lacked this rule. Logs that are impossible whatever is drawn are the author's choice. */
+export function findImpossibleLogs(
+  { scenario, algorithm }: PlayableScene,
+  vary: SceneTemplate,
+): string | null {
+  const dependsOnDraw = (vary.logs ?? vary.nodes) !== undefined;
+  return dependsOnDraw && findInitialLogsWarning(scenario, algorithm) !== null
+    ? 'no real run reaches the logs'
+    : null;
 }

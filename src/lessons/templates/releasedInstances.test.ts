@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
+import { FIRST_REVISION, withFormerAlgorithm } from '../../scenario/formerReleases';
 import { getCurrentVersions } from '../../scenario/simulatorVersions';
 import { decodeSubmission } from '../homework/submission';
 import {
@@ -22,6 +22,8 @@ import type { LoadedLessonScene } from '../index';
 import recorded from '../testing/firstReleaseHomework.json';
 import { loadScene, unwrap } from '../testing/loadTestLesson';
 import { gradeAtOnce, toSubmissionUrl } from '../testing/sampleHomework';
+import second from '../testing/secondReleaseHomework.json';
+import { recordVariants } from './recordVariants';
 
 const homework = unwrap(
   await readLessonText(
@@ -95,7 +97,7 @@ it('judges a draw with a paused node by the time that the first release gave it'
     },
     ask: { text: 'How long?', answer: { type: 'number', of: 'rounds' } },
   });
-  expect(computeCorrectResponse(withFirstReleaseAlgorithm(scene))?.value).toBe(9995);
+  expect(computeCorrectResponse(withFormerAlgorithm(scene, FIRST_REVISION))?.value).toBe(9995);
 });
 
 // Version 0.2.0 computed the `released` answers. Never update them.
@@ -147,7 +149,7 @@ it.each([
     scenario: { v: 2, untilMs: 20_000, ...scenario },
     ask: { text: 'What is the answer?', answer },
   });
-  expect(computeCorrectResponse(withFirstReleaseAlgorithm(scene))?.value).toEqual(
+  expect(computeCorrectResponse(withFormerAlgorithm(scene, FIRST_REVISION))?.value).toEqual(
     expected.released,
   );
   expect(computeCorrectResponse(scene)?.value).toEqual(expected.corrected);
@@ -205,12 +207,29 @@ describe('homework that was handed out with the first release', () => {
       );
       expect(warnings).toEqual([]);
 
-      const { isFromFirstRelease: _, ...sentToday } = unwrap(
-        decodeSubmission(recorded.submissions[0]!),
-      );
+      const { revision: _, ...sentToday } = unwrap(decodeSubmission(recorded.submissions[0]!));
       expect((await grade([toSubmissionUrl(sentToday)])).students[0]?.total).toBeLessThan(maxTotal);
     },
   );
+});
+
+// Version 0.3.0 produced this fixture, for the students 1 to 6. Never update it.
+it('keeps the variants and points of homework from 0.3.0 that is exported again', async () => {
+  const exported = unwrap(recordVariants(unwrap(await readLesson(second.lesson))));
+  const lesson = unwrap(await readLesson(exported));
+  const files = second.submissions.map((link, at) => ({
+    path: `${at + 1}.txt`,
+    content: new TextEncoder().encode(link),
+  }));
+  const { students } = await gradeAtOnce(lesson, files);
+  expect(students.flatMap(({ flags }) => flags)).toEqual([]);
+  expect(students.map(({ scores }) => scores.map(({ points }) => points).join(' '))).toEqual(
+    second.points,
+  );
+
+  const scenes = lesson.scenes.map((scene) => ({ ...scene, formerReleases: [] }));
+  const judgedToday = await gradeAtOnce({ ...lesson, scenes }, files);
+  expect(judgedToday.warnings).toEqual([expect.stringContaining('not match this version')]);
 });
 
 describe('a template whose runs were corrected', () => {
@@ -238,7 +257,7 @@ describe('a template whose runs were corrected', () => {
       lesson: 'T',
       studentId: '1',
       answers,
-      ...(isFromFirstRelease && { isFromFirstRelease }),
+      ...(isFromFirstRelease && { revision: FIRST_REVISION }),
     });
     return gradeAtOnce(lesson, [{ path: 'a.txt', content: new TextEncoder().encode(url) }]);
   };

@@ -207,7 +207,7 @@ it('states the givens and the conventions', async () => {
         "Servers n1, n2 and n3 run Raft. The current term is 2.",
         "Server n3 is down. The network is partitioned into {n1} and {n2, n3}. Server n2 starts an election.",
         "Logs (the term of each entry): n1 has [1 2], n2 has [1], n3 has [].",
-        "No other election starts, and a candidate that loses does not retry. Log replication is not part of the election.",
+        "No other election starts, and a candidate that loses does not retry. A candidate becomes a follower once too many servers have refused it. Log replication is not part of the election.",
         "Every message takes one round (one message delay). Count messages to crashed servers too. A message that is lost counts as sent. Consider only what happens up to and including time 5.",
       ]
     `);

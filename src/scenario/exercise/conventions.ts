@@ -36,3 +36,11 @@ export function applyConvention(
     ...(point && storedIn === 'counting' && { point }),
   };
 }
+
+/** Returns the options in which a new exercise differs from the defaults. */
+export const getRecommendedValues = (conventions: readonly Convention[]): ConventionValues =>
+  Object.fromEntries(
+    conventions.flatMap(({ id, recommended }) =>
+      recommended === undefined ? [] : [[id, recommended]],
+    ),
+  );

@@ -24,6 +24,8 @@ export interface Convention {
   readonly label: string;
   /** The first option is the default. A convention with one option is only stated, and never stored. */
   readonly options: readonly { readonly value: string | boolean; readonly label: string }[];
+  /** The option of new exercises, if the default must stay another one for existing scenarios. */
+  readonly recommended?: string;
 }
 
 /** The situation that a formula assumes, as an exercise whose nodes have the IDs 1 to n. */
@@ -71,6 +73,8 @@ export interface PlottedFormula extends Omit<MessageFormula, 'case'> {
 export interface AskedTopics {
   /** How many of the live nodes start the election. */
   readonly starters: 'one' | 'some' | 'all';
+  /** True for multiple choice and tasks, which can be about any detail of the run. */
+  readonly asksAnything: boolean;
   readonly asksWinner: boolean;
   readonly asksRounds: boolean;
   /** True if messages of this type are counted. Without a type, true if any are. */

@@ -140,7 +140,11 @@ it('reads a stored draft with an unfinished question', () => {
   ];
   const scene = { title: '', scenario: 'raft/old-leader', say: '', ask: { text: '', options } };
   const stored = JSON.stringify({ keys: ['a'], lesson: { v: 1, title: '', scenes: [scene] } });
-  expect(parseLessonDraft(stored)).toEqual({ title: '', scenes: [{ ...scene, key: 'a' }] });
+  expect(parseLessonDraft(stored)).toEqual({
+    variants: {},
+    title: '',
+    scenes: [{ ...scene, key: 'a' }],
+  });
 });
 
 it('reads stored progress and a stored draft', () => {
@@ -156,6 +160,7 @@ it('reads stored progress and a stored draft', () => {
     '{"keys":["a"],"lesson":{"v":1,"title":"Week 3","scenes":[{"title":"Crash","scenario":"bully/leader-crashes"}]}}',
   );
   expect(draft).toEqual({
+    variants: {},
     title: 'Week 3',
     scenes: [{ key: 'a', title: 'Crash', scenario: 'bully/leader-crashes' }],
   });

@@ -22,7 +22,8 @@ export type StorageKey =
   | `lesson.${string}`
   | `marks.${string}`
   | `passed.${string}`
-  | `program.${string}`;
+  | `program.${string}`
+  | `variants.${string}`;
 
 /** Session storage belongs to one tab, and lasts until the tab closes. */
 type SessionKey =

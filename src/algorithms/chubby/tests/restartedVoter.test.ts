@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readLesson } from '../../../lessons';
 import { unwrap } from '../../../lessons/testing/loadTestLesson';
 import { gradeAtOnce, toSubmissionUrl } from '../../../lessons/testing/sampleHomework';
-import { withFirstReleaseAlgorithm } from '../../../scenario/firstRelease';
+import { FIRST_REVISION, withFormerAlgorithm } from '../../../scenario/formerReleases';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { runChubbyScenario } from './runScenario';
@@ -33,7 +33,7 @@ it.each([
   ['now', algorithm, ['n5']],
   [
     'in the first release',
-    withFirstReleaseAlgorithm({ scenario, algorithm }).algorithm,
+    withFormerAlgorithm({ scenario, algorithm }, FIRST_REVISION).algorithm,
     ['n1', 'n5'],
   ],
 ])('has the expected masters after a voter restarts, %s', (_, version, masters) => {
@@ -42,7 +42,7 @@ it.each([
 });
 
 it.each([
-  [{ isFromSecondRelease: true }, 1],
+  [{ revision: 2 }, 1],
   [{}, 0],
 ] as const)(
   'scores the two masters of 0.3.0 in a submission with %j as %i',

@@ -84,7 +84,8 @@ export function deriveParams({ ttlUs }: ResolvedParams<typeof params>, given: Sc
   });
   return {
     ...raft,
-    /** False only when a lesson is drawn as in the first release. */
+    /** Only `scenario/formerReleases.ts` turns these two off. */
+    exemptsOwnLeader: given['exemptsOwnLeader'] !== false,
     waitsForReplay: given['waitsForReplay'] !== false,
     // In hashicorp/raft, the leader lease is half the heartbeat timeout.
     quorumUs: Math.max(1, Math.floor(raft.electionTimeoutUsMin / 2)),

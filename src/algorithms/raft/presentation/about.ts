@@ -10,7 +10,7 @@ export const about: About = {
   differences: [
     'Heartbeats carry no entries. The leader sends entries when it appends them, and resends them when a follower rejects them or falls behind. A message carries at most 64 entries.',
     'A rejected AppendEntries tells the leader how far to back up. The leader announces each commit immediately instead of waiting for the next heartbeat.',
-    'A candidate that has been rejected by too many voters to win reverts to follower in the same term.',
+    'By default, a candidate that has been rejected by too many voters to win reverts to follower in the same term.',
     'A node that is not the leader rejects client requests and names the leader, if it knows one. Client sessions are not modeled.',
     {
       text: 'In this simulation, a wiped server restarts with the initial membership, so it can vote and campaign immediately. A real server starts with no membership and waits to be added.',

@@ -11,6 +11,7 @@ import type {
 } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { countVoters, getKnownMembers, isVoter } from '../protocol/configuration';
+import { isExemptAsOwnLeader } from '../protocol/election';
 import { getLastIndex, getLastTerm, isUpToDate } from '../protocol/log';
 import { hasRecentLeaderContact } from '../protocol/timers';
 import type { Log, RaftParams, RaftState } from '../protocol/types';
@@ -65,7 +66,8 @@ function compareLogs(own: Log, asked: Log): Answer {
 /** True if CheckQuorum, a leader lease or PreVote makes the voter stay with its current leader. */
 function staysWithLeader(world: WorldView, voter: NodeId, candidate: NodeId): boolean {
   const own = getState(world, voter);
-  if (own.leaderHint === null) return false;
+  if (own.leaderHint === null || isExemptAsOwnLeader(own, candidate, getParams(world, voter)))
+    return false;
   // The leader's chosen successor is exempt.
   if (getState(world, own.leaderHint).transferee === candidate) return false;
   const { checkQuorum, leaderLease } = getParams(world, voter);

@@ -22,6 +22,7 @@ import type {
   MessageCtx,
   PreVote,
   PreVoteReply,
+  RaftParams,
   RaftState,
   RequestVote,
   RequestVoteReply,
@@ -86,7 +87,7 @@ function describeCandidate({ stable: { log } }: RaftState, term: number, ctx: Ct
 }
 
 export function onRequestVote(s: RaftState, m: RequestVote, ctx: MessageCtx): void {
-  if (shouldIgnoreVoteRequest(s, m.term, m.transfer === true, ctx)) return;
+  if (shouldIgnoreVoteRequest(s, m, m.transfer === true, ctx)) return;
   // This depends on the role, which adopting the term changes.
   const resetsOnNewTerm = doesHigherTermResetTimer(s, ctx.params);
   const termIsNew = adoptHigherTerm(s, m.term, null, ctx);
@@ -132,7 +133,7 @@ function startPreVote(s: RaftState, ctx: Ctx): void {
 
 /** A voter that answers a PreVote persists nothing, keeps its term and does not reset its timer. */
 export function onPreVote(s: RaftState, m: PreVote, ctx: MessageCtx): void {
-  if (shouldIgnoreVoteRequest(s, m.term, false, ctx)) return;
+  if (shouldIgnoreVoteRequest(s, m, false, ctx)) return;
   const { currentTerm } = s.stable;
   const isIgnored =
     ctx.given('PV7', ctx.params.ignoreStalePreVote) &&
@@ -177,15 +178,20 @@ export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: MessageCtx): 
  */
 function shouldIgnoreVoteRequest(
   s: RaftState,
-  term: number,
+  { term, candidate }: PreVote,
   isTransfer: boolean,
   ctx: Ctx,
 ): boolean {
   const { checkQuorum, leaderLease } = ctx.params;
   if (!(checkQuorum || leaderLease) || isTransfer || term <= s.stable.currentTerm) return false;
   const { role, leaderHint: leader } = s;
+  if (isExemptAsOwnLeader(s, candidate, ctx.params)) return false;
   return ctx.when('CQ3', hasRecentLeaderContact(s, ctx.now, ctx.params), { role, leader });
 }
+
+/** In hashicorp/raft, a leader that has restarted or stepped down need not wait until its followers time out. */
+export const isExemptAsOwnLeader = (s: RaftState, candidate: NodeId, params: RaftParams): boolean =>
+  params.exemptsOwnLeader === true && s.leaderHint === candidate;
 
 /** The election restriction (Raft §5.4.1). The comparison is recorded under `rule`. */
 function isCandidateLogStale(rule: string, s: RaftState, m: PreVote, ctx: Ctx): boolean {
@@ -212,6 +218,8 @@ function poll(
   const no = possible.voters - possible.have;
   ctx.rule(rules.counted, { granted, yes, no, majority: needed, voters });
   if (ctx.when(rules.won, yes >= needed, { yes, needed })) return 'won';
+  if (s.role === 'candidate' && !ctx.given(rules.lost, ctx.params.rejectedCandidate === 'follower'))
+    return 'pending';
   const { have: left, needed: least } = possible;
   return ctx.when(rules.lost, left < least, { left, least }) ? 'lost' : 'pending';
 }

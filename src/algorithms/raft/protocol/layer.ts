@@ -19,6 +19,7 @@ import {
 } from './election';
 import { onAppendEntries, onInstallSnapshot } from './follower';
 import { checkInitialTerms, onInitialState } from './initialCluster';
+import { explainImpossibleLogs } from './initialLogs';
 import { onAppendEntriesReply, onHeartbeatTimeout, onRequest } from './leader';
 import { onLeaseTimeout } from './lease';
 import { membershipActions } from './membership';
@@ -58,6 +59,7 @@ export const layer = defineLayer({
   onRestart,
   onInitialState,
   checkInitialTerms,
+  explainImpossibleLogs,
   onMessage: {
     RequestVote: onRequestVote,
     RequestVoteReply: onRequestVoteReply,

@@ -64,6 +64,15 @@ export const params = {
     help: 'What resets the election timer. With “paper”, granting a vote or hearing from the leader does. With “etcd”, so does any higher term or a lost election, which lets a node with a stale log delay the others. With “hashicorp”, a higher term resets only a candidate’s timer.',
     source: 'Raft, Figure 2; etcd-io/raft, becomeFollower; hashicorp/raft, runFollower',
   },
+  rejectedCandidate: {
+    default: 'follower',
+    choices: { follower: 'becomes a follower', candidate: 'stays a candidate' },
+    advanced: true,
+    reproducesDefect: true,
+    label: 'A candidate that cannot win',
+    help: 'What a candidate does once too many voters have rejected it. In the paper, it stays a candidate until it times out or hears of a leader or a higher term. In etcd, it becomes a follower.',
+    source: 'Raft section 5.2; etcd-io/raft, stepCandidate',
+  },
   checkQuorum: {
     default: false,
     perNode: true,
@@ -136,6 +145,8 @@ export interface RaftParams extends Omit<
 > {
   /** The interval between quorum checks, which Consul sets. Defaults to the minimum election timeout. */
   readonly quorumUs?: Micros;
+  /** True if a voter that has a leader still considers that leader's own candidacy. Consul sets it. */
+  readonly exemptsOwnLeader?: boolean;
 }
 
 const resolveDeclaredParams = createParamResolver(params);

@@ -28,7 +28,7 @@ interface Props {
 export function ActivityPicker({ activity, needsSubmissions, onChoose }: Props): ReactNode {
   const { t } = useTranslation();
   const [choices] = useState(() =>
-    listActivityChoices().filter((one) => one.hasSubmissions || !needsSubmissions),
+    listActivityChoices(needsSubmissions).filter((one) => one.hasSubmissions || !needsSubmissions),
   );
   const [error, setError] = useState('');
   const choose = (name: string, loading: Promise<Activity>): void => {

@@ -19,19 +19,23 @@ export interface ActivityChoice {
   readonly load: () => Promise<Activity>;
 }
 
-async function loadOwnLesson(id: string): Promise<Activity> {
+async function loadOwnLesson(id: string, isForGrading: boolean): Promise<Activity> {
   const draft = loadDraft(browserDraftStorage, id)?.draft;
   if (draft === undefined) throw new Error(i18next.t('activity.deleted'));
-  const built = await (await loadLessonEditor()).buildPlayableLesson(draft);
+  const editor = await loadLessonEditor();
+  // Whatever was handed out has its variants recorded already.
+  const built = await (isForGrading ? editor.buildPreviewLesson : editor.buildPlayableLesson)(
+    draft,
+  );
   return toLessonActivity(requireValue(built));
 }
 
-export const listActivityChoices = (): ActivityChoice[] => [
+export const listActivityChoices = (isForGrading = false): ActivityChoice[] => [
   ...listStoredDrafts(browserDraftStorage).covers.map(({ id, title }): ActivityChoice => ({
     group: 'own',
     title: title || i18next.t('teach.untitled'),
     hasSubmissions: true,
-    load: () => loadOwnLesson(id),
+    load: () => loadOwnLesson(id, isForGrading),
   })),
   ...ASSIGNMENT_IDS.flatMap((id) => findAssignment(id) ?? []).map((assignment): ActivityChoice => ({
     group: 'assignment',

@@ -20,6 +20,7 @@ import { applyExerciseEdit } from '../../../scenario/exercise/editExercise';
 import type { ExerciseProblems, ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { listEmptyTwistFields } from '../../../scenario/exercise/twists';
+import { findInitialLogsWarning } from '../../../scenario/initialTermsValidation';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
@@ -112,6 +113,11 @@ export function ExerciseDialog(): ReactNode {
       ),
     );
   }, [algorithm, checked, draft, refused, t]);
+  const logsWarning = useMemo(() => {
+    if (algorithm?.id !== checked.algorithm) return null;
+    const built = buildScenario(checked, algorithm, t);
+    return built.ok ? findInitialLogsWarning(built.scenario, algorithm) : null;
+  }, [algorithm, checked, t]);
 
   const submit = async (at: ExerciseStart): Promise<void> => {
     const loaded =
@@ -171,6 +177,11 @@ export function ExerciseDialog(): ReactNode {
         <IdsField {...field} isRing={presentation?.layout === 'ring'} hasGrid={hasGrid} />
       )}
       {hasGrid && <ServerGrid {...field} unit={presentation?.logs?.unit ?? 'term'} />}
+      {logsWarning !== null && (
+        <p className="callout" role="alert">
+          {logsWarning}
+        </p>
+      )}
       {NODE_FIELDS.map((name) =>
         fields.includes(name) ? (
           <NodeListField key={name} {...field} field={name} />
@@ -246,18 +257,21 @@ function AlgorithmFields({ draft }: FieldProps): ReactNode {
   );
 }
 
-function ConventionFields({ draft, definition }: FieldProps): ReactNode {
+function ConventionFields({ draft, definition, values }: FieldProps): ReactNode {
   const { t } = useTranslation();
   const conventions = definition.conventions
     .filter(({ options }) => options.length > 1)
     // Only the answer under textbook timing uses the counting conventions.
     .filter(({ storedIn }) => storedIn === 'params' || draft.timing === 'textbook')
     .map((one) => {
-      const index = one.options.findIndex(({ value }) => value === draft.conventions[one.id]);
+      const index = one.options.findIndex(({ value }) => value === values.conventions[one.id]);
       return { ...one, selected: Math.max(0, index) };
     });
   if (conventions.length === 0) return null;
-  const count = conventions.filter(({ selected }) => selected > 0).length;
+  const count = conventions.filter(
+    ({ options, selected, recommended = options[0]?.value }) =>
+      options[selected]?.value !== recommended,
+  ).length;
   return (
     <details className="disclosure exercise__conventions">
       <summary>

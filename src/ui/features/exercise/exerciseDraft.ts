@@ -1,6 +1,7 @@
 /** What the user has entered in the exercise form, and the defaults for everything else. */
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getEntryById } from '../../../scenario/algorithmEntries';
+import { getRecommendedValues } from '../../../scenario/exercise/conventions';
 import type { PerNodeExerciseField } from '../../../scenario/exercise/definitionTypes';
 import { findExerciseDefinition } from '../../../scenario/exercise/definitions';
 import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
@@ -146,7 +147,7 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
     algorithm,
     variant,
     timing,
-    conventions,
+    conventions: { ...getRecommendedValues(definition.conventions), ...conventions },
     ids: draft.ids ?? exampleIds,
     leader,
     down,

@@ -9,12 +9,14 @@ import { useAsyncValue } from '../../lib/useAsyncValue';
 import { listActivityChoices } from '../activity-picker/activityChoices';
 import { chooseActivity } from './gradingStore';
 
-const toText = (activity: Activity): string => JSON.stringify(getActivityDocument(activity));
+/** A draft also has the recorded variants of its earlier versions, which say nothing about this one. */
+const toText = (activity: Activity): string =>
+  JSON.stringify({ ...getActivityDocument(activity), variants: undefined });
 
 /** Returns the latest draft of this activity, if it differs. An unfinished draft cannot be graded, so it does not count. */
 async function findOtherVersion(activity: Activity): Promise<Activity | null> {
   if (activity.kind === 'assignment') return null;
-  const own = listActivityChoices().filter(({ group }) => group === 'own');
+  const own = listActivityChoices(true).filter(({ group }) => group === 'own');
   const drafts = (await Promise.allSettled(own.map(({ load }) => load())))
     .flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
     .filter((draft) => getActivityId(draft) === getActivityId(activity));

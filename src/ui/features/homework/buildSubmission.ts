@@ -2,15 +2,11 @@
 import type { LoadedLesson, LoadedLessonScene } from '../../../lessons';
 import { hashOptions } from '../../../lessons/homework/followChoice';
 import type { HomeworkSubmission } from '../../../lessons/homework/submission';
-import {
-  SECOND_RELEASE_REVISION,
-  formatSubmissionFile,
-  getSubmissionFileName,
-} from '../../../lessons/homework/submission';
+import { formatSubmissionFile, getSubmissionFileName } from '../../../lessons/homework/submission';
 import { downloadText } from '../../lib/download';
 import {
   findSavedWork,
-  hasWorkOfRevision,
+  findOldestRevision,
   homeworkStore,
   markSubmissionExported,
 } from '../../state/stores/homeworkStore';
@@ -46,8 +42,7 @@ export function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmi
     ...(name && { name }),
     ...(createdAtMs > 0 && { createdAtMs }),
     answers,
-    ...(hasWorkOfRevision(scenes, undefined) && { isFromFirstRelease: true }),
-    ...(hasWorkOfRevision(scenes, SECOND_RELEASE_REVISION) && { isFromSecondRelease: true }),
+    revision: findOldestRevision(scenes),
   };
 }
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { LoadedLesson } from '../../../lessons';
 import { HomeworkActions } from '../homework/HomeworkActions';
-import { buildPlayableLesson } from './buildLesson';
+import { buildExamLesson } from './buildLesson';
 import { draftStore } from './draftStoreInstance';
 
 interface Props {
@@ -14,7 +14,7 @@ interface Props {
 
 export function DraftHomeworkActions({ reason, isCompact = false, onProblems }: Props): ReactNode {
   const load = async (): Promise<LoadedLesson | null> => {
-    const lesson = await buildPlayableLesson(draftStore.store.getState().draft);
+    const lesson = await buildExamLesson(draftStore.store.getState().draft);
     if (!lesson.ok) onProblems?.();
     return lesson.ok ? lesson.value : null;
   };

@@ -36,7 +36,7 @@ export const EDITOR_ACTIONS = {
   add: addCurrentRunToLesson,
   homework: openHomeworkEditor,
 };
-export { buildPlayableLesson } from './buildLesson';
+export { buildPlayableLesson, buildPreviewLesson } from './buildLesson';
 
 registerUiTranslations(lessonEditorTexts);
 

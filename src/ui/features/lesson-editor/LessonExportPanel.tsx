@@ -11,7 +11,7 @@ import { markOwnHomework } from '../../state/stores/ownHomework';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
-import { useDraftCheck } from './checkDraft';
+import { useDraftCheck, useHandOutProblems } from './checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
 import { LessonTextField } from './LessonTextField';
 import { ProblemList } from '../../components/ProblemList';
@@ -48,7 +48,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
     if (check?.lesson.mode === 'homework') markOwnHomework(check.lesson);
   }, [check]);
   const scenes = check?.lesson.scenes ?? [];
-  const problems = (check?.problems ?? []).map(({ key, problem, hint }) => {
+  const problems = useHandOutProblems(check).map(({ key, problem, hint }) => {
     const scene = draft.scenes.find((one) => one.key === key);
     const number = scene === undefined ? 0 : getQuestionNumber(draft, scene);
     return {

@@ -4,9 +4,10 @@ import { useStore } from 'zustand';
 import type { Lesson, LoadedLesson, LoadedLessonScene } from '../../../lessons';
 import { instantiateScene, readLesson } from '../../../lessons';
 import type { Problem } from '../../../scenario/types';
-import { buildLessonDocument } from './buildLesson';
+import { buildPreviewDocument } from './buildLesson';
 import { draftStore } from './draftStoreInstance';
 import type { LessonDraft } from './lessonDraft';
+import { recordAndStoreVariants } from './storedVariants';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 
 /** The check waits for a pause in typing. */
@@ -53,16 +54,24 @@ function findTemplateProblems({ scenes }: LoadedLesson): readonly Problem[] {
 }
 
 async function checkDraft(draft: LessonDraft): Promise<DraftCheck> {
-  const lesson = await buildLessonDocument(draft);
+  const lesson = await buildPreviewDocument(draft);
   if (lesson.scenes.length === 0) return { draft, lesson, loaded: null, problems: [] };
   const read = await readLesson(lesson, 'link');
   const found = read.ok ? findTemplateProblems(read.value) : read.problems;
-  const problems = found.map(({ path, problem, hint }) => ({
+  return {
+    draft,
+    lesson,
+    loaded: read.ok ? read.value : null,
+    problems: locateProblems(draft, found),
+  };
+}
+
+function locateProblems(draft: LessonDraft, problems: readonly Problem[]): readonly DraftProblem[] {
+  return problems.map(({ path, problem, hint }) => ({
     key: draft.scenes[Number(/^scenes\[(\d+)\]/.exec(path)?.[1])]?.key,
     problem,
     hint,
   }));
-  return { draft, lesson, loaded: read.ok ? read.value : null, problems };
 }
 
 /** Returns the latest check, which can lag behind the draft. Null until the first one has finished. */
@@ -77,6 +86,16 @@ export function useDraftCheck(isNeeded = true): DraftCheck | null {
     [draft, isNeeded],
   );
   return useAsyncValue(check, true);
+}
+
+/** Also records the variants, which finds the templates that fail for only some students. */
+export function useHandOutProblems(check: DraftCheck | null): readonly DraftProblem[] {
+  const record = useCallback(async () => {
+    if (!check?.loaded || check.problems.length > 0) return null;
+    const recorded = await recordAndStoreVariants(check.lesson);
+    return recorded.ok ? null : locateProblems(check.draft, recorded.problems);
+  }, [check]);
+  return useAsyncValue(record) ?? check?.problems ?? [];
 }
 
 export function findLoadedScene(check: DraftCheck | null, key: string): LoadedLessonScene | null {

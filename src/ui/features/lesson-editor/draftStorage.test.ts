@@ -50,7 +50,11 @@ describe('a stored draft', () => {
     for (const say of ['W', 'Wh', 'Who']) type(store, say);
     const later = openEditor();
     later.resume(null);
-    expect(later.store.getState().draft).toEqual({ title: 'Week 3', scenes: [scene('a', 'Who')] });
+    expect(later.store.getState().draft).toEqual({
+      variants: {},
+      title: 'Week 3',
+      scenes: [scene('a', 'Who')],
+    });
   });
 
   it('undoes and redoes whole edits, not single keystrokes', () => {

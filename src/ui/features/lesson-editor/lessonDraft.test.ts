@@ -84,7 +84,12 @@ describe('a draft lesson', () => {
     });
     for (let round = 0; round < 60; round++) {
       const keys = Array.from({ length: random.between(1, 5) }, (_, at) => `k${at}`);
-      let draft: LessonDraft = { title: line(), about: text(2000), end: text(2000), scenes: [] };
+      let draft: LessonDraft = {
+        ...EMPTY_LESSON_DRAFT,
+        title: line(),
+        about: text(2000),
+        end: text(2000),
+      };
       draft = { ...draft, scenes: keys.map(scene) };
       draft = renameDraftScene(
         one(keys),
@@ -214,7 +219,7 @@ it.each([[{ until: { atMs: 900 } }], [{}]])(
   'restores the end of the scene (%j) when a question or task is removed, also after a reload',
   (end) => {
     const scene = { key: 'k', title: 'Scene', scenario: 'raft/old-leader', ...end };
-    const draft: LessonDraft = { title: 'Lesson', scenes: [scene] };
+    const draft: LessonDraft = { ...EMPTY_LESSON_DRAFT, title: 'Lesson', scenes: [scene] };
     const option = { text: 'Yes', right: { when: 'seated' }, because: '' } as const;
     const ask = { text: 'Who?', options: [option, option] };
     const asked = addSceneExercise('k', { ask, until: { when: 'seated' } })(draft);

@@ -36,7 +36,10 @@ export interface LessonDraft extends Omit<Lesson, 'v' | 'scenes'> {
   readonly scenes: readonly DraftScene[];
 }
 
-export const EMPTY_LESSON_DRAFT: LessonDraft = { title: '', scenes: [] };
+export const EMPTY_LESSON_DRAFT: LessonDraft = { title: '', scenes: [], variants: {} };
+
+const hasTemplates = (scenes: readonly LessonScene[]): boolean =>
+  scenes.some(({ vary }) => vary !== undefined);
 
 /** The seed gives each homework its own instances, which do not change when it is renamed. */
 export function createHomeworkDraft(): LessonDraft {
@@ -60,7 +63,8 @@ export function lessonToDraft(document: Lesson, keys: readonly string[] = []): L
       ...(source !== given && { sourceKey, scenario: source.scenario }),
     };
   });
-  return { ...lesson, scenes };
+  // Templates without `variants` may have been handed out, and pools would give their students other instances.
+  return { ...(!hasTemplates(scenes) && { variants: {} }), ...lesson, scenes };
 }
 
 /** Fallback titles for an untitled lesson or scene. */
@@ -202,7 +206,7 @@ export function draftToLesson(
   );
   const plain: TextTransform = (text) =>
     escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), []);
-  const { about, end, mode, seed } = draft;
+  const { about, end, mode, seed, variants } = draft;
   return {
     v: 1,
     title: sanitizeLabel(draft.title) || names.lesson,
@@ -211,6 +215,7 @@ export function draftToLesson(
     ...(seed !== undefined && { seed }),
     scenes,
     ...nonEmpty({ end }, plain),
+    ...(variants && hasTemplates(scenes) && { variants }),
   };
 }
 

@@ -13,10 +13,10 @@ import { previewLesson } from '../lesson/openLessonInstance';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
 import { draftStore, getDraftProgressId } from './draftStoreInstance';
 import { previewStudentStore } from './previewInstance';
-import { buildPlayableLesson } from './buildLesson';
+import { buildPreviewLesson } from './buildLesson';
 
 async function playFrom(app: App, at: number): Promise<void> {
-  const built = await buildPlayableLesson(draftStore.store.getState().draft);
+  const built = await buildPreviewLesson(draftStore.store.getState().draft);
   if (!built.ok)
     return pageStore.setState({ loadError: { from: 'file', problems: built.problems } });
   const { lesson, scenes } = built.value;

@@ -180,3 +180,14 @@ it('gives every student a pool at the same place, under the names of all its alt
   }
   expect(orders).toEqual(new Set(['a,c', 'Why,c']));
 });
+
+it('gives a ready-made Raft question the paper’s rule for a rejected candidate', () => {
+  const scene = {
+    title: 'Q',
+    scenario: { v: 2, algorithm: 'raft', nodes: 3, timing: 'textbook' },
+  } as const;
+  const add = addReadyMadeQuestion('k', { id: 'raft', title: 'Raft' }, scene, [scene]);
+  expect(add(createHomeworkDraft()).scenes[0]?.scenario).toMatchObject({
+    params: { rejectedCandidate: 'candidate' },
+  });
+});

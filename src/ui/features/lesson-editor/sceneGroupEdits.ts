@@ -4,6 +4,8 @@
  */
 import type { LessonQuestion, LessonScene } from '../../../lessons';
 import { IDLE_SCENARIO } from '../../../lessons/questions/textOnlyQuestion';
+import { applyConvention } from '../../../scenario/exercise/conventions';
+import { findDefinition } from '../../../scenario/exercise/definitions';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { generateRandomId } from '../../lib/randomId';
@@ -204,6 +206,14 @@ function combineTitles(topic: string, question: string): string {
   return question.includes(name) ? question : `${name}: ${question}`;
 }
 
+function withRecommendedConventions(scenario: LessonScene['scenario']): LessonScene['scenario'] {
+  if (typeof scenario === 'string') return scenario;
+  return (findDefinition(scenario)?.conventions ?? []).reduce(
+    (changed, one) => (one.recommended ? applyConvention(changed, one, one.recommended) : changed),
+    scenario,
+  );
+}
+
 /**
  * Adds a copy of a ready-made question. `group` lists the scenes of its topic that share its run,
  * source first. The copy becomes a part if the draft already has one of them.
@@ -234,7 +244,7 @@ export function addReadyMadeQuestion(
       ...(say !== undefined && { say }),
       ...copy,
       title,
-      scenario,
+      scenario: withRecommendedConventions(scenario),
       ...(vary && { vary }),
     };
     return { ...draft, scenes: [...draft.scenes, added] };

@@ -13,7 +13,7 @@ import { openQuizExport, openWorksheetDialog } from '../worksheet/worksheetLaunc
 import { browserDraftStorage } from './browserDraftStorage';
 import { loadDraft } from './draftStorage';
 import { listStoredDrafts } from './draftSummaries';
-import { buildPlayableLesson } from './buildLesson';
+import { buildExamLesson, buildPlayableLesson, buildPreviewLesson } from './buildLesson';
 import { deleteStoredDraft, draftStore, getDraftProgressId } from './draftStoreInstance';
 import { lessonToDraft, createHomeworkDraft } from './lessonDraft';
 import { openSceneOnStage } from './openSceneOnStage';
@@ -47,10 +47,11 @@ const editDraft =
 const withLesson =
   (
     use: (lesson: LoadedLesson, progressId: string, app: App) => void | Promise<void>,
+    build = buildPreviewLesson,
   ): DraftAction =>
   async (app, id) => {
     const draft = loadDraft(browserDraftStorage, id)?.draft;
-    const built = draft && (await buildPlayableLesson(draft));
+    const built = draft && (await build(draft));
     await (built?.ok ? use(built.value, getDraftProgressId(id), app) : editDraft(true)(app, id));
   };
 
@@ -63,9 +64,9 @@ export const STORED_DRAFT_ACTIONS = {
     if (pageStore.getState().loadError === null) app.modes.togglePresentation(app.stores);
   }),
   grade: withLesson((lesson, _progressId, app) => openGradingPage(app, { lesson })),
-  print: withLesson(({ lesson }) => openWorksheetDialog(lesson)),
-  export: withLesson(({ lesson }) => openQuizExport(lesson)),
-  scorm: withLesson(openScormExport),
+  print: withLesson(({ lesson }) => openWorksheetDialog(lesson), buildExamLesson),
+  export: withLesson(({ lesson }) => openQuizExport(lesson), buildExamLesson),
+  scorm: withLesson(openScormExport, buildPlayableLesson),
   delete: (_app, id) => deleteStoredDraft(id),
 } satisfies Record<string, DraftAction>;
 

@@ -7,7 +7,7 @@ import type { Algorithm } from '../../../engine/protocol';
 import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
-import { getParamWarnings } from '../../../scenario/paramWarnings';
+import { listScenarioWarnings } from '../../../scenario/scenarioWarnings';
 import { shortenNumberedNodes } from '../../../scenario/numberedNodes';
 import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
 import { showNotice } from '../stores/noticeStore';
@@ -107,7 +107,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     currentFragment = '';
     pageStore.setState({ loadError: null });
     stores.view.setState({ positions: {} });
-    for (const doubt of getParamWarnings(scenario, algorithm)) {
+    for (const { problem: doubt } of listScenarioWarnings(scenario, algorithm)) {
       showNotice({ key: 'notice.doubt', values: { doubt }, tone: 'watch', way: null });
     }
     applyScenarioViewSettings(stores, scenario.view);

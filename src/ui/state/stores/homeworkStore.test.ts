@@ -8,7 +8,7 @@ import {
   findSavedWork,
   findStudentProfile,
   homeworkStore,
-  hasWorkOfRevision,
+  findOldestRevision,
   loadStudentWork,
   markSubmissionExported,
   saveAttempt,
@@ -124,7 +124,7 @@ it('opens the name, position and work that the released version stored', () => {
   expect(findStudentProfile(lesson, 'AB1')).toEqual({ name: 'Ada', at: 1 });
   loadStudentWork(lesson, { id: 'AB1', name: 'Ada' });
   expect(findSavedWork(scene)).toEqual(work);
-  expect(hasWorkOfRevision([scene, otherScene], undefined)).toBe(true);
+  expect(findOldestRevision([scene, otherScene])).toBe(1);
   saveWork(scene, { response });
-  expect(hasWorkOfRevision([scene, otherScene], undefined)).toBe(false);
+  expect(findOldestRevision([scene, otherScene])).toBe(3);
 });

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Lesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
 import { normalizeStudentId } from '../../../lessons';
 import { followChoice, hashOptions } from '../../../lessons/homework/followChoice';
-import { SIMULATOR_REVISION } from '../../../lessons/homework/submission';
+import { CURRENT_REVISION, FIRST_REVISION } from '../../../scenario/formerReleases';
 import type { Command } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { StorageKey } from '../../lib/browserStorage';
@@ -147,14 +147,12 @@ export function findSavedWork(
   };
 }
 
-/** The first release saved no revision. */
-export function hasWorkOfRevision(
-  scenes: readonly LoadedLessonScene[],
-  wanted: number | undefined,
-): boolean {
-  return scenes
+export function findOldestRevision(scenes: readonly LoadedLessonScene[]): number {
+  const revisions = scenes
     .map((scene) => findSavedWork(scene))
-    .some(({ response, attempt, revision }) => (response ?? attempt) && revision === wanted);
+    .filter(({ response, attempt }) => response ?? attempt)
+    .map(({ revision = FIRST_REVISION }) => revision);
+  return Math.min(CURRENT_REVISION, ...revisions);
 }
 
 /** Picks up answers that the student gave in another tab. */
@@ -173,7 +171,7 @@ export function saveWork(scene: LoadedLessonScene, change: SceneWork): void {
       ...change,
       options: hashOptions(scene),
       changedAtMs: Date.now(),
-      revision: SIMULATOR_REVISION,
+      revision: CURRENT_REVISION,
     },
   };
   const isUnsaved = storageKey !== null && !saveOrHoldWork(storageKey, JSON.stringify(work), true);

@@ -44,6 +44,7 @@ export const checkQuorumAndLeaseRules = {
     lines: [
       'on RequestVote or PreVote with a higher term (not a transfer), if checkQuorum or leaderLease:',
       '  if leader, or heard from a leader within the minimum election timeout: ignore it',
+      '  (Consul exempts a request from that leader)',
     ],
     caption: {
       by: 'role',

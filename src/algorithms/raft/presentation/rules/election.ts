@@ -336,9 +336,9 @@ const voteCountingRules = {
   RVR4: {
     ...onReply,
     source: 'not in the paper; etcd does the same',
-    if: 'voters that have not rejected < majority',
+    if: ['rejectedCandidate = follower', 'voters that have not rejected < majority'],
     lines: [
-      'if rejections have made a majority impossible:',
+      'if rejectedCandidate = follower and rejections have made a majority impossible:',
       '  become follower in the same term',
       '  if electionTimerReset = etcd: reset the election timer',
     ],

@@ -1,17 +1,19 @@
 /**
  * Warnings about parameter values that the real system would reject, that break its guarantees,
- * or that cannot apply. The scenario still runs, and the user sees the warnings on opening it.
+ * or that cannot apply, and about impossible logs. The scenario still runs, and the user sees the
+ * warnings on opening it.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { applyParamChanges } from '../engine/applyParamChanges';
 import type { ScenarioParams } from '../engine/applyParamChanges';
 import type { Algorithm } from '../engine/protocol';
-import type { Scenario } from './types';
+import type { Problem, Scenario } from './types';
 import { getParamsWithDefaults } from './buildRunSpec';
+import { findInitialLogsWarning } from './initialTermsValidation';
 import { listUnusedTimeoutWarnings } from './textbookTiming';
 
 /** Returns one sentence per warning. The scenario must be valid for the algorithm. */
-export function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): readonly string[] {
+function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): readonly string[] {
   const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
   const shared = getParamsWithDefaults(scenario, algorithm);
   const getWarnings = (own: ScenarioParams): readonly string[] =>
@@ -28,4 +30,15 @@ export function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): 
       .map((warning) => `${id}: ${warning}`),
   );
   return [...common, ...ofNodes, ...listUnusedTimeoutWarnings(scenario, algorithm)];
+}
+
+export function listScenarioWarnings(
+  scenario: Scenario,
+  algorithm: Algorithm,
+): readonly Omit<Problem, 'hint'>[] {
+  const logs = findInitialLogsWarning(scenario, algorithm);
+  return [
+    ...getParamWarnings(scenario, algorithm).map((problem) => ({ path: 'params', problem })),
+    ...(logs === null ? [] : [{ path: 'initial.logs', problem: logs }]),
+  ];
 }

@@ -1,0 +1,134 @@
+/** Draws the scenes of a template, and repeats the draw until one is accepted. */
+import type { NodeId } from '../../engine/protocol';
+import { groupBy } from '../../lib/groupBy';
+import { formatClause } from '../../lib/nodeNames';
+import type { FormerRelease } from '../../scenario/formerReleases';
+import { withFormerAlgorithm } from '../../scenario/formerReleases';
+import type { Goal, Result } from '../../scenario/types';
+import { validateScenario } from '../../scenario/validateScenario';
+import { failWithProblem, formatValueForErrorMessage } from '../../scenario/validationProblems';
+import { MAX_DRAWS_PER_INSTANCE } from '../limits';
+import type { LoadedLessonScene, PlayableScene } from '../readLesson';
+import type { LessonQuestion, LessonScene, SceneBoundary, SceneTemplate } from '../types';
+import { drawScenario } from './drawScenario';
+import { findImpossibleLogs, findRejectionReason } from './rejectInstance';
+
+/** A scene to draw from. Without `sharedBy`, only its own question decides which draws are rejected. */
+export type TemplateScene = PlayableScene &
+  Pick<LoadedLessonScene, 'sharedBy' | 'drawPool' | 'formerReleases'>;
+
+export interface AcceptedDraw {
+  readonly instances: readonly PlayableScene[];
+  /** Why each earlier draw was rejected. */
+  readonly rejections: readonly string[];
+}
+
+type Rename = (id: NodeId) => NodeId;
+
+/** Returns why an instance is rejected, or null if it is usable. */
+type Judge = (instances: readonly PlayableScene[]) => string | null;
+
+function renameInGoal(goal: Goal, rename: Rename): Goal {
+  const renameAll = (goals: readonly Goal[]): Goal[] =>
+    goals.map((one) => renameInGoal(one, rename));
+  if ('all' in goal) return { all: renameAll(goal.all) };
+  if ('any' in goal) return { any: renameAll(goal.any) };
+  if ('then' in goal) return { then: renameAll(goal.then) };
+  if ('not' in goal) return { not: renameInGoal(goal.not, rename) };
+  if ('figure' in goal || goal.node === undefined) return goal;
+  return {
+    ...goal,
+    node: typeof goal.node === 'string' ? rename(goal.node) : goal.node.map(rename),
+  };
+}
+
+function renameInQuestion(ask: LessonQuestion, rename: Rename): LessonQuestion {
+  if (ask.answer !== undefined) {
+    const { answer } = ask;
+    return answer.type === 'nodes' && answer.candidate !== undefined
+      ? { ...ask, answer: { ...answer, candidate: rename(answer.candidate) } }
+      : ask;
+  }
+  const options = ask.options.map((option) => {
+    const { text, right } = option;
+    if (typeof right === 'boolean') return option;
+    // An option such as "3" is a node's name only if its condition is about that node.
+    const isName = 'node' in right && [right.node].flat().includes(text);
+    return { ...option, text: isName ? rename(text) : text, right: renameInGoal(right, rename) };
+  });
+  return { ...ask, options };
+}
+
+function renameInScene(scene: LessonScene, rename: Rename): LessonScene {
+  const { from, until, ask, task, show } = scene;
+  const renameInBoundary = (boundary: SceneBoundary): SceneBoundary =>
+    'atMs' in boundary ? boundary : renameInGoal(boundary, rename);
+  return {
+    ...scene,
+    ...(from && { from: renameInBoundary(from) }),
+    ...(until && { until: renameInBoundary(until) }),
+    ...(ask && { ask: renameInQuestion(ask, rename) }),
+    ...(task && { task: { ...task, goal: renameInGoal(task.goal, rename) } }),
+    ...(show?.select !== undefined && { show: { ...show, select: rename(show.select) } }),
+  };
+}
+
+/** Returns the draw with this number, or the reason why it is invalid. It simulates nothing. */
+export function drawScenes(
+  base: TemplateScene,
+  key: string,
+  number: number,
+): readonly PlayableScene[] | string {
+  const { algorithm, sharedBy: scenes = [base.scene] } = base;
+  const { vary = {}, title, pool = title } = scenes[0] as LessonScene;
+  const drawn = drawScenario(base, vary, `${key}/${pool}/${number}`);
+  const renamed = scenes.map((scene) => renameInScene(scene, drawn.rename));
+  if (drawn.missing.size > 0)
+    return formatClause`the scene refers to ${[...drawn.missing][0]}, but too few nodes were drawn to include it`;
+  const checked = validateScenario(drawn.scenario, algorithm, 'link');
+  if (!checked.ok)
+    return `the scenario is invalid (${checked.problems[0]?.path}: ${checked.problems[0]?.problem})`;
+  const scenario = checked.value;
+  return renamed.map((scene) => ({ scene: { ...scene, scenario }, scenario, algorithm }));
+}
+
+export function createJudge(vary: SceneTemplate, release?: FormerRelease): Judge {
+  const judge: Judge = (instances) =>
+    release
+      ? findRejectionReason(
+          instances.map((one) => withFormerAlgorithm(one, release.revision)),
+          vary,
+        )
+      : (findImpossibleLogs(instances[0] as PlayableScene, vary) ??
+        findRejectionReason(instances, vary));
+  // A template with few different draws would otherwise play the same ones over and over.
+  const verdicts = new Map<string, string | null>();
+  return (instances) => {
+    const text = JSON.stringify(instances[0]?.scenario);
+    if (!verdicts.has(text)) verdicts.set(text, judge(instances));
+    return verdicts.get(text) ?? null;
+  };
+}
+
+export function findAcceptedDraw(
+  base: TemplateScene,
+  key: string,
+  judge: Judge,
+): Result<AcceptedDraw> {
+  const rejections: string[] = [];
+  while (rejections.length < MAX_DRAWS_PER_INSTANCE) {
+    const drawn = drawScenes(base, key, rejections.length);
+    const instances = typeof drawn === 'string' ? drawn : (judge(drawn) ?? drawn);
+    if (typeof instances !== 'string') return { ok: true, value: { instances, rejections } };
+    rejections.push(instances);
+  }
+  const [[reason, { length }] = ['', []]] = [...groupBy(rejections, (one) => one)].sort(
+    ([, a], [, b]) => b.length - a.length,
+  );
+  const { title } = base.sharedBy?.[0] ?? base.scene;
+  return failWithProblem(
+    'vary',
+    `${formatValueForErrorMessage(title)} has no usable variant: in ${length} of ${rejections.length} draws, ${reason}.`,
+    'Change what the scene varies, or what it asks.',
+  );
+}
