@@ -1,24 +1,26 @@
 /**
- * Walks randomly through the modes, with Back, reload and a second tab. After each step there must
+ * Walks through the modes, with Back, reload and a second tab. After each step there must
  * be no error, nothing left of the previous mode, and no stored work lost.
+ * `src/ui/app/modeWalk.test.ts` takes random walks without a page.
  */
 import type { BrowserContext } from 'playwright/test';
 import { RandomStream } from '../../src/lib/seededRandomStream';
-import { listSeeds } from '../../src/lib/testing/testDepth';
+import { isDeepTestRun, listSeeds } from '../../src/lib/testing/testDepth';
 import { DEFAULT_SCENARIO } from '../../src/ui/state/persistence/defaultScenario';
 import { ExplanationPanel } from '../support/counterexamplePageObject';
 import type { ModePart } from '../support/modesPageObject';
 import { LEFTOVER_NOTICE } from '../support/modesPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
-import type { ModeName } from './modeWalkMaterial';
+import type { ModeName } from '../../src/ui/app/testing/modeWalkMaterial';
 import {
   COMPARED_SCENE,
+  describeRun,
   getUrlMode,
   HOSTED_LESSON,
   LESSON,
   readLinkedRun,
   SCENE_END_MS,
-} from './modeWalkMaterial';
+} from '../../src/ui/app/testing/modeWalkMaterial';
 import type { Step, Work } from './modeWalkSteps';
 import { STEPS, Tab } from './modeWalkSteps';
 
@@ -33,17 +35,34 @@ const PARTS: { readonly [mode in ModeName]: readonly ModePart[] } = {
   list: ['list'],
 };
 
-/** The steps that a walk takes more often than the others. */
-const FREQUENT_STEPS = [
-  'go back',
-  'go back',
+/** The route has every kind of step. */
+const BEFORE_SECOND_TAB: readonly string[] = [
+  'crash a node',
+  'open an exercise',
+  'open a lesson link',
+  'open a counterexample',
+  'compare with the correct algorithm',
   'close',
-  'go to Simulate',
-  'compare',
+  'follow a broken link',
+  'write a program',
   'run the program',
+  'go to Simulate',
+  'do homework',
+  'open a lesson file',
+  'go to Teach',
+  'open a run',
+  'edit a lesson draft',
 ];
-const SECOND_TAB_SHARE = 0.1;
-const STEPS_IN_SECOND_TAB = 2;
+const IN_SECOND_TAB: readonly string[] = ['open an assignment', 'do homework'];
+const AFTER_SECOND_TAB: readonly string[] = [
+  'practice',
+  'open a hosted lesson',
+  'open a file',
+  'compare',
+  'reload',
+  'go back',
+];
+const ROUTE = [...BEFORE_SECOND_TAB, ...IN_SECOND_TAB, ...AFTER_SECOND_TAB];
 
 async function expectMode(tab: Tab): Promise<void> {
   const { mode, modes, conclave, page } = tab;
@@ -112,11 +131,6 @@ async function expectStoredWork({ modes, work }: Tab): Promise<void> {
   }).toPass({ timeout: 20_000 });
 }
 
-/** Leaves out the view settings, which are not work. */
-function describeRun(run: ReturnType<typeof readLinkedRun>): string {
-  return JSON.stringify(run && { ...run, view: undefined });
-}
-
 const readLastRun = async ({ modes }: Tab): Promise<string> =>
   describeRun(readLinkedRun((await modes.readStorage())['conclave.work'] ?? ''));
 
@@ -139,17 +153,18 @@ class Walk {
     return tab;
   }
 
-  private async chooseStep(tab: Tab): Promise<readonly [string, Step]> {
-    const names = [...Object.keys(STEPS), ...FREQUENT_STEPS];
+  /** A deep run takes a random step instead of the planned one. */
+  private async chooseStep(tab: Tab, planned: string): Promise<readonly [string, Step]> {
     for (;;) {
-      const name = names[this.random.between(0, names.length - 1)]!;
+      const name = isDeepTestRun ? ROUTE[this.random.between(0, ROUTE.length - 1)]! : planned;
       const step = STEPS[name]!;
       if ((await step.isPossible?.(tab)) ?? true) return [name, step];
+      if (!isDeepTestRun) throw new Error(`The step "${name}" is not possible in a ${tab.mode}`);
     }
   }
 
-  async takeStep(tab: Tab): Promise<void> {
-    const [name, step] = await this.chooseStep(tab);
+  async takeStep(tab: Tab, planned: string): Promise<void> {
+    const [name, step] = await this.chooseStep(tab, planned);
     const from = tab.mode;
     // A story has no timeline. Every other one is left directly, and the rest are explored first.
     const { story, explore } = new ExplanationPanel(tab.conclave);
@@ -192,31 +207,31 @@ class Walk {
     const lastRun = await readLastRun(first);
     const second = await this.openTab();
     expect(await readLastRun(second), 'the last run').toBe(lastRun);
-    for (let count = 0; count < STEPS_IN_SECOND_TAB; count++) await this.takeStep(second);
+    for (const name of IN_SECOND_TAB) await this.takeStep(second, name);
     this.log.push('close the second tab');
     await second.page.close();
     await first.page.bringToFront();
     await expectStoredWork(first);
   }
 
-  async run(length: number): Promise<void> {
+  async run(): Promise<void> {
     const tab = await this.openTab();
-    while (this.log.length < length) {
-      if (this.random.draw() < SECOND_TAB_SHARE) await this.visitSecondTab(tab);
-      else await this.takeStep(tab);
-    }
+    for (const name of BEFORE_SECOND_TAB) await this.takeStep(tab, name);
+    await this.visitSecondTab(tab);
+    for (const name of AFTER_SECOND_TAB) await this.takeStep(tab, name);
   }
 }
 
 // With reduced motion the page stays paused, and so writes its URL without being asked.
 test.use({ reducedMotion: 'reduce', actionTimeout: 30_000 });
 
-for (const [index, seed] of listSeeds(3).entries()) {
-  test(`a random walk through the modes, seed ${seed}`, FULL, async ({ context }) => {
+for (const seed of listSeeds(1, 15)) {
+  test(`a walk through the modes, seed ${seed}`, FULL, async ({ context }) => {
     test.slow();
+    expect(new Set(ROUTE)).toEqual(new Set(Object.keys(STEPS)));
     const walk = new Walk(context, new RandomStream(`walk ${seed}`));
     try {
-      await walk.run(index === 0 ? 10 : 25);
+      await walk.run();
     } catch (error) {
       const steps = walk.log.map((line, at) => `${at + 1}. ${line}`).join('\n');
       throw new Error(`The walk with seed ${seed} failed at the last of these steps:\n${steps}`, {

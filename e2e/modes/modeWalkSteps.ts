@@ -1,4 +1,4 @@
-/** The steps of the random walk. Each one acts as a user would, and says which mode it must lead to. */
+/** The steps of the walk. Each one acts as a user would, and says which mode it must lead to. */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -13,7 +13,7 @@ import { setUrlFragment } from '../support/openRunInPlace';
 import { expect } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
-import type { ModeName } from './modeWalkMaterial';
+import type { ModeName } from '../../src/ui/app/testing/modeWalkMaterial';
 import {
   COUNTEREXAMPLE,
   createLessonLink,
@@ -24,7 +24,7 @@ import {
   LESSON,
   readLinkedRun,
   RUN,
-} from './modeWalkMaterial';
+} from '../../src/ui/app/testing/modeWalkMaterial';
 
 /** What the user has done so far, in any tab. None of it may get lost. */
 export interface Work {

@@ -1,5 +1,5 @@
 /** Tests what a page keeps and drops when its mode or its URL changes, with a fake browser. */
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { encodeLessonLink, readLessonText } from '../../lessons';
 import { decodeShareLink, encodeShareLink } from '../../scenario/shareLink';
 import type { Scenario } from '../../scenario/types';
@@ -7,23 +7,19 @@ import { createSession } from '../../session/createSession';
 import * as comparisonLauncher from '../features/compare/comparisonLauncher';
 import { openRunsSideBySide } from '../features/compare/startComparison';
 import { leaveLesson, openLesson } from '../features/lesson/lessonController';
-import '../features/lesson/LessonPlayerPanel';
 import { openScenarioOrLessonFile } from '../features/share/openScenarioOrLessonFile';
 import { openProgramEditor } from '../state/actions/editorActions';
 import type { App } from '../state/context/appContext';
 import { getComparison } from '../state/context/currentMode';
 import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
 import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
-import '../state/persistence/runLinkAndFileCodec';
 import { addBreakpoint } from '../state/stores/breakpointStore';
 import { pageStore } from '../state/stores/globalUiStore';
-import { lessonProgressStore } from '../state/stores/lessonProgress';
 import { noticeStore, showNotice } from '../state/stores/noticeStore';
 import { requestTimelineWindow, setLoopMarker } from '../state/stores/timeNavigationStore';
-import { composeApp } from './composeApp';
 import { getPageTitles } from './pageTitles';
+import { createRunLink, installFakeBrowser, openTab, settle, stored } from './testing/fakeBrowser';
 
-const SITE = 'https://example.org/conclave/';
 const BULLY: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
 const LESSON = JSON.stringify({
   v: 1,
@@ -31,79 +27,7 @@ const LESSON = JSON.stringify({
   scenes: [{ title: 'One', scenario: BULLY, until: { atMs: 20 } }],
 });
 
-let stored: Map<string, string>;
-
-interface Tab {
-  readonly app: App;
-  /** The history entries, without the site. The last one is the current URL. */
-  readonly urls: () => readonly string[];
-  readonly goTo: (url: string) => Promise<void>;
-  readonly close: () => void;
-}
-
-/** Lets pending loads finish, and then lets every postponed URL write happen. */
-async function settle(): Promise<void> {
-  for (let round = 0; round < 3; round++) {
-    await vi.dynamicImportSettled();
-    await vi.advanceTimersByTimeAsync(1500);
-  }
-}
-
-/** Opens a page with reduced motion, which pauses and so writes its URL without being asked. */
-async function openTab(url = ''): Promise<Tab> {
-  const location = new URL(SITE + url);
-  const entries = [location.href];
-  const setUrl = (next: string, isNew: boolean): void => {
-    location.href = new URL(next, location).href;
-    entries.splice(entries.length - (isNew ? 0 : 1), 1, location.href);
-  };
-  const events = new EventTarget();
-  const globals = {
-    location,
-    history: {
-      pushState: (_state: unknown, _title: string, next: string) => setUrl(next, true),
-      replaceState: (_state: unknown, _title: string, next: string) => setUrl(next, false),
-    },
-    localStorage: {
-      getItem: (key: string) => stored.get(key) ?? null,
-      setItem: (key: string, value: string) => stored.set(key, value),
-    },
-    matchMedia: () => ({ matches: true }),
-    addEventListener: events.addEventListener.bind(events),
-    requestAnimationFrame: (draw: (ms: number) => void) => setTimeout(draw, 16, performance.now()),
-    cancelAnimationFrame: clearTimeout,
-    getComputedStyle: () => ({ fontSize: '16px' }),
-    document: { documentElement: { dataset: {} }, baseURI: SITE, addEventListener: vi.fn() },
-    fetch: async ({ url: path }: Request) =>
-      new Response(path.endsWith('week.json') ? LESSON : '<html>'),
-  };
-  vi.stubGlobal('window', {
-    ...globals,
-    setTimeout,
-    clearTimeout,
-    innerWidth: 1280,
-    innerHeight: 800,
-  });
-  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
-  pageStore.setState(pageStore.getInitialState());
-  const algorithm = (await loadAlgorithmWithProperties('raft'))!;
-  const { app, start } = composeApp(createSession(DEFAULT_SCENARIO, algorithm));
-  await start();
-  await settle();
-  return {
-    app,
-    urls: () => entries.map((entry) => entry.slice(SITE.length)),
-    goTo: (next) => {
-      setUrl(next, true);
-      events.dispatchEvent(new Event('popstate'));
-      return settle();
-    },
-    close: () => {
-      events.dispatchEvent(new Event('pagehide'));
-      vi.clearAllTimers();
-    },
-  };
-}
+installFakeBrowser({ 'week.json': LESSON });
 
 const crash = ({ controls }: App, node = 'n1'): unknown => controls.act({ do: 'crash', node });
 
@@ -131,25 +55,6 @@ async function createLessonLink(text = LESSON): Promise<string> {
   const link = encodeLessonLink((await loadLesson(text)).lesson);
   return link.ok ? link.value : '';
 }
-
-async function createRunLink(scenario: Scenario): Promise<string> {
-  const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
-  const link = encodeShareLink({ ...createSession(scenario, algorithm).toLink(), scenario });
-  return link.ok ? link.value : '';
-}
-
-beforeEach(() => {
-  stored = new Map();
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-});
-
-afterEach(() => {
-  vi.useRealTimers();
-  vi.unstubAllGlobals();
-  pageStore.setState(pageStore.getInitialState());
-  noticeStore.setState(noticeStore.getInitialState());
-  lessonProgressStore.setState(lessonProgressStore.getInitialState());
-});
 
 describe('the stored run', () => {
   it.each(['#l=abc', '#s=abc', '#kept=gone', '#practice=nothing', '?lesson=missing.json'])(

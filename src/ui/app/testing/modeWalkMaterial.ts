@@ -1,8 +1,8 @@
-/** What the random walk opens, and the mode that each URL stands for. */
-import { decodeShareLink } from '../../src/scenario/shareLink';
-import type { Scenario } from '../../src/scenario/types';
-import { encodeJsonFragment } from '../../src/scenario/urlFragmentCodec';
-import { splitLabFragment } from '../../src/ui/lib/pageUrl';
+/** What the walks through the modes open, and the mode that each URL stands for. */
+import { decodeShareLink } from '../../../scenario/shareLink';
+import type { Scenario } from '../../../scenario/types';
+import { encodeJsonFragment } from '../../../scenario/urlFragmentCodec';
+import { splitLabFragment } from '../../lib/pageUrl';
 
 /** `run` includes exercises, which differ only in their time unit. */
 export type ModeName =
@@ -76,6 +76,11 @@ export function readLinkedRun(fragment: string): (Scenario & { isCompared: boole
   if (!link.ok) return null;
   const { document, beside } = link.value;
   return { ...(document as unknown as Scenario), isCompared: beside !== undefined };
+}
+
+/** Leaves out the view settings, which are not work. */
+export function describeRun(run: ReturnType<typeof readLinkedRun>): string {
+  return JSON.stringify(run && { ...run, view: undefined });
 }
 
 /** Returns the mode in which the URL must open. */

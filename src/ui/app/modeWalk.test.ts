@@ -1,0 +1,306 @@
+/**
+ * Walks randomly through the modes, with Back and reload. After each step, the mode and the URL must
+ * agree, nothing of the previous mode may be left, and no stored work may be lost.
+ *
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import { RandomStream } from '../../lib/seededRandomStream';
+import { listSeeds } from '../../lib/testing/testDepth';
+import type { Scenario } from '../../scenario/types';
+import { openRunsSideBySide } from '../features/compare/startComparison';
+import { goToLessonScene } from '../features/lesson/lessonController';
+import { exitLesson } from '../features/lesson/lessonMode';
+import { openLessonFromJsonText } from '../features/lesson/openCatalogOrFileLesson';
+import type { App } from '../state/context/appContext';
+import { getComparison } from '../state/context/currentMode';
+import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
+import { pageStore } from '../state/stores/globalUiStore';
+import { noticeStore, showNotice } from '../state/stores/noticeStore';
+import { setLoopMarker } from '../state/stores/timeNavigationStore';
+import type { Tab } from './testing/fakeBrowser';
+import { createRunLink, installFakeBrowser, openTab, settle, stored } from './testing/fakeBrowser';
+import type { ModeName } from './testing/modeWalkMaterial';
+import {
+  COMPARED_SCENE,
+  COUNTEREXAMPLE,
+  createLessonLink,
+  describeRun,
+  EXERCISE,
+  getUrlMode,
+  HOMEWORK,
+  HOSTED_LESSON,
+  LESSON,
+  readLinkedRun,
+  RUN,
+  SCENE_END_MS,
+} from './testing/modeWalkMaterial';
+
+installFakeBrowser({ [HOSTED_LESSON]: JSON.stringify(LESSON) });
+
+const STEPS_PER_WALK = 40;
+
+/** What the user expects, given the steps so far. */
+interface Walk {
+  tab: Tab;
+  mode: ModeName;
+  beforeComparison: ModeName;
+  /** The mode that Simulate has kept while another page is shown. */
+  onSimulate: ModeName;
+  scene: number;
+  /** A lesson from a file has no URL, so the URL holds the run of its scene. */
+  isLessonFromFile: boolean;
+}
+
+interface Step {
+  /** Returns the mode that the step must lead to. `id` is different for each step of a walk. */
+  readonly run: (walk: Walk, id: number) => Promise<ModeName>;
+  readonly isPossible?: (walk: Walk) => boolean;
+  /** How much more often than others the step is taken. */
+  readonly weight?: number;
+  /** True if the step may store another run as the last one. */
+  readonly changesRun?: true;
+  /** True if the step may bring back an open timeline. */
+  readonly restoresView?: true;
+}
+
+const isInLesson = ({ mode }: Walk): boolean => ['lesson', 'practice', 'homework'].includes(mode);
+const showsOneRun = ({ mode }: Walk): boolean => mode === 'run' || mode === 'counterexample';
+const isOnSimulate = (walk: Walk): boolean => showsOneRun(walk) || walk.mode === 'comparison';
+const readUrlRun = (): ReturnType<typeof readLinkedRun> => readLinkedRun(location.hash);
+const readLastRun = (): string => describeRun(readLinkedRun(stored.get('conclave.work') ?? ''));
+
+const openScenario = (scenario: Scenario, from: 'link' | 'file'): Step => ({
+  changesRun: true,
+  run: async ({ tab }, id) => {
+    const named = { ...scenario, name: `Step ${id}` };
+    if (from === 'link') await tab.goTo(await createRunLink(named));
+    else await tab.app.runAccess.openFile(JSON.stringify(named)).then(settle);
+    expect(tab.app.session.scenario.name).toBe(named.name);
+    return scenario.view === undefined ? 'run' : 'counterexample';
+  },
+});
+
+async function openLessonFile({ app }: Tab, lesson: object): Promise<void> {
+  await Promise.all([openLessonFromJsonText(app, JSON.stringify(lesson)), settle()]);
+}
+
+const openLesson = (from: 'link' | 'file' | 'site'): Step => ({
+  isPossible: ({ mode }) => mode !== 'lesson',
+  run: async (walk) => {
+    if (from === 'link') await walk.tab.goTo(createLessonLink(LESSON));
+    else if (from === 'file') await openLessonFile(walk.tab, LESSON);
+    else walk.tab = await walk.tab.load(`?lesson=${HOSTED_LESSON}`);
+    if (from === 'site') walk.beforeComparison = 'run';
+    expect(walk.tab.app.stores.lesson.getState().active?.at).toBe(walk.scene);
+    if (walk.scene + 1 < LESSON.scenes.length) goToLessonScene(walk.tab.app, ++walk.scene);
+    walk.isLessonFromFile = from === 'file';
+    return 'lesson';
+  },
+});
+
+function followUrl(walk: Walk): ModeName {
+  walk.beforeComparison = 'run';
+  walk.isLessonFromFile = false;
+  return getUrlMode(location.href);
+}
+
+const STEPS: { readonly [name: string]: Step } = {
+  'open a run': openScenario(RUN, 'link'),
+  'open a file': openScenario(RUN, 'file'),
+  'open an exercise': openScenario(EXERCISE, 'link'),
+  'open a counterexample': { ...openScenario(COUNTEREXAMPLE, 'file'), weight: 2 },
+  'open a lesson link': openLesson('link'),
+  'open a lesson file': openLesson('file'),
+  'open a hosted lesson': openLesson('site'),
+  'open homework': {
+    isPossible: ({ mode }) => mode !== 'homework',
+    run: async ({ tab }, id) => {
+      await (id % 2 === 0 ? openLessonFile(tab, HOMEWORK) : tab.goTo(createLessonLink(HOMEWORK)));
+      return 'homework';
+    },
+  },
+  'open practice': {
+    run: ({ tab }, id) => tab.goTo(`#practice=bully&instance=${id}`).then(() => 'practice'),
+  },
+  'open an assignment': {
+    isPossible: ({ mode }) => mode !== 'program',
+    run: async ({ tab }) => {
+      await tab.goTo('#assignment=bully');
+      expect(location.hash).toBe('#assignment=bully');
+      return 'program';
+    },
+  },
+  'explore the story': {
+    isPossible: ({ mode }) => mode === 'counterexample',
+    weight: 20,
+    run: async ({ tab }) => {
+      tab.app.stores.view.setState({ panel: 'overview' });
+      return 'run';
+    },
+  },
+  'crash a node': {
+    isPossible: (walk) => walk.mode === 'run' && walk.tab.app.session.world.node('n2').up,
+    changesRun: true,
+    run: async ({ tab }) => {
+      tab.app.controls.act({ do: 'crash', node: 'n2' });
+      await settle();
+      expect(readUrlRun()?.commands).toContainEqual(expect.objectContaining({ do: 'crash' }));
+      expect(readLastRun()).toBe(describeRun(readUrlRun()));
+      return 'run';
+    },
+  },
+  compare: {
+    isPossible: showsOneRun,
+    weight: 3,
+    changesRun: true,
+    run: async (walk) => {
+      const { app } = walk.tab;
+      const { scenario, algorithm } = app.session;
+      const isStory = app.mode.getState().kind === 'counterexample';
+      await openRunsSideBySide(app, [{ scenario, algorithm }], true, 'open');
+      // Closing the comparison returns to a story, even if that was being explored.
+      walk.beforeComparison = isStory ? 'counterexample' : 'run';
+      return 'comparison';
+    },
+  },
+  close: {
+    isPossible: (walk) => isInLesson(walk) || walk.mode === 'comparison',
+    weight: 3,
+    changesRun: true,
+    run: async (walk) => {
+      if (isInLesson(walk)) exitLesson(walk.tab.app);
+      else getComparison(walk.tab.app)!.leave();
+      return isInLesson(walk) ? 'list' : walk.beforeComparison;
+    },
+  },
+  'go to Code': {
+    isPossible: ({ mode }) => mode !== 'program',
+    run: ({ tab }) => tab.app.modes.showPage('code').then(() => 'program'),
+  },
+  'go to Teach': {
+    isPossible: ({ mode }) => mode !== 'list',
+    run: ({ tab }) => tab.app.modes.showPage('teach').then(() => 'list'),
+  },
+  'go to Simulate': {
+    isPossible: (walk) => !isOnSimulate(walk),
+    weight: 5,
+    changesRun: true,
+    restoresView: true,
+    run: ({ tab, onSimulate }) => tab.app.modes.showPage('simulate').then(() => onSimulate),
+  },
+  'follow a broken link': {
+    run: async ({ tab, mode }, id) => {
+      await tab.goTo(['#s=abc', '#l=abc', '#practice=none'][id % 3]!);
+      expect(pageStore.getState().loadError).not.toBeNull();
+      await tab.app.runAccess.keepWork();
+      return mode;
+    },
+  },
+  'go back': {
+    isPossible: ({ tab }) => tab.urls().length > 1,
+    weight: 3,
+    changesRun: true,
+    restoresView: true,
+    run: async (walk) => {
+      const { href } = location;
+      await walk.tab.goBack();
+      return location.href === href ? walk.mode : followUrl(walk);
+    },
+  },
+  reload: {
+    restoresView: true,
+    run: async (walk) => {
+      const mode = followUrl(walk);
+      walk.tab = await walk.tab.load();
+      return mode;
+    },
+  },
+};
+
+function readShownMode({ mode, stores }: App): ModeName {
+  const { kind } = mode.getState();
+  if (pageStore.getState().index !== null) return 'list';
+  if (stores.lesson.getState().active?.instance?.purpose === 'practice') return 'practice';
+  const isExplored = kind === 'counterexample' && stores.view.getState().panel !== 'violation';
+  return kind === 'exercise' || isExplored ? 'run' : kind;
+}
+
+function expectMode(walk: Walk): void {
+  const {
+    mode,
+    scene,
+    tab: { app },
+  } = walk;
+  expect(pageStore.getState()).toMatchObject({ loadError: null, dialog: null });
+  expect(readShownMode(app)).toBe(mode);
+  expect(app.stores.lesson.getState().active !== null, 'a lesson is open').toBe(isInLesson(walk));
+  if (mode === 'lesson') expect(getComparison(app) !== null).toBe(scene === COMPARED_SCENE);
+  if (mode === 'lesson' && walk.isLessonFromFile) expect(location.hash).toMatch(/^#s=/);
+  else expect(getUrlMode(location.href), 'the mode of the URL').toBe(mode);
+  if (!showsOneRun(walk)) return;
+  const { name, timing, bug, untilMs } = app.session.scenario;
+  const linked = readUrlRun();
+  expect([linked?.name, linked?.timing, linked?.bug]).toEqual([name, timing, bug]);
+  expect([untilMs, linked?.untilMs]).not.toContain(SCENE_END_MS);
+  expect(location.search).toBe('');
+}
+
+function addLeftovers({ stores }: App): void {
+  stores.view.setState({ timeline: true });
+  setLoopMarker(stores.time, 'fromUs', 5);
+  showNotice({ key: 'leftover', values: {}, tone: 'alert', way: null });
+}
+
+function expectNoLeftovers({ stores }: App, keepsTimeline: boolean): void {
+  expect(noticeStore.getState().notices.map(({ key }) => key)).not.toContain('leftover');
+  // A list only hides the run.
+  if (pageStore.getState().index !== null) return;
+  expect(stores.time.getState().loop).toEqual(stores.time.getInitialState().loop);
+  if (!keepsTimeline) expect(stores.view.getState().timeline).toBe(false);
+}
+
+async function takeStep(walk: Walk, name: string, id: number): Promise<void> {
+  const [step, from] = [STEPS[name]!, walk.mode];
+  if (from === 'run') addLeftovers(walk.tab.app);
+  const lastRuns = [readLastRun(), ...(isInLesson(walk) ? [] : [describeRun(readUrlRun())])];
+  if (isOnSimulate(walk)) walk.onSimulate = from;
+  walk.mode = await step.run(walk, id);
+  await settle();
+
+  expectMode(walk);
+  if (from === 'run' && (walk.mode !== from || name.startsWith('open')))
+    expectNoLeftovers(walk.tab.app, walk.mode === from || step.restoresView === true);
+  if (walk.scene > 0) {
+    const progress = expect.objectContaining({ id: `file ${LESSON.title}`, at: walk.scene });
+    expect(JSON.parse(stored.get('conclave.lessons') ?? '[]')).toContainEqual(progress);
+  }
+  expect(readLastRun()).not.toBe(describeRun({ ...DEFAULT_SCENARIO, isCompared: false }));
+  // If nothing was stored, any ordinary run that opens is stored, such as a lesson's scene after a reload.
+  if (lastRuns[0] === describeRun(null) && !isInLesson(walk))
+    lastRuns.push(describeRun(readUrlRun()));
+  if (step.changesRun === undefined) expect(lastRuns, 'the last run').toContain(readLastRun());
+}
+
+it.each(listSeeds(12))('a random walk through the modes, seed %i', async (seed) => {
+  const random = new RandomStream(`walk ${seed}`);
+  const walk: Walk = {
+    tab: await openTab(),
+    mode: 'run',
+    beforeComparison: 'run',
+    onSimulate: 'run',
+    scene: 0,
+    isLessonFromFile: false,
+  };
+  const log: string[] = [];
+  while (log.length < STEPS_PER_WALK) {
+    const names = Object.entries(STEPS).flatMap(([name, { isPossible, weight = 1 }]) =>
+      (isPossible?.(walk) ?? true) ? Array<string>(weight).fill(name) : [],
+    );
+    const name = names[random.between(0, names.length - 1)]!;
+    log.push(`${walk.mode}: ${name}`);
+    await takeStep(walk, name, log.length).catch((cause: unknown) => {
+      throw new Error(`The last of these steps failed:\n${log.join('\n')}`, { cause });
+    });
+  }
+});

@@ -1,0 +1,154 @@
+/** Runs the app without React, on a fake history, storage and clock. */
+import { afterEach, beforeEach, vi } from 'vitest';
+import { encodeShareLink } from '../../../scenario/shareLink';
+import type { Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import '../../features/lesson/LessonPlayerPanel';
+import type { App } from '../../state/context/appContext';
+import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
+import '../../state/persistence/runLinkAndFileCodec';
+import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { lessonProgressStore } from '../../state/stores/lessonProgress';
+import { noticeStore } from '../../state/stores/noticeStore';
+import { composeApp } from '../composeApp';
+
+const SITE = 'https://example.org/conclave/';
+
+/** The local storage, which all tabs share. */
+export const stored = new Map<string, string>();
+/** The site's files besides the app, by name. */
+const hostedFiles = new Map<string, string>();
+
+export interface Tab {
+  readonly app: App;
+  /** The history entries, without the site. The last one is the current URL. */
+  readonly urls: () => readonly string[];
+  readonly goTo: (url: string) => Promise<void>;
+  readonly goBack: () => Promise<void>;
+  /** Loads the page again, at another URL if one is given. Returns the tab with its new app. */
+  readonly load: (url?: string) => Promise<Tab>;
+  readonly close: () => void;
+}
+
+interface HistoryEntry {
+  readonly url: string;
+  readonly state: unknown;
+}
+
+function resetPageState(): void {
+  pageStore.setState(pageStore.getInitialState());
+  noticeStore.setState(noticeStore.getInitialState());
+  linkedAssignmentStore.setState(linkedAssignmentStore.getInitialState());
+}
+
+/** Gives each test of the calling file a new browser. */
+export function installFakeBrowser(files: Readonly<Record<string, string>>): void {
+  beforeEach(() => {
+    for (const [name, text] of Object.entries(files)) hostedFiles.set(name, text);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  });
+  afterEach(() => {
+    vi.useRealTimers();
+    vi.unstubAllGlobals();
+    stored.clear();
+    hostedFiles.clear();
+    resetPageState();
+    lessonProgressStore.setState(lessonProgressStore.getInitialState());
+  });
+}
+
+/** Lets pending loads finish, and then lets every postponed URL write happen. */
+export async function settle(): Promise<void> {
+  for (let round = 0; round < 3; round++) {
+    await vi.dynamicImportSettled();
+    await vi.advanceTimersByTimeAsync(1500);
+  }
+}
+
+const createStorage = (items: Map<string, string>): Partial<Storage> => ({
+  getItem: (key) => items.get(key) ?? null,
+  setItem: (key, value) => void items.set(key, value),
+  removeItem: (key) => void items.delete(key),
+});
+
+async function loadPage(entries: HistoryEntry[], sessionStorage: Partial<Storage>): Promise<Tab> {
+  const location = new URL(entries.at(-1)!.url);
+  const setUrl = (next: string, isNew: boolean, state: unknown = null): void => {
+    location.href = new URL(next, location).href;
+    entries.splice(entries.length - (isNew ? 0 : 1), 1, { url: location.href, state });
+  };
+  const events = new EventTarget();
+  const globals = {
+    location,
+    history: {
+      get state(): unknown {
+        return entries.at(-1)!.state;
+      },
+      pushState: (state: unknown, _title: string, next: string) => setUrl(next, true, state),
+      replaceState: (state: unknown, _title: string, next: string) => setUrl(next, false, state),
+    },
+    localStorage: createStorage(stored),
+    sessionStorage,
+    matchMedia: () => ({ matches: true }),
+    addEventListener: events.addEventListener.bind(events),
+    requestAnimationFrame: (draw: (ms: number) => void) => setTimeout(draw, 16, performance.now()),
+    cancelAnimationFrame: clearTimeout,
+    getComputedStyle: () => ({ fontSize: '16px' }),
+    document: { documentElement: { dataset: {} }, baseURI: SITE, addEventListener: vi.fn() },
+    fetch: async ({ url }: Request) =>
+      new Response(hostedFiles.get(url.slice(SITE.length)) ?? '<html>'),
+  };
+  vi.stubGlobal('window', {
+    ...globals,
+    setTimeout,
+    clearTimeout,
+    innerWidth: 1280,
+    innerHeight: 800,
+  });
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
+  resetPageState();
+  const algorithm = (await loadAlgorithmWithProperties('raft'))!;
+  const { app, start } = composeApp(createSession(DEFAULT_SCENARIO, algorithm));
+  await start();
+  await settle();
+
+  const showLastEntry = (): Promise<void> => {
+    location.href = entries.at(-1)!.url;
+    events.dispatchEvent(new Event('popstate'));
+    return settle();
+  };
+  const close = (): void => {
+    events.dispatchEvent(new Event('pagehide'));
+    vi.clearAllTimers();
+  };
+  return {
+    app,
+    urls: () => entries.map(({ url }) => url.slice(SITE.length)),
+    goTo: (next) => {
+      setUrl(next, true);
+      return showLastEntry();
+    },
+    goBack: () => {
+      entries.pop();
+      return showLastEntry();
+    },
+    load: (next) => {
+      close();
+      if (next !== undefined) setUrl(next, true);
+      return loadPage(entries, sessionStorage);
+    },
+    close,
+  };
+}
+
+/** Opens a page with reduced motion, which pauses and so writes its URL without being asked. */
+export const openTab = (url = ''): Promise<Tab> =>
+  loadPage([{ url: SITE + url, state: null }], createStorage(new Map()));
+
+export async function createRunLink(scenario: Scenario): Promise<string> {
+  const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
+  const link = encodeShareLink({ ...createSession(scenario, algorithm).toLink(), scenario });
+  return link.ok ? link.value : '';
+}
