@@ -1,120 +1,137 @@
 /**
- * Checks the layout of every scene of every built-in lesson on a phone and a laptop, before and
- * after its question is answered. Tasks are checked only at their start.
+ * Checks the layout of the fullest scenes of the built-in lessons on a phone and a laptop, before and
+ * after their questions are answered. `lessonPictures.test.ts` checks the picture of every scene.
  */
-import { readFileSync, readdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
-import type { Lesson } from '../../src/lessons/types';
-import { ConclavePage } from '../support/conclavePageObject';
+import { loadLessonCatalog } from '../../src/lessons/lessonCatalog';
+import type { LessonScene } from '../../src/lessons/types';
+import { estimateTextWidth } from '../../src/scene/fontMetrics';
+import type { StageScene } from '../../src/scene/types';
+import type {
+  LessonScreen,
+  PlayedScene,
+} from '../../src/ui/features/lesson/testing/playLessonScene';
+import { playLessonScene } from '../../src/ui/features/lesson/testing/playLessonScene';
 import { dropFile } from '../support/dropFile';
+import type { Box } from '../support/geometry';
 import { getOverflow } from '../support/geometry';
 import type { MinTextAndTargetSizes } from '../support/layoutChecks';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems, measureCluster } from '../support/layoutChecks';
 import { LESSON_END_HEADING, LessonPage } from '../support/lessonPageObject';
+import { openRun } from '../support/openRun';
 import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
-import { isPhoneScreen, LAPTOP, TOUCH_PHONE } from '../support/screens';
+import { LAPTOP, TOUCH_PHONE } from '../support/screens';
 
 test.use(PAUSED);
+// In one worker, the tests share the simulated scenes.
+test.describe.configure({ mode: 'default' });
 
-const LESSON_FILES = [
-  ...readdirSync('src/lessons/course').map((file) => `src/lessons/course/${file}`),
-  ...readdirSync('src/algorithms', { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^[\w-]+[\\/]lesson[\w-]*\.json$/.test(path))
-    .sort()
-    .map((path) => `src/algorithms/${path}`),
-];
+const allScenes: PlayedScene[] = [];
+test.beforeAll(async () => {
+  for (const { load } of await loadLessonCatalog())
+    allScenes.push(...(await load()).scenes.map(playLessonScene));
+});
+test.afterAll(() => void allScenes.splice(0));
 
-/** Each test takes this many lessons in one page. */
-const LESSONS_PER_TEST = 4;
-
-/** A scene that shows how an algorithm scales has more than 15 nodes, which cannot all be 40 px. */
-const getMinNodeDiameter = (nodes: number): number => (nodes > 15 ? 28 : 40);
 /** Messages may overlap node labels, because messages move. */
 const MIN_SIZES: MinTextAndTargetSizes = { ...DESKTOP_MIN_SIZES, caption: 16, clearOfPills: false };
+/** The approximate width of a line of the lesson panel, in font sizes. */
+const LINE_WIDTH_EM = 24;
 
-const readLesson = (file: string): Lesson => JSON.parse(readFileSync(file, 'utf8')) as Lesson;
+const measureText = (text = ''): number => estimateTextWidth(text, 1);
 
-interface Picture {
-  readonly frame: object;
-  readonly ids: string;
-  /** Node centers, in the order of `ids`. */
-  readonly centers: readonly string[];
+function countLines({ title, say, ask, task }: LessonScene): number {
+  return [title, say, ask?.text, task?.text, ...(ask?.options ?? []).map(({ text }) => text)]
+    .map((text) => Math.ceil(measureText(text) / LINE_WIDTH_EM))
+    .reduce((sum, lines) => sum + lines);
 }
 
-/** ZooKeeper's candidates are drawn in queue order, so they change places in this scene. */
-const SCENE_THAT_REORDERS_NODES = 'A queue of znodes';
-const ignoreOrder = (picture: Picture): Picture => ({
-  ...picture,
-  centers: picture.centers.toSorted(),
-});
-
-async function checkPicture(page: Page, where: string): Promise<Picture> {
-  const { frame, nodes } = await measureCluster(page);
-  expect(nodes.length, where).toBeGreaterThan(2);
-  const problems = [...(await findPageLayoutProblems(page, MIN_SIZES)).faults];
-  nodes.forEach(({ id, x, y, diameter }, index) => {
-    if (diameter < getMinNodeDiameter(nodes.length))
-      problems.push(`${id} is ${diameter} px across`);
-    for (const other of nodes.slice(index + 1)) {
-      if (Math.hypot(x - other.x, y - other.y) < diameter)
-        problems.push(`${id} overlaps ${other.id}`);
-    }
-  });
-  expect.soft(problems, where).toEqual([]);
-  return {
-    frame,
-    ids: nodes.map(({ id }) => id).join(),
-    centers: nodes.map(({ x, y }) => `${x} ${y}`),
-  };
-}
-
-async function checkLesson(conclave: ConclavePage, document: Lesson): Promise<void> {
-  const { page } = conclave;
-  const lesson = new LessonPage(conclave);
-  await dropFile(page, document);
-  const picturesByCluster = new Map<string, Picture>();
-  for (const [index, scene] of document.scenes.entries()) {
-    const where = `${document.title}, scene ${index + 1}, ${scene.title}`;
-    await lesson.expectScene(scene);
-    // The bug banner and the log grid take space from the cluster, so scenes with and without them differ.
-    const hasBug = typeof scene.scenario !== 'string' && scene.scenario.bug !== undefined;
-    const before = await checkPicture(page, where);
-    const logColumns = await page.locator('.log-index:visible').count();
-    const getKey = ({ ids }: Picture): string => `${ids} ${hasBug} ${logColumns}`;
-    expect
-      .soft(before, `${where}: same cluster`)
-      .toEqual(picturesByCluster.get(getKey(before)) ?? before);
-    picturesByCluster.set(getKey(before), before);
-    if (!isPhoneScreen(page.viewportSize()!))
-      expect.soft((await getOverflow(lesson.body)).y, `${where}: text below the fold`).toBe(0);
-    if (scene.task === undefined) {
-      await lesson.finishScene(scene);
-      const after = await checkPicture(page, `${where}, at its end`);
-      if (scene.title === SCENE_THAT_REORDERS_NODES)
-        expect.soft(ignoreOrder(after), where).toEqual(ignoreOrder(before));
-      else expect.soft(after, where).toEqual(before);
-      picturesByCluster.set(getKey(after), after);
-    }
-    await lesson.leaveScene();
+/** Returns the scenes with the most text for each layout of the panel, the caption and the picture. */
+function findFullestScenes(screen: LessonScreen): readonly PlayedScene[] {
+  const fullest = new Map<string, { readonly size: number; readonly played: PlayedScene }>();
+  for (const played of allScenes) {
+    const { scene, scenario, algorithm, moments } = played;
+    const { layout, card, centerText } = algorithm.presentation;
+    const kind = scene.task ? 'task' : scene.ask ? 'question' : 'text';
+    const parts = [scenario.workload, played.hasLogGrid, card, centerText].map(Boolean).join();
+    const sizes = {
+      [`panel ${kind} ${scene.ask?.options?.length} ${scenario.timing}`]: countLines(scene),
+      [`caption ${kind}`]: Math.max(...moments.map((one) => measureText(one.getCaption(screen)))),
+      [`picture ${layout} ${parts}`]: played.nodeCount,
+      banner: measureText(algorithm.bug?.question),
+      title: measureText(scene.title),
+      part: measureText(scene.part),
+    };
+    for (const [name, size] of Object.entries(sizes))
+      if (size > (fullest.get(name)?.size ?? 0)) fullest.set(name, { size, played });
   }
-  await expect(lesson.title).toHaveText(LESSON_END_HEADING);
-  await expect(lesson.nextActivities.first()).toBeVisible();
+  return [...new Set([...fullest.values()].map(({ played }) => played))];
 }
 
-for (const [name, device] of Object.entries({ phone: TOUCH_PHONE, laptop: { viewport: LAPTOP } })) {
-  test.describe(`on a ${name}`, () => {
+/** Also proves that the pictures checked in Node are those of the page. Returns the cluster view's box. */
+async function checkPage(page: Page, picture: StageScene, where: string): Promise<Box> {
+  const { frame, nodes } = await measureCluster(page);
+  expect.soft((await findPageLayoutProblems(page, MIN_SIZES)).faults, where).toEqual([]);
+  expect
+    .soft([frame.width, frame.height].map(Math.round), where)
+    .toEqual([picture.width, picture.height]);
+  expect.soft(nodes, where).toEqual(
+    picture.nodes.map(({ id, x, y, radius }) => ({
+      id,
+      x: expect.closeTo(frame.x + x, 0),
+      y: expect.closeTo(frame.y + y, 0),
+      diameter: expect.closeTo(2 * radius, 0),
+    })),
+  );
+  return frame;
+}
+
+/** The scenes come from several lessons, so each "See why" needs a new target. */
+function joinScenes(scenes: readonly LessonScene[]): readonly LessonScene[] {
+  return scenes.map((scene, index): LessonScene => {
+    const { ask } = scene;
+    if (ask?.options === undefined) return scene;
+    const see = scenes.at(index - 1)!.title;
+    const options = ask.options.map((one) => (one.see === undefined ? one : { ...one, see }));
+    return { ...scene, ask: { ...ask, options } };
+  });
+}
+
+for (const [screen, device] of [
+  ['phone', TOUCH_PHONE],
+  ['laptop', { viewport: LAPTOP }],
+] as const) {
+  test.describe(`on a ${screen}`, () => {
     test.use(device);
 
-    for (let first = 0; first < LESSON_FILES.length; first += LESSONS_PER_TEST) {
-      const lessons = LESSON_FILES.slice(first, first + LESSONS_PER_TEST).map(readLesson);
-      const titles = lessons.map(({ title }) => title).join('; ');
-      test(`every scene keeps a large, steady picture: ${titles}`, FULL, async ({ page }) => {
-        test.slow();
-        const conclave = new ConclavePage(page);
-        await conclave.open();
-        for (const lesson of lessons)
-          await test.step(lesson.title, () => checkLesson(conclave, lesson));
+    test('the fullest scenes fit, and keep their picture in place', FULL, async ({ page }) => {
+      test.slow();
+      const fullest = findFullestScenes(screen);
+      const lesson = new LessonPage(await openRun(page));
+      await dropFile(page, {
+        v: 1,
+        title: 'Layouts',
+        scenes: joinScenes(fullest.map(({ scene }) => scene)),
       });
-    }
+      const framesByBanner = new Map<boolean, Box>();
+      for (const { scene, scenario, moments } of fullest) {
+        const { title } = scene;
+        const [start, end] = [moments[0]!.draw(screen), moments[1]?.draw(screen)];
+        await lesson.expectScene(scene);
+        const hasBanner = scenario.bug !== undefined;
+        const frame = await checkPage(page, start, title);
+        expect.soft(frame, title).toEqual(framesByBanner.get(hasBanner) ?? frame);
+        framesByBanner.set(hasBanner, frame);
+        if (screen === 'laptop')
+          expect.soft((await getOverflow(lesson.body)).y, `${title}: text below the fold`).toBe(0);
+        if (end !== undefined) {
+          await lesson.finishScene(scene);
+          expect.soft(await checkPage(page, end, `${title}, at its end`), title).toEqual(frame);
+        }
+        await lesson.leaveScene();
+      }
+      await expect(lesson.title).toHaveText(LESSON_END_HEADING);
+      await expect(lesson.nextActivities.first()).toBeVisible();
+    });
   });
 }

@@ -1,0 +1,66 @@
+/**
+ * Checks that every scene of every built-in lesson has a large, steady and legible picture, at its
+ * start and at its end.
+ *
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
+import { distance, isBoxWithinBounds } from '../../../scene/geometry';
+import { getNodeIdFontPx } from '../../../scene/nodeSizes';
+import { getSceneBoundingBoxes } from '../../../scene/testing/boundingBoxes';
+import { findLayoutProblems } from '../../../scene/testing/findLayoutProblems';
+import type { StageScene } from '../../../scene/types';
+import { playLessonScene } from './testing/playLessonScene';
+
+/** ZooKeeper's candidates are drawn in queue order, so they change places in this scene. */
+const SCENE_THAT_REORDERS_NODES = 'A queue of znodes';
+
+function findProblems(picture: StageScene): readonly string[] {
+  const { nodes, width, height } = picture;
+  const problems = [...findLayoutProblems(picture, width)];
+  // A scene that shows how an algorithm scales has more than 15 nodes, which cannot all be 40 px.
+  const minDiameter = nodes.length > 15 ? 28 : 40;
+  for (const [index, node] of nodes.entries()) {
+    const { id, radius } = node;
+    if (2 * radius < minDiameter) problems.push(`${id} is ${2 * radius} px across`);
+    // An ID is as large as its node allows.
+    const minPx = Math.min(18, Math.floor((radius * 1.5) / (0.65 * Math.max(2.4, id.length))));
+    if (getNodeIdFontPx(id, radius) < minPx) problems.push(`the name ${id} is too small`);
+    for (const other of nodes.slice(index + 1))
+      if (distance(node, other) < 2 * radius) problems.push(`${id} overlaps ${other.id}`);
+  }
+  for (const box of getSceneBoundingBoxes(picture).boxes)
+    if (!isBoxWithinBounds(box, width, height)) problems.push(`${box.what} ${box.of} is cut off`);
+  return problems;
+}
+
+const listCenters = ({ nodes }: StageScene): readonly string[] =>
+  nodes.map(({ x, y }) => `${x} ${y}`);
+
+/** The bug banner and the log grid take space from the cluster, so scenes with and without them differ. */
+const describeCluster = ({ nodes, height, logs }: StageScene): string =>
+  `${nodes.map(({ id }) => id).join()} ${height} ${logs?.columns}`;
+
+it.each(await loadLessonCatalog())('$id keeps a large, steady picture', async ({ load }) => {
+  const scenes = (await load()).scenes.map(playLessonScene);
+  for (const screen of ['phone', 'laptop'] as const) {
+    const centersByCluster = new Map<string, readonly string[]>();
+    for (const { scene, moments } of scenes) {
+      const title = `${scene.title}, on a ${screen}`;
+      const pictures = moments.map(({ draw }) => draw(screen));
+      const [start, end] = [pictures[0]!, pictures.at(-1)!];
+      expect(start.nodes.length, title).toBeGreaterThan(2);
+      expect.soft(pictures.flatMap(findProblems), title).toEqual([]);
+
+      const [before, after] = [listCenters(start), listCenters(end)];
+      const earlier = centersByCluster.get(describeCluster(start)) ?? before;
+      expect.soft(before, `${title}: as in the previous scene`).toEqual(earlier);
+      expect.soft(describeCluster(end), title).toBe(describeCluster(start));
+      if (scene.title === SCENE_THAT_REORDERS_NODES)
+        expect.soft(after.toSorted(), title).toEqual(before.toSorted());
+      else expect.soft(after, `${title}: at its end`).toEqual(before);
+      centersByCluster.set(describeCluster(end), after);
+    }
+  }
+});

@@ -1,0 +1,84 @@
+/** Computes what the lesson player shows of a scene, without a page. */
+import i18next from 'i18next';
+import { stageTexts } from '../../../../i18n/en/clusterView';
+import { initTranslations } from '../../../../i18n/initTranslations';
+import type { LoadedLessonScene } from '../../../../lessons';
+import { seekSessionToPosition, startSceneDryRun } from '../../../../lessons';
+import { formatCaptionText, getCurrentCaption } from '../../../../narration/currentCaption';
+import { narrationTexts } from '../../../../narration/narrationTexts';
+import { formatPhrase } from '../../../../narration/phraseFormat';
+import { buildStageScene, createStageSceneCache } from '../../../../scene/buildScene';
+import { chooseLessonNodeLayout } from '../../../../scene/chooseLessonNodeLayout';
+import { layOutLogGrid } from '../../../../scene/logGridMarks';
+import { createTestViewOptions } from '../../../../scene/testing/fixtures';
+import type { StageScene } from '../../../../scene/types';
+import { createSession } from '../../../../session/createSession';
+import type { Playhead } from '../../../../session/types';
+import { createAlgorithmTranslator } from '../../../lib/labels/nodeDescriptionsAndLabels';
+import { createPhraseTranslator } from '../../../lib/translateCaptions';
+
+/** The browser tests check that the page gives the cluster view these sizes. */
+const LESSON_SCREENS = {
+  phone: { width: 390, height: 363, heightWithBug: 363, captionChars: 116 },
+  laptop: { width: 888, height: 520, heightWithBug: 491, captionChars: 176 },
+};
+
+export type LessonScreen = keyof typeof LESSON_SCREENS;
+
+export interface SceneMoment {
+  readonly getCaption: (screen: LessonScreen) => string;
+  readonly draw: (screen: LessonScreen) => StageScene;
+}
+
+export interface PlayedScene extends LoadedLessonScene {
+  /** The scene's start, and its end unless it has a task. */
+  readonly moments: readonly SceneMoment[];
+  readonly nodeCount: number;
+  readonly hasLogGrid: boolean;
+}
+
+export function playLessonScene(loaded: LoadedLessonScene): PlayedScene {
+  initTranslations(stageTexts, narrationTexts);
+  const { scene, scenario, algorithm } = loaded;
+  const session = createSession(scenario, algorithm);
+  const run = startSceneDryRun(loaded, session);
+  while (!(scene.task && run.from) && !run.advance());
+  const translate = createPhraseTranslator(i18next, session.algorithm);
+
+  const createMoment = (position: Playhead, hasCaption: boolean): SceneMoment => {
+    const getCaption = (screen: LessonScreen): string => {
+      seekSessionToPosition(session, position);
+      const caption = hasCaption ? getCurrentCaption(session, false, 'auto') : null;
+      if (caption === null) return '';
+      const { captionChars } = LESSON_SCREENS[screen];
+      return formatCaptionText(
+        session,
+        caption,
+        (one) => formatPhrase(one, translate),
+        captionChars,
+      );
+    };
+    const draw = (screen: LessonScreen): StageScene => {
+      const { width, height, heightWithBug } = LESSON_SCREENS[screen];
+      const captionWords = new Set(getCaption(screen).split(/\W+/));
+      const view = createTestViewOptions({
+        width,
+        height: scenario.bug === undefined ? height : heightWithBug,
+        messages: scene.show?.messages ?? 'focus',
+        selected: scene.show?.select ?? null,
+        named: [...captionWords].filter((word) => session.world.ids.includes(word)),
+        chooseLayout: chooseLessonNodeLayout,
+        words: createAlgorithmTranslator(i18next.t, () => session.algorithm),
+      });
+      return buildStageScene(session, view, createStageSceneCache());
+    };
+    return { getCaption, draw };
+  };
+  const start = createMoment(run.from!, scene.ask === undefined);
+  return {
+    ...loaded,
+    moments: scene.task ? [start] : [start, createMoment(run.until!, true)],
+    nodeCount: session.world.ids.length,
+    hasLogGrid: layOutLogGrid(session, LESSON_SCREENS.laptop) !== null,
+  };
+}
