@@ -1,5 +1,4 @@
 /** Tests exports by downloading each file and opening it in a blank page. */
-import type { Page } from 'playwright/test';
 import { MAX_PLAYBACK_SPEED } from '../../src/scenario/limits';
 import type { Scenario } from '../../src/scenario/types';
 import { findAxeViolations } from '../support/axeChecks';
@@ -17,15 +16,17 @@ import { clearFocus } from '../support/keyboardFocus';
 import { LeaderBar } from '../support/leaderBarPageObject';
 import { getBullyScenario, openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
 import { closeNotices } from '../support/openRunInPlace';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
-import { createShareLink } from '../support/runMomentShareLinks';
 import { DESKTOP, LAPTOP, PHONE, resize } from '../support/screens';
 import { chooseOption } from '../support/select';
 
+test.use(PAUSED);
+
+const CONTENTS = ['stage', 'strip', 'timeline'] as const;
 const PNG_SIZE = { width: 2560, height: 1440 };
 const GIF_SIZE = { width: 960, height: 540 };
-const VIDEO_SIZE = { width: 1280, height: 720 };
+const SLIDE_SIZE = { width: 1280, height: 720 };
 
 test(
   'exported images are self-contained and match the page, and text exports list the events',
@@ -45,9 +46,12 @@ test(
     const dark = await inspector.inspectImage(await dialog.save('svg'), screenshot);
     expect(dark.difference).toBeGreaterThan(0.5);
     await dialog.forSlides.check();
-    const png = await inspector.inspectImage(await dialog.save('png'));
-    expect(png).toMatchObject(PNG_SIZE);
-    expect(png.colors).toBeGreaterThan(20);
+    for (const content of CONTENTS) {
+      await dialog.chooseContent(content);
+      const png = await inspector.inspectImage(await dialog.save('png'));
+      expect(png, content).toMatchObject(PNG_SIZE);
+      expect(png.colors, content).toBeGreaterThan(20);
+    }
     expect((await dialog.save('mermaid')).text).toMatch(/^sequenceDiagram\n.* crashes/s);
     expect((await dialog.save('shiviz')).text).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
     expect((await dialog.save('jsonLines')).text).toMatch(/^\{"event":\d+,"atMs":/);
@@ -68,9 +72,14 @@ test('exports the loop range as a GIF and a video', FULL, async ({ page, context
   await new CommandPalettePage(conclave).run('slides', /^Export/);
   await expect(dialog.loopNote).toBeVisible();
   expect(await inspector.inspectImage(await dialog.saveAnimation('gif'))).toMatchObject(GIF_SIZE);
-  const video = await inspector.inspectVideo(await dialog.saveAnimation('webm'));
-  expect(video).toMatchObject(VIDEO_SIZE);
-  expect(video.seconds).toBeGreaterThan(1.5);
+  const formats = await dialog.listVideoFormats();
+  if (!formats.includes('mp4'))
+    test.info().annotations.push({ type: 'not tested', description: 'MP4' });
+  for (const format of formats) {
+    const video = await inspector.inspectVideo(await dialog.saveAnimation(format));
+    expect(video, format).toMatchObject(SLIDE_SIZE);
+    expect(video.seconds, format).toBeGreaterThan(1.5);
+  }
 });
 
 test(
@@ -182,53 +191,49 @@ const PICTURES: Readonly<Record<string, Scenario>> = {
   'a program': { v: 2, algorithm: 'custom', program: PROGRAM, nodes: 3, untilMs: 200 },
 };
 
-/** Opens the run with all of it in the loop, at a speed at which it takes about six frames. */
-async function openAsLoop(page: Page, scenario: Scenario): Promise<ConclavePage> {
+/** Opens the run with all of it in the loop, at a speed at which it takes about four frames. */
+async function openAsLoop(conclave: ConclavePage, name: string, scenario: Scenario): Promise<void> {
+  const { page } = conclave;
   const { untilMs = 3000 } = scenario;
   const view = { at: 0, pace: Math.min(MAX_PLAYBACK_SPEED, untilMs * 4) };
-  const document = { ...scenario, untilMs, view };
-  const isProgram = scenario.program !== undefined;
-  const conclave = await openRun(page, isProgram ? '' : await createShareLink(document));
-  if (isProgram) {
-    await dropFile(page, document);
+  await dropFile(page, { ...scenario, name, untilMs, view });
+  if (scenario.program !== undefined) {
     const editor = new ProgramEditorPage(page);
     await editor.consent.run.click();
     await expect(editor.code).toBeVisible();
     await expect(conclave.nodes).toHaveCount(3);
-    await clearFocus(page);
   }
+  await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe(name);
+  await clearFocus(page);
   await page.keyboard.press('[');
   await page.keyboard.press('End');
   await expect.poll(() => new LeaderBar(conclave).getPlayheadMs()).toBeGreaterThan(0);
   await page.keyboard.press(']');
-  return conclave;
 }
 
-for (const [picture, scenario] of Object.entries(PICTURES)) {
-  test(`exports ${picture} as SVG, PNG, GIF and video`, FULL, async ({ page, context }) => {
-    const dialog = new ExportPage(await openAsLoop(page, scenario));
-    const inspector = await MediaInspector.open(context);
-    await dialog.openFromShareDialog();
-    await expect(dialog.loopNote).toBeVisible();
-    expect((await inspector.inspectImage(await dialog.save('svg'))).colors).toBeGreaterThan(20);
-
-    for (const content of ['stage', 'strip', 'timeline'] as const) {
-      await dialog.chooseContent(content);
-      const png = await inspector.inspectImage(await dialog.save('png'));
-      expect(png, content).toMatchObject(PNG_SIZE);
-      expect(png.colors, content).toBeGreaterThan(20);
+// PNG and video only encode the pixels of the same SVG and the same frames, whatever these show.
+test(
+  'exports every kind of picture as an image and an animation',
+  FULL,
+  async ({ page, context }) => {
+    test.slow();
+    const conclave = await openRun(page);
+    const [dialog, inspector] = [new ExportPage(conclave), await MediaInspector.open(context)];
+    for (const [name, scenario] of Object.entries(PICTURES)) {
+      await test.step(name, async () => {
+        await openAsLoop(conclave, name, scenario);
+        await dialog.openFromShareDialog();
+        await expect(dialog.loopNote).toBeVisible();
+        for (const content of CONTENTS) {
+          await dialog.chooseContent(content);
+          const image = await inspector.inspectImage(await dialog.save('svg'));
+          expect(image, content).toMatchObject(SLIDE_SIZE);
+          expect(image.colors, content).toBeGreaterThan(20);
+        }
+        const gif = await inspector.inspectImage(await dialog.saveAnimation('gif'));
+        expect(gif).toMatchObject(GIF_SIZE);
+        expect(gif.colors).toBeGreaterThan(5);
+      });
     }
-
-    const gif = await inspector.inspectImage(await dialog.saveAnimation('gif'));
-    expect(gif).toMatchObject(GIF_SIZE);
-    expect(gif.colors).toBeGreaterThan(5);
-
-    const formats = await dialog.listVideoFormats();
-    if (!formats.includes('mp4'))
-      test.info().annotations.push({ type: 'not tested', description: 'MP4' });
-    for (const format of formats)
-      expect(await inspector.inspectVideo(await dialog.saveAnimation(format))).toMatchObject(
-        VIDEO_SIZE,
-      );
-  });
-}
+  },
+);

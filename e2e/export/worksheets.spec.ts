@@ -4,8 +4,10 @@ import { findAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
 import { LessonPage } from '../support/lessonPageObject';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { QuestionBankPage, WorksheetPage } from '../support/worksheetPageObject';
+
+test.use(PAUSED);
 
 const HOMEWORK = readFileSync('examples/homework.json', 'utf8');
 
@@ -13,7 +15,6 @@ test('prints worksheets for a count and for a roster', FULL, async ({ page }) =>
   const conclave = new ConclavePage(page);
   const worksheets = new WorksheetPage(conclave);
   await conclave.open();
-  await conclave.pause();
   await worksheets.openFromMenu();
   await worksheets.chooseLesson(HOMEWORK);
   await worksheets.count.fill('5');

@@ -73,7 +73,8 @@ export class ExportPage {
   }
 
   async chooseContent(content: ExportableView): Promise<void> {
-    await chooseOption(this.conclave.dialog.getByRole('combobox', { name: 'Content' }), content);
+    const select = this.conclave.dialog.getByRole('combobox', { name: 'Content' });
+    if ((await select.getAttribute('data-value')) !== content) await chooseOption(select, content);
   }
 
   /** Cancels an animation export. Returns the role of what has the focus as soon as the button is gone. */
