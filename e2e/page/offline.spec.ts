@@ -81,22 +81,16 @@ const countCaches = (page: Page): Promise<number> =>
 
 const ALL_BUT_NEW_HOME = /^(?!\/moved\.html)/;
 
-for (const [status, what, paths] of [
-  [301, 'every path', ALL_BUT_NEW_HOME],
-  [302, 'every path', ALL_BUT_NEW_HOME],
-  [308, 'the page only', /^\/(index\.html)?$/],
-  [404, 'every path', ALL_BUT_NEW_HOME],
-  [410, 'every path', ALL_BUT_NEW_HOME],
-  [200, 'every path, with another page', ALL_BUT_NEW_HOME],
-] as const) {
+// `registerServiceWorker.test.ts` has the other answers that a host may give.
+for (const status of [301, 404]) {
   test(
-    `the offline copy is deleted when the host returns ${status} for ${what}`,
+    `the offline copy is deleted when the host returns ${status} for every path`,
     FULL,
     async ({ page, site }) => {
       const conclave = await visit(page, site);
       const isRedirect = status >= 300 && status < 400;
       writeFileSync(join(site.folder, 'moved.html'), 'New home');
-      site.override(paths, status, isRedirect ? '/moved.html' : undefined);
+      site.override(ALL_BUT_NEW_HOME, status, isRedirect ? '/moved.html' : undefined);
       await page.reload();
       await expect(conclave.notices).toContainText('This is an offline copy', {
         timeout: CACHING_TIMEOUT_MS,
@@ -148,13 +142,10 @@ test(
   },
 );
 
-test('the manual works offline, and reopens at the same place', FULL, async ({ page, site }) => {
-  const conclave = await visit(page, site);
-  const { dialog } = conclave;
+async function checkManual(conclave: ConclavePage): Promise<void> {
+  const { dialog, page } = conclave;
   const follow = (name: string) => dialog.getByRole('link', { name, exact: true }).click();
   const heading = (name: string) => dialog.getByRole('heading', { name, exact: true });
-  site.override(/^/, 503);
-  await page.reload();
   await conclave.chooseFromMenu('Manual');
   await follow('Solve an exercise');
   await expect(dialog.getByRole('img', { name: /Bully/ })).toHaveJSProperty('naturalWidth', 1280);
@@ -169,33 +160,39 @@ test('the manual works offline, and reopens at the same place', FULL, async ({ p
   await expect(heading('Twists')).toBeInViewport();
   await conclave.button('Back').click();
   await expect(heading('Solve an exercise')).toBeVisible();
-});
+}
 
-test('Python is cached on its first use, and then runs offline', FULL, async ({ page, site }) => {
-  const conclave = await visit(page, site);
-  const findCached = (): Promise<string> =>
-    page.evaluate(async () => {
-      const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
-      return (await Promise.all(stores.map((store) => store.keys())))
-        .flat()
-        .map(({ url }) => url)
-        .join();
-    });
-  expect(await findCached()).not.toContain('pythonInterpreter');
-  const editor = new ProgramEditorPage(page);
-  const electLeader = async (id: number): Promise<void> => {
-    await editor.run(
-      `from conclave import Node\nclass A(Node):\n  def on_start(self, saved): self.leader = ${id}`,
-    );
-    await expect(editor.panel).toContainText('The cluster is running this code.', {
-      timeout: 30_000,
-    });
-    await conclave.play();
-    await conclave.expectLeader(`n${id}`);
-  };
-  await editor.open();
-  await electLeader(1);
-  await site.close();
-  await page.reload();
-  await electLeader(2);
-});
+test(
+  'the manual works offline, and so does Python after its first use',
+  FULL,
+  async ({ page, site }) => {
+    const conclave = await visit(page, site);
+    const findCached = (): Promise<string> =>
+      page.evaluate(async () => {
+        const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
+        return (await Promise.all(stores.map((store) => store.keys())))
+          .flat()
+          .map(({ url }) => url)
+          .join();
+      });
+    expect(await findCached()).not.toContain('pythonInterpreter');
+    const editor = new ProgramEditorPage(page);
+    const electLeader = async (id: number): Promise<void> => {
+      await editor.run(
+        `from conclave import Node\nclass A(Node):\n  def on_start(self, saved): self.leader = ${id}`,
+      );
+      await expect(editor.panel).toContainText('The cluster is running this code.', {
+        timeout: 30_000,
+      });
+      await conclave.play();
+      await conclave.expectLeader(`n${id}`);
+    };
+    await editor.open();
+    await electLeader(1);
+    await site.close();
+    await page.reload();
+    await electLeader(2);
+    await conclave.goToPage('Simulate');
+    await test.step('the manual reopens at the same place', () => checkManual(conclave));
+  },
+);
