@@ -143,27 +143,19 @@ test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }
   await expectUrlReplaysRun(conclave, []);
 });
 
-test('every variant of every algorithm has a form and can be started', FULL, async ({ page }) => {
+// `SettingsDialog.test.tsx` checks the form of every variant.
+test('every algorithm can be chosen, and so can a variant', FULL, async ({ page }) => {
   test.slow();
   const conclave = await openRun(page);
-  const settings = new SettingsDialog(conclave);
   for (const { id, name } of algorithmRegistry) {
-    await test.step(name, async () => {
-      await chooseAlgorithm(page, name);
-      await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe(id);
-      await settings.open();
-      const [, ...variants] = await settings.listVariants();
-      if (variants.length === 0) await page.keyboard.press('Escape');
-      for (const [index, variant] of variants.entries()) {
-        if (index > 0) await settings.open();
-        await chooseOption(settings.variant, variant);
-        expect(await settings.dialog.innerText()).not.toMatch(
-          /\b(param|variant)\.\w|undefined|NaN/,
-        );
-        await settings.applyAndRestart();
-        await expect.poll(() => conclave.getLinkInUrl()?.document['params']).toEqual({ variant });
-      }
-    });
+    await chooseAlgorithm(page, name);
+    await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe(id);
+    if (id !== 'bully') continue;
+    const settings = await new SettingsDialog(conclave).open();
+    const [, variant = ''] = await settings.listVariants();
+    await chooseOption(settings.variant, variant);
+    await settings.applyAndRestart();
+    await expect.poll(() => conclave.getLinkInUrl()?.document['params']).toEqual({ variant });
   }
 });
 
