@@ -152,11 +152,12 @@ for (const [width, height, maxLines] of [
     ]) {
       await openMoment(conclave, moment);
       if (width > 640) await conclave.openPanel('Why');
-      for (let step = 0; step < 40; step++) {
-        const { text, lines, clippedPx } = await new Caption(conclave).measure();
+      const sizes = await new Caption(conclave).measureBackward(40);
+      await conclave.expectEventInUrl(moment.event - 40);
+      expect(new Set(sizes.map(({ text }) => text)).size).toBeGreaterThan(20);
+      for (const { text, lines, clippedPx } of sizes) {
         expect(clippedPx, `cut off: ${text}`).toBeLessThanOrEqual(1);
         expect(lines, text).toBeLessThanOrEqual(maxLines);
-        await page.keyboard.press(',');
       }
     }
   });

@@ -4,6 +4,7 @@
  * whole workflow: writing a lesson from scratch in few actions, and presenting it.
  */
 import type { Locator } from 'playwright/test';
+import startHere from '../../src/lessons/course/1-start-here.json';
 import { ConclavePage } from '../support/conclavePageObject';
 import { countUserActions } from '../support/countUserActions';
 import { tabTo } from '../support/keyboardFocus';
@@ -102,20 +103,13 @@ for (const [screen, colorScheme] of [
   test(`no lesson text is clipped at ${formatScreen(screen)}`, FULL, async ({ page }) => {
     await page.setViewportSize(screen);
     await page.emulateMedia({ colorScheme });
-    const conclave = await openRun(page);
+    const conclave = await openRun(page, '#learn=course/1-start-here');
     const presentation = new PresentationPage(conclave);
-    await new LessonPage(conclave).openBySearch('start here');
-    const notes = await presentation.openSpeakerNotes();
-    await page.bringToFront();
+    await expect(new LessonPage(conclave).text).toBeVisible();
     await presentation.enter();
-    const end = 'the end of the lesson';
-    let next = '';
-    for (let presses = 0; presses < MAX_KEY_PRESSES && !next.includes(end); presses++) {
-      next = await notes.readUpNext();
-      expect.soft(await presentation.findClippedTexts()).toEqual([]);
-      await page.keyboard.press('PageDown');
-    }
-    expect(next).toContain(end);
+    const { titles, clipped } = await presentation.findClippedTextsUntil(LESSON_END_HEADING);
+    expect(clipped).toEqual([]);
+    expect(titles).toEqual([...startHere.scenes.map(({ title }) => title), LESSON_END_HEADING]);
   });
 }
 

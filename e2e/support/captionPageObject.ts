@@ -7,6 +7,12 @@ export interface Announcement {
   readonly ms: number;
 }
 
+interface CaptionSize {
+  readonly text: string;
+  readonly lines: number;
+  readonly clippedPx: number;
+}
+
 export class Caption {
   readonly text: Locator;
   /** The remedy for a split brain that outlasts its partition. */
@@ -22,16 +28,26 @@ export class Caption {
     return this.conclave.button(name).last();
   }
 
-  measure(): Promise<{
-    readonly text: string;
-    readonly lines: number;
-    readonly clippedPx: number;
-  }> {
-    return this.text.evaluate((element) => ({
-      text: element.textContent,
-      lines: Math.round(element.clientHeight / parseFloat(getComputedStyle(element).lineHeight)),
-      clippedPx: element.scrollHeight - element.clientHeight,
-    }));
+  /** Measures the caption of each of the last events. It steps back within one task, so that no frame is drawn. */
+  measureBackward(events: number): Promise<readonly CaptionSize[]> {
+    return this.text.evaluate(async (element, count) => {
+      const sizes: CaptionSize[] = [];
+      while (sizes.length < count) {
+        sizes.push({
+          text: element.textContent,
+          lines: Math.round(
+            element.clientHeight / parseFloat(getComputedStyle(element).lineHeight),
+          ),
+          clippedPx: element.scrollHeight - element.clientHeight,
+        });
+        element.dispatchEvent(
+          new KeyboardEvent('keydown', { key: ',', code: 'Comma', bubbles: true }),
+        );
+        // React renders in a microtask.
+        await Promise.resolve();
+      }
+      return sizes;
+    }, events);
   }
 
   /** Collects everything that screen readers announce from now on. */

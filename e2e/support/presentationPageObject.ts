@@ -51,13 +51,25 @@ export class PresentationPage {
     await expect(this.conclave.page.locator('body')).toHaveCSS('cursor', 'none');
   }
 
-  /** Returns the lesson texts and captions that do not fit their boxes. */
-  findClippedTexts(): Promise<readonly string[]> {
-    return this.conclave.page
-      .locator('.room__text, .caption__text')
-      .evaluateAll((all) =>
-        all.filter((one) => one.scrollHeight > one.clientHeight + 1).map((one) => one.textContent),
-      );
+  /**
+   * Presses Page Down until the lesson shows this title. Returns the titles on the way, and the lesson
+   * texts and captions that did not fit their boxes.
+   */
+  findClippedTextsUntil(lastTitle: string): Promise<{ titles: string[]; clipped: string[] }> {
+    return this.conclave.page.evaluate(async (last) => {
+      const [titles, clipped] = [new Set<string>(), new Set<string>()];
+      for (;;) {
+        await new Promise(requestAnimationFrame);
+        // The font is fitted after the frame's callbacks.
+        await new Promise((resolve) => setTimeout(resolve));
+        titles.add(document.querySelector('#room-title')!.textContent);
+        for (const one of document.querySelectorAll('.room__text, .caption__text'))
+          if (one.scrollHeight > one.clientHeight + 1) clipped.add(one.textContent);
+        if (titles.has(last)) return { titles: [...titles], clipped: [...clipped] };
+        const key = { key: 'PageDown', code: 'PageDown', bubbles: true };
+        document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', key));
+      }
+    }, lastTitle);
   }
 
   async openSpeakerNotes(): Promise<SpeakerNotesPage> {
