@@ -6,9 +6,11 @@ import { Library } from '../support/libraryPageObject';
 import { getBullyScenario, openRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { ChecksPanel, WhyPanel } from '../support/panelPageObjects';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import type { MomentPredicateInput } from '../support/runMomentShareLinks';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
+
+test.use(PAUSED);
 
 const TITLE = 'Timeout shorter than a round trip';
 
@@ -18,7 +20,6 @@ test('the page explains why a short timeout gives two coordinators', FULL, async
     openMoment(conclave, await findFirstMatchingMoment(getBullyScenario('short-wait'), predicate));
 
   await test.step('the library describes the scenario', async () => {
-    await conclave.pause();
     await new Library(conclave).openScenario(TITLE);
     await expect(conclave.notices).toContainText('The result is two coordinators');
     await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe(TITLE);

@@ -6,9 +6,11 @@ import { ClusterView } from '../support/clusterViewPageObject';
 import { getBox, getRight } from '../support/geometry';
 import { openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
 import { OverviewPanel, WhyPanel } from '../support/panelPageObjects';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { TimelinePage } from '../support/timelinePageObject';
+
+test.use(PAUSED);
 
 test('shows the leader, each election and the nodes at the playhead', async ({ page }) => {
   const run = runToEnd({ ...RAFT_FAILOVER, untilMs: 2000 }, raft, () => []);

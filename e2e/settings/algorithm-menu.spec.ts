@@ -6,9 +6,11 @@ import {
 } from '../support/algorithmPicker';
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { openRun } from '../support/openRun';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { chooseOption } from '../support/select';
 import { SettingsDialog } from '../support/settingsPageObject';
+
+test.use(PAUSED);
 
 test(
   'the menu fits a projector, works by keyboard, and writes parameters',
