@@ -1,5 +1,5 @@
 /** Runs axe accessibility checks on every screen of the app, in both themes. */
-import { expectNoAxeViolations } from '../support/axeChecks';
+import { expectNoAxeViolations, findAxeViolations } from '../support/axeChecks';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -334,5 +334,14 @@ test.describe('after an error', () => {
     await page.goto(`./${broken?.fragment}`);
     await expect(errors.openDefaultScenario).toBeVisible();
     await expectNoAxeViolations(page, 'a broken link');
+
+    await test.step('the scan detects injected violations', async () => {
+      await errors.openDefaultScenario.evaluate((button) => {
+        Object.assign(button.style, { color: '#888', background: '#999' });
+        button.after(document.createElement('button'));
+      });
+      const rules = (await findAxeViolations(page)).map((line) => line.split(' ')[0]);
+      expect(rules).toEqual(expect.arrayContaining(['button-name', 'color-contrast']));
+    });
   });
 });

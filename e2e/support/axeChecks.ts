@@ -1,8 +1,11 @@
 /** Accessibility scans with axe. */
-import AxeBuilder from '@axe-core/playwright';
+import { readFileSync } from 'node:fs';
+import type Axe from 'axe-core';
 import type { Page } from 'playwright/test';
 import { expect } from './playwrightFixtures';
-import { setSystemTheme } from './screens';
+import { expectTheme, setSystemTheme } from './screens';
+
+declare const axe: typeof Axe;
 
 const ALL_RULES = {
   type: 'tag',
@@ -16,25 +19,31 @@ export async function findAxeViolations(
   page: Page,
   { type, values }: typeof ALL_RULES | typeof COLOR_RULES = ALL_RULES,
 ): Promise<readonly string[]> {
-  const isLoaded = await page.evaluate(() => {
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(readFileSync('node_modules/axe-core/axe.min.js', 'utf8'));
+  const options: Axe.RunOptions = {
+    runOnly: { type, values: [...values] },
+    // By default, a scan describes every element that passes, and parses all style sheets again.
+    resultTypes: ['violations'],
+    selectors: false,
+    preload: { assets: ['media'] },
+  };
+  return page.evaluate(async (runOptions) => {
     // A color in mid-transition belongs to neither theme.
     for (const one of document.getAnimations()) if (one instanceof CSSTransition) one.finish();
-    return 'axe' in window;
-  });
-  // By default, each scan loads axe again, opens a second page and describes every element that passes.
-  const { violations } = await new AxeBuilder({ page, ...(isLoaded && { axeSource: 'undefined' }) })
-    .setLegacyMode()
-    .options({ runOnly: { type, values: [...values] }, resultTypes: ['violations'] })
-    .analyze();
-  return violations.flatMap(({ id, impact, nodes }) =>
-    nodes.map(({ html, failureSummary }) => `${id} (${impact}): ${html}\n${failureSummary}`),
-  );
+    const { violations } = await axe.run(document, runOptions);
+    return violations.flatMap(({ id, impact, nodes }) =>
+      nodes.map(({ html, failureSummary }) => `${id} (${impact}): ${html}\n${failureSummary}`),
+    );
+  }, options);
 }
 
-/** Scans the page in both themes. The page must follow the system's theme, and ends up light. */
+/** Scans the page in both themes. The page must follow the system's theme, and ends up in the other one. */
 export async function expectNoAxeViolations(page: Page, where: string): Promise<void> {
-  await setSystemTheme(page, 'dark');
-  expect.soft(await findAxeViolations(page, COLOR_RULES), `${where}, dark`).toEqual([]);
-  await setSystemTheme(page, 'light');
-  expect.soft(await findAxeViolations(page), where).toEqual([]);
+  const isDark = await page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches);
+  const [first, second] = isDark ? (['dark', 'light'] as const) : (['light', 'dark'] as const);
+  await expectTheme(page, first);
+  expect.soft(await findAxeViolations(page, COLOR_RULES), `${where}, ${first}`).toEqual([]);
+  await setSystemTheme(page, second);
+  expect.soft(await findAxeViolations(page), `${where}, ${second}`).toEqual([]);
 }

@@ -28,7 +28,7 @@ export async function bundleBrowserTests() {
         input: Object.fromEntries(
           specs.map((file) => [file.replace(/\.ts$/, ''), join(ROOT, 'e2e', file)]),
         ),
-        external: /^(playwright|vite|@axe-core)(\/|$)/,
+        external: /^(playwright|vite)(\/|$)/,
         // Chunks are as deep as e2e/support and scripts/lib, which find the root through `import.meta`.
         output: { chunkFileNames: 'support/[name].js', sourcemapExcludeSources: true },
       },
