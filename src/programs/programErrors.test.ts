@@ -216,3 +216,14 @@ describe('errors that would mislead', () => {
     });
   });
 });
+
+it.each([
+  ['memory', 'const all = []; for (;;) all.push(new ArrayBuffer(1e7));'],
+  ['async', '(async () => { await 0; })();'],
+  ['recursion', "eval('('.repeat(1e5));"],
+])('reports %s at the top level', async (kind, code) => {
+  const machine = await VirtualMachine.create();
+  await expect(
+    compileProgram(`${code}\n${withOnStart('')}`, (script) => machine.load(script)),
+  ).rejects.toMatchObject({ details: { kind } });
+});

@@ -1,6 +1,6 @@
 /** Runs a compiled program in QuickJS under the step, stack and memory limits, and reports failures as `ProgramError`. */
 import variant from '@jitl/quickjs-singlefile-browser-release-sync';
-import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
+import { Scope, newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { ProgramError } from '../../lib/programError';
 import { VALUE_TAGS } from '../../lib/programValues';
@@ -47,6 +47,10 @@ const GUEST_SETUP = `(...host) => {
 ${[guestValues, guestGlobals, guestRuntime].join('\n').replace(/^export /gm, '')}
 return createRuntime(${JSON.stringify(PROGRAM_LIMITS)}, ${JSON.stringify(VALUE_TAGS)}, createValues, installGlobals, ...host);
 }`;
+
+/** Unlike `consume`, this frees the handle after an error too. QuickJS aborts if it is stopped with a live object. */
+const withHandle = (handle: QuickJSHandle, run: (handle: QuickJSHandle) => string): string =>
+  Scope.withScope((scope) => run(scope.manage(handle)));
 
 export class VirtualMachine {
   /** The ticks that the last event took, or 0 if it took only a few, because a small count depends on earlier events. */
@@ -165,7 +169,7 @@ export class VirtualMachine {
     this.ticksLeft = MAX_TICKS;
     const compiled = context.evalCode(this.compiled, 'program', { type: 'global' });
     if (compiled.error !== undefined) throw this.explain(guest, compiled.error, {});
-    return compiled.value.consume((evaluate) => {
+    return withHandle(compiled.value, (evaluate) => {
       // Unbalanced brackets could close the wrapper and declare variables that outlive an event.
       if (context.typeof(evaluate) !== 'function' || context.getString(evaluate) !== wrapped) {
         const hint = 'Remove the extra closing bracket.';
