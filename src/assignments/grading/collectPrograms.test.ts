@@ -301,3 +301,40 @@ it('says why an archive was not opened', () => {
     })),
   );
 });
+
+it('names the password of an archive whose file is in a folder', () => {
+  const archive = zipSync({ lab: { 'a.js': Uint8Array.of(0, 1) } }, { level: 0 });
+  // The flags of the second header.
+  archive[30 + 'lab/'.length + 6] = 1;
+  expect(collect({ 'a.zip': archive })).toMatchObject([
+    { problem: expect.stringContaining('password') },
+  ]);
+});
+
+it('trusts the number of a transliterated name only among individual submissions', () => {
+  const roster = toGroupWorksheet(WITH_GROUPS).replace('Li Wei', '李伟');
+  const files = inMoodle('Li Wei_1', 'Mo Ray_2');
+  expect(listMarks(files, roster)).toEqual(['1,7', '2,7']);
+  expect(listFlags(files, roster)).toEqual(['nameMismatch']);
+  expect(listMarks(inMoodle('Owls_1'), roster)).toBeNull();
+});
+
+it('finds groups that are named after their members', () => {
+  expect(listMarks(inMoodle('Ek_9'), toGroupWorksheet(WITH_GROUPS, '"Ray, Ek"', 'Ek'))).toEqual([
+    '1,7',
+  ]);
+  const roster = toGroupWorksheet(WITH_GROUPS, 'Mo Ray');
+  expect(listMarks(inMoodle('Mo Ray_2'), roster)).toEqual(['2,7', '3,7']);
+  expect(listMarks(inMoodle('Li Wei_1', 'Mo Ray_2'), roster)).toEqual(['1,7', '2,7']);
+});
+
+it('does not mix tutorial groups and teams', () => {
+  const roster = 'Student ID,Tutorial group,Team\ns1,A,A\ns2,A,B\ns3,A,C';
+  const { students } = grade(inMoodle('A_5', 'B_6'), roster);
+  expect(students.map(({ id, status }) => `${id} ${status}`)).toEqual([
+    's1 graded',
+    's2 graded',
+    's3 missing',
+  ]);
+  expect(listFlags(inMoodle('A_5'), roster)).toEqual(['unknownId']);
+});

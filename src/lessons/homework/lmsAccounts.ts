@@ -17,7 +17,7 @@ import {
 import { isWorksheetHeader } from './worksheetColumns';
 
 const GROUP_HINT =
-  'For group work, use a roster with a column "Group", such as the grading worksheet of this assignment.';
+  'For group work, use a roster with one column "Group", such as the grading worksheet of this assignment.';
 
 /** What Moodle writes in place of a hidden name. */
 const HIDDEN_NAME = /^(?:participante?|teilnehmer.?(?:in)?|partecipante|deelnemer)$/i;
@@ -41,7 +41,11 @@ const maskNonAscii = (name: string): string => name.replaceAll(/\P{ASCII}/gu, '?
 const areNamesSimilar = (a: string, b: string): boolean =>
   maskNonAscii(a) === maskNonAscii(b) || splitName(a).some((word) => splitName(b).includes(word));
 
-function findMismatch({ name, lmsId }: Sender, index: RosterIndex): Sender['mismatch'] {
+function findMismatch(
+  { name, lmsId }: Sender,
+  index: RosterIndex,
+  isIndividual: boolean,
+): Sender['mismatch'] {
   const [numbered, named] = [index.findByNumber(lmsId), index.findByName(name)];
   const isGroup = lmsId?.value === DEFAULT_GROUP_NUMBER || (hasGroupWord(name) && !named);
   // Canvas gives a group the number of a member, and Moodle a number that may be any student's too.
@@ -52,7 +56,9 @@ function findMismatch({ name, lmsId }: Sender, index: RosterIndex): Sender['mism
   }
   if (fitsName(name, numbered)) return undefined;
   const listed = getListedName(numbered) || numbered.id;
-  const isRenamed = !named && !isGroup && areNamesSimilar(name, listed);
+  // A name that was transliterated, or garbled by an archive tool, cannot be compared.
+  const mayBeRespelled = isIndividual && /\P{ASCII}/u.test(name + listed);
+  const isRenamed = !named && !isGroup && (mayBeRespelled || areNamesSimilar(name, listed));
   const isCredited = !isMoodle || isRenamed;
   const result = isCredited ? 'The grade goes to that student.' : 'The number was ignored.';
   const message = `The file is named after "${name}", but its number ${lmsId?.value} belongs to ${listed} in the roster. ${result} ${GROUP_HINT}`;
@@ -65,15 +71,20 @@ export function resolveAccounts<T extends { readonly sender: Sender | null }>(
   students: readonly RosterStudent[],
 ): T[] {
   const index = createRosterIndex(students, []);
-  const findGroup = createGroupFinder(students);
+  const accounts = items.flatMap(({ sender }) => (sender?.lmsId ? sender : []));
+  const findGroup = createGroupFinder(students, [...new Set(accounts.map(({ name }) => name))]);
+  const hasOwnName = ({ name, lmsId }: Sender): boolean => {
+    const numbered = index.findByNumber(lmsId);
+    return numbered !== undefined && getNameKey(getListedName(numbered)) === getNameKey(name);
+  };
+  // An assignment is for either students or groups, and a group may be named after a member.
+  const isIndividual = accounts.some((one) => hasOwnName(one) && !findGroup(one.name));
   const byName = groupBy(items, ({ sender }) => sender?.name);
   const resolve = (sender: Sender, { column, value }: NonNullable<Sender['lmsId']>): Sender[] => {
     const group = findGroup(sender.name);
     const namesakes = byName.get(sender.name) ?? [];
-    const numbered = index.findByNumber(sender.lmsId);
-    const isOwnName = numbered && getNameKey(getListedName(numbered)) === getNameKey(sender.name);
-    if (group === undefined || isOwnName) {
-      const mismatch = findMismatch(sender, index);
+    if (group === undefined || (isIndividual && hasOwnName(sender))) {
+      const mismatch = findMismatch(sender, index, isIndividual);
       return [{ ...sender, ...(mismatch && { mismatch }) }];
     }
     if (

@@ -29,15 +29,15 @@ export interface RosterGroup {
   readonly members: readonly RosterStudent[];
 }
 
+type GroupFinder = (name: string) => RosterGroup | undefined;
+
 /** A name that fits several groups identifies none. */
-export function createGroupFinder(
-  students: readonly RosterStudent[],
-): (name: string) => RosterGroup | undefined {
-  const headers = findGroupHeaders(students[0]?.columns ?? {});
+function indexColumn(students: readonly RosterStudent[], header: string): GroupFinder {
+  const isWorksheet = findWorksheetColumns(students[0]?.columns ?? {}) !== null;
   const memberships = students.flatMap((student) => {
-    const cells = headers.flatMap((header) => student.columns[header] || []);
+    const cell = student.columns[header] ?? '';
     // A list of participants has all of a student's groups in one cell.
-    const names = new Set(cells.flatMap((cell) => [cell, ...cell.split(', ')]));
+    const names = new Set(isWorksheet ? [cell] : [cell, ...cell.split(', ')]);
     return [...names].filter((name) => /[^\p{P}\s]/u.test(name)).map((name) => ({ name, student }));
   });
   const labels = [...groupBy(memberships, ({ name }) => name)].flatMap(([name, all]) => {
@@ -51,4 +51,21 @@ export function createGroupFinder(
     return (name: string) => (getKey(name) === '' ? undefined : byKey.get(getKey(name)));
   });
   return (name) => lookups.map((find) => find(name)).find((all) => all?.length === 1)?.[0]?.group;
+}
+
+/** A roster may have tutorial groups beside teams, so only the columns that have most of the senders' `names` count, and they must agree. */
+export function createGroupFinder(
+  students: readonly RosterStudent[],
+  names: readonly string[],
+): GroupFinder {
+  const columns = findGroupHeaders(students[0]?.columns ?? {}).map((header) =>
+    indexColumn(students, header),
+  );
+  const counts = columns.map((find) => names.filter(find).length);
+  const best = columns.filter((_, at) => counts[at] === Math.max(...counts));
+  return (name) => {
+    const groups = best.flatMap((find) => find(name) ?? []);
+    const lists = new Set(groups.map(({ members }) => members.map(({ id }) => id).join('\n')));
+    return lists.size === 1 ? groups[0] : undefined;
+  };
 }

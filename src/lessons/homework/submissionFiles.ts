@@ -28,6 +28,7 @@ const MAX_ZIP_DEPTH = 2;
 const OFFICE_FILE = /\.(?:docx|xlsx|pptx|od[tsp]|pages|numbers|[cm]?js|ts|py)$/i;
 const OTHER_ARCHIVE = /\.(?:7z|rar|tar|tgz|gz|bz2|xz|zst)$/i;
 const NOT_ZIP = 'Only ZIP archives can be opened. Extract this archive first.';
+const ENCRYPTED = 'The ZIP archive is encrypted with a password. Extract it first.';
 const TOO_DEEP = `ZIP archives are opened only ${MAX_ZIP_DEPTH} levels deep, and this one is beyond that limit. Extract it first.`;
 const TOO_LARGE = `The file is too large. The limits are ${MAX_ANSWERS_FILE_BYTES / 1024 / 1024} MiB for one file, and ${MAX_HOMEWORK_INPUT_BYTES / 1024 / 1024} MiB for all together.`;
 const NOT_TEXT =
@@ -38,6 +39,18 @@ export const isArchive = (path: string): boolean =>
 
 export const isZip = (bytes: Uint8Array): boolean =>
   bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5);
+
+/** Reads the flag of the first entry that has content. The library ignores it, and would return the encrypted bytes. */
+function isEncrypted(bytes: Uint8Array): boolean {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const read = (at: number): number => view.getUint16(at, true);
+  // A header has 30 bytes, a name and extra fields. Only a folder's is followed directly by the next.
+  for (let at = 0; at + 30 <= bytes.length; at += 30 + read(at + 26) + read(at + 28)) {
+    if (view.getUint32(at) !== 0x504b0304) break;
+    if (read(at + 6) % 2 === 1) return true;
+  }
+  return false;
+}
 
 const isText = (bytes: Uint8Array): boolean => bytes.length > 0 && !bytes.includes(0);
 
@@ -61,6 +74,7 @@ function* readArchive(
 ): Generator<UnpackedFile, void> {
   if (OTHER_ARCHIVE.test(path) && !isZip(bytes)) return yield { path, problem: NOT_ZIP };
   if (depth >= MAX_ZIP_DEPTH) return yield { path, problem: TOO_DEEP };
+  if (isEncrypted(bytes)) return yield { path, problem: ENCRYPTED };
   const unread: string[] = [];
   const oversized: string[] = [];
   let entries: { readonly [name: string]: Uint8Array };
