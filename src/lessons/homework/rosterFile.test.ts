@@ -1,5 +1,5 @@
 /** Reads rosters from workbooks. */
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { gunzipSync, strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { writeOds } from 'hucre/ods';
 import { writeXlsx } from 'hucre/xlsx';
 import { expect, it } from 'vitest';
@@ -63,4 +63,24 @@ it('refuses another kind of archive, and one that declares too much content', as
   const directoryAt = view.getUint32(zip.length - 6, true);
   view.setUint32(directoryAt + 24, 2 ** 30, true);
   expect((await read(zip)).join()).toContain('larger than 32 MiB');
+});
+
+it.each([writeXlsx, writeOds])('gives a merged team cell to every member %#', async (write) => {
+  const rows = [[...HEADER, 'Team'], ['s1', 'Mo Ray', 'Owls'], ['s2'], ['s3', 'Li Wei']];
+  const merges = [{ startRow: 1, endRow: 2, startCol: 2, endCol: 2 }];
+  expect(
+    await openRosterFile(await write({ sheets: [{ name: 'A', rows, merges }] })),
+  ).toMatchObject({
+    value: { students: ['Owls', 'Owls', ''].map((Team) => ({ columns: { Team } })) },
+  });
+});
+
+/** Written with Python's xlwt, and compressed with gzip. */
+const XLS =
+  'H4sIAAAAAAACA+1YTWgTQRT+ZpM0PzTppqZCK9RQsGrtoeJBEdLV+hM8GKsiigiamEWkMZE0PejFaM1REMSD4qXQi5eqF3/Qg948CBU9CIKS6NGTqOChzfrm7a6mtYcGalGZb5k3b9/PzNv5ebuzL6ej1Yl7XTXMwyA8qFtBtDTIBJWge6OD9JYlWbcOULEU/ikEAzSRLT48Dr/wyzmU812DhrveZ0SBD1SO4SxShbwZX0YMcQxpIWNIEBW4RZIIOjmqdqYnma5geoctnzDdxpIrTBNkWxVHMW2k+rY4q/iI1sO6CGS7D9jnLUs2ogPP5Sq+cFXYtj5sL55O5/5ORbe3FZOgeUuaebOYzlURowmcxDcrDnx1d+rTuJIvr1yA5N/nyv0LyK9pXqAM6wQv8ArCeO+RGh925NKjozPYSiy4hICDpbGsmS/F9+wkr1T6jOmHSIgxZFCgdndhhFI2BgY2U1upU6v3hWS25t2tz9ndYV71rUSzaGM+ymtfp/w9c/vzq72ZYeM4S8qc0e28v0aGCgsXpQc5R1jD0bJtH9MNTC9xq6uY72Iao2egune4w2F2j7PNZdb2Uj+bGK+NtQ38OuIrn/Y/7K58NNYTP5WsnY9NvTEm0EPvoSz5y2sc/aJf3Lwh8chwa+HkiHdMO3/LFwFNd2K3nJdbG2blKBOiTO07OTrCsRfz7D00CsK2L+PQl+vJIekjfo6o9NEW6ENjH4/Thz0DcnQHtXbcl0rKYL8QgoKCgoKCgoKCgsJSQTjf7/Jr1OucNeQpwe/815mlUle/Sf5bHKDDYwElPkDmqS7iXFPrZyV8wm1LLNLH/V8ocZh6L9LRNcNxjDS9fumUJxqfZ9GO+tJtoWb7rzcT5x/u/wfWfr2kABYAAA==';
+
+it('reads an Excel 97 workbook, and refuses a truncated one', async () => {
+  const bytes = gunzipSync(strToU8(atob(XLS), true));
+  expect(await read(bytes)).toEqual(['202600000001 Ľubo Ek', '007 李伟']);
+  expect((await read(bytes.slice(0, 600))).join()).toContain('damaged');
 });

@@ -1,4 +1,5 @@
 /** Reads a roster from a text file, or from the sheet of a workbook that lists the students. */
+import { groupBy } from '../../lib/groupBy';
 import type { Result } from '../../scenario/types';
 import {
   createValidationProblem,
@@ -11,6 +12,7 @@ import type { SheetCells } from '../submissions/readWorkbook';
 import type { Roster } from './roster';
 import { readRoster } from './roster';
 import { findIdentifierColumns } from './rosterColumns';
+import { hasGroupWord } from './rosterGroups';
 import { parseRosterTable } from './rosterTable';
 import { isZip } from './submissionFiles';
 
@@ -48,6 +50,19 @@ function joinCells(rows: SheetCells['rows']): string {
   return rows.map(join).join('\n');
 }
 
+/** A group's name is often one cell that spans its members' rows. */
+function repeatMergedGroups({ rows, merges = [] }: SheetCells): SheetCells['rows'] {
+  const filled = rows.map((row) => [...row]);
+  for (const [x, ranges] of groupBy(merges, ({ startCol }) => startCol)) {
+    const headerAt = rows.findIndex((row) => hasGroupWord(row[x] ?? ''));
+    if (headerAt < 0) continue;
+    for (const { startRow, endRow } of ranges.filter((one) => one.startRow > headerAt))
+      for (const row of filled.slice(startRow + 1, endRow + 1))
+        if (row.length > 0) row[x] = rows[startRow]?.[x] ?? '';
+  }
+  return filled;
+}
+
 /** Takes the first sheet whose header names IDs, or else the longest. A cover sheet has neither. */
 function chooseSheet(sheets: readonly SheetCells[]): SheetCells | undefined {
   const tables = sheets.map((sheet) => ({ sheet, ...parseRosterTable(joinCells(sheet.rows)) }));
@@ -67,7 +82,7 @@ export async function openRosterFile(
   if (sheets === null) return readRoster(removePadding(content), idColumn);
   if (!sheets.ok) return sheets;
   const chosen = chooseSheet(sheets.value);
-  const roster = readRoster(joinCells(chosen?.rows ?? []), idColumn);
+  const roster = readRoster(chosen ? joinCells(repeatMergedGroups(chosen)) : '', idColumn);
   const others = sheets.value.filter((one) => one !== chosen).map(({ name }) => quote(name));
   if (others.length === 0) return roster;
   const note = createValidationProblem(

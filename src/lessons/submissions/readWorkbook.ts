@@ -9,6 +9,7 @@ import { MAX_ANSWERS_FILE_BYTES } from '../limits';
 export interface SheetCells {
   readonly name: string;
   readonly rows: readonly (readonly string[])[];
+  readonly merges?: Sheet['merges'];
 }
 
 /** Formatting can extend a sheet to a million rows. This is far more than the largest class. */
@@ -62,6 +63,6 @@ export async function readWorkbook(
   }
   const sheets = workbook.sheets
     .filter(({ hidden, veryHidden }) => !hidden && !veryHidden)
-    .map((sheet) => ({ name: sheet.name, rows: formatSheet(sheet) }));
+    .map((sheet) => ({ name: sheet.name, rows: formatSheet(sheet), merges: sheet.merges }));
   return { ok: true, value: sheets.filter(({ rows }) => rows.some((row) => row.length > 0)) };
 }
