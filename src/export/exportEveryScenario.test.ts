@@ -118,21 +118,22 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
   });
 
   const features = listFeatures(scenario);
-  if (features.every((feature) => coveredFeatures.has(feature))) return;
+  const isNewKind = features.some((feature) => !coveredFeatures.has(feature));
   for (const feature of features) coveredFeatures.add(feature);
 
-  it.each(Object.keys(EVENT_FORMAT_EXTENSIONS) as EventLogFormat[])(
-    'events --format %s',
-    async (format) => {
-      const { stdout, stderr } = await runOnScenario('events', '--format', format, '--all');
-      // Mermaid refuses a longer diagram. The CLI must say so, and the part that fits must be valid.
-      const isTooLong = format === 'mermaid' && stdout.length > MERMAID_MAX_CHARACTERS;
-      expect(stderr.includes('Mermaid renders at most')).toBe(isTooLong);
-      await CHECKS[format](
-        isTooLong ? stdout.slice(0, stdout.lastIndexOf('\n', MERMAID_MAX_CHARACTERS)) : stdout,
-      );
-    },
-  );
+  // A ShiViz log has the caption of every event, and some captions occur in only one scenario.
+  const formats = isNewKind ? Object.keys(EVENT_FORMAT_EXTENSIONS) : ['shiviz'];
+  it.each(formats as EventLogFormat[])('events --format %s', async (format) => {
+    const { stdout, stderr } = await runOnScenario('events', '--format', format, '--all');
+    // Mermaid refuses a longer diagram. The CLI must say so, and the part that fits must be valid.
+    const isTooLong = format === 'mermaid' && stdout.length > MERMAID_MAX_CHARACTERS;
+    expect(stderr.includes('Mermaid renders at most')).toBe(isTooLong);
+    await CHECKS[format](
+      isTooLong ? stdout.slice(0, stdout.lastIndexOf('\n', MERMAID_MAX_CHARACTERS)) : stdout,
+    );
+  });
+
+  if (!isNewKind) return;
 
   it.each(EXPORTABLE_VIEWS)('picture --what %s', async (subject) => {
     checkSvg((await runOnScenario('picture', '--what', subject)).stdout);
