@@ -142,6 +142,7 @@ for (const [width, height, maxLines] of [
   [1024, 768, 3],
   [390, 844, 3],
   [320, 640, 4],
+  [844, 390, 4],
 ] as const) {
   test(`is never clipped at ${width}x${height}`, FULL, async ({ page }) => {
     await page.setViewportSize({ width, height });
