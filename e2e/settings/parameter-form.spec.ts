@@ -143,7 +143,7 @@ test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }
   await expectUrlReplaysRun(conclave, []);
 });
 
-// `SettingsDialog.test.tsx` checks the form of every variant.
+// `settingsOfEveryVariant.test.tsx` checks the form of every variant.
 test('every algorithm can be chosen, and so can a variant', FULL, async ({ page }) => {
   test.slow();
   const conclave = await openRun(page);
