@@ -1,7 +1,7 @@
 /**
  * Walks through the modes, with Back, reload and a second tab. After each step there must
  * be no error, nothing left of the previous mode, and no stored work lost.
- * `src/ui/app/modeWalk.test.ts` takes random walks without a page.
+ * `src/ui/app/tests/modeWalk.test.ts` takes random walks without a page.
  */
 import type { BrowserContext } from 'playwright/test';
 import { RandomStream } from '../../src/lib/seededRandomStream';

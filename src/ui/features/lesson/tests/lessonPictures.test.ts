@@ -5,13 +5,13 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
-import { distance, isBoxWithinBounds } from '../../../scene/geometry';
-import { getNodeIdFontPx } from '../../../scene/nodeSizes';
-import { getSceneBoundingBoxes } from '../../../scene/testing/boundingBoxes';
-import { findLayoutProblems } from '../../../scene/testing/findLayoutProblems';
-import type { StageScene } from '../../../scene/types';
-import { playLessonScene } from './testing/playLessonScene';
+import { loadLessonCatalog } from '../../../../lessons/lessonCatalog';
+import { distance, isBoxWithinBounds } from '../../../../scene/geometry';
+import { getNodeIdFontPx } from '../../../../scene/nodeSizes';
+import { getSceneBoundingBoxes } from '../../../../scene/testing/boundingBoxes';
+import { findLayoutProblems } from '../../../../scene/testing/findLayoutProblems';
+import type { StageScene } from '../../../../scene/types';
+import { playLessonScene } from '../testing/playLessonScene';
 
 /** ZooKeeper's candidates are drawn in queue order, so they change places in this scene. */
 const SCENE_THAT_REORDERS_NODES = 'A queue of znodes';

@@ -5,22 +5,22 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { RandomStream } from '../../lib/seededRandomStream';
-import { listSeeds } from '../../lib/testing/testDepth';
-import type { Scenario } from '../../scenario/types';
-import { openRunsSideBySide } from '../features/compare/startComparison';
-import { goToLessonScene } from '../features/lesson/lessonController';
-import { exitLesson } from '../features/lesson/lessonMode';
-import { openLessonFromJsonText } from '../features/lesson/openCatalogOrFileLesson';
-import type { App } from '../state/context/appContext';
-import { getComparison } from '../state/context/currentMode';
-import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
-import { pageStore } from '../state/stores/globalUiStore';
-import { noticeStore, showNotice } from '../state/stores/noticeStore';
-import { setLoopMarker } from '../state/stores/timeNavigationStore';
-import type { Tab } from './testing/fakeBrowser';
-import { createRunLink, installFakeBrowser, openTab, settle, stored } from './testing/fakeBrowser';
-import type { ModeName } from './testing/modeWalkMaterial';
+import { RandomStream } from '../../../lib/seededRandomStream';
+import { listSeeds } from '../../../lib/testing/testDepth';
+import type { Scenario } from '../../../scenario/types';
+import { openRunsSideBySide } from '../../features/compare/startComparison';
+import { goToLessonScene } from '../../features/lesson/lessonController';
+import { exitLesson } from '../../features/lesson/lessonMode';
+import { openLessonFromJsonText } from '../../features/lesson/openCatalogOrFileLesson';
+import type { App } from '../../state/context/appContext';
+import { getComparison } from '../../state/context/currentMode';
+import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { noticeStore, showNotice } from '../../state/stores/noticeStore';
+import { setLoopMarker } from '../../state/stores/timeNavigationStore';
+import type { Tab } from '../testing/fakeBrowser';
+import { createRunLink, installFakeBrowser, openTab, settle, stored } from '../testing/fakeBrowser';
+import type { ModeName } from '../testing/modeWalkMaterial';
 import {
   COMPARED_SCENE,
   COUNTEREXAMPLE,
@@ -34,7 +34,7 @@ import {
   readLinkedRun,
   RUN,
   SCENE_END_MS,
-} from './testing/modeWalkMaterial';
+} from '../testing/modeWalkMaterial';
 
 installFakeBrowser({ [HOSTED_LESSON]: JSON.stringify(LESSON) });
 

@@ -1,24 +1,24 @@
 /** Tests what a page keeps and drops when its mode or its URL changes, with a fake browser. */
 import { describe, expect, it, vi } from 'vitest';
-import { encodeLessonLink, readLessonText } from '../../lessons';
-import { decodeShareLink, encodeShareLink } from '../../scenario/shareLink';
-import type { Scenario } from '../../scenario/types';
-import { createSession } from '../../session/createSession';
-import * as comparisonLauncher from '../features/compare/comparisonLauncher';
-import { openRunsSideBySide } from '../features/compare/startComparison';
-import { leaveLesson, openLesson } from '../features/lesson/lessonController';
-import { openScenarioOrLessonFile } from '../features/share/openScenarioOrLessonFile';
-import { openProgramEditor } from '../state/actions/editorActions';
-import type { App } from '../state/context/appContext';
-import { getComparison } from '../state/context/currentMode';
-import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
-import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
-import { addBreakpoint } from '../state/stores/breakpointStore';
-import { pageStore } from '../state/stores/globalUiStore';
-import { noticeStore, showNotice } from '../state/stores/noticeStore';
-import { requestTimelineWindow, setLoopMarker } from '../state/stores/timeNavigationStore';
-import { getPageTitles } from './pageTitles';
-import { createRunLink, installFakeBrowser, openTab, settle, stored } from './testing/fakeBrowser';
+import { encodeLessonLink, readLessonText } from '../../../lessons';
+import { decodeShareLink, encodeShareLink } from '../../../scenario/shareLink';
+import type { Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import * as comparisonLauncher from '../../features/compare/comparisonLauncher';
+import { openRunsSideBySide } from '../../features/compare/startComparison';
+import { leaveLesson, openLesson } from '../../features/lesson/lessonController';
+import { openScenarioOrLessonFile } from '../../features/share/openScenarioOrLessonFile';
+import { openProgramEditor } from '../../state/actions/editorActions';
+import type { App } from '../../state/context/appContext';
+import { getComparison } from '../../state/context/currentMode';
+import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
+import { addBreakpoint } from '../../state/stores/breakpointStore';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { noticeStore, showNotice } from '../../state/stores/noticeStore';
+import { requestTimelineWindow, setLoopMarker } from '../../state/stores/timeNavigationStore';
+import { getPageTitles } from '../pageTitles';
+import { createRunLink, installFakeBrowser, openTab, settle, stored } from '../testing/fakeBrowser';
 
 const BULLY: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
 const LESSON = JSON.stringify({
