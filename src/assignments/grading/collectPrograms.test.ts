@@ -328,6 +328,12 @@ it('finds groups that are named after their members', () => {
   expect(listMarks(inMoodle('Li Wei_1', 'Mo Ray_2'), roster)).toEqual(['1,7', '2,7']);
 });
 
+it('flags a file that has only the surname of the student with its number, which may name a group', () => {
+  const roster = toGroupWorksheet(WITH_GROUPS);
+  expect(listFlags(inMoodle('Ray_2'), roster)).toEqual(['nameMismatch']);
+  expect(listFlags(inMoodle('Li Wei_1', 'Ray_2'), roster)).toEqual([]);
+});
+
 it('does not mix tutorial groups and teams', () => {
   const roster = 'Student ID,Tutorial group,Team\ns1,A,A\ns2,A,B\ns3,A,C';
   const { students } = grade(inMoodle('A_5', 'B_6'), roster);

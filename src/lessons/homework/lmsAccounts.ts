@@ -35,6 +35,11 @@ function fitsName(name: string, student: RosterStudent): boolean {
   return HIDDEN_NAME.test(name) || names.some((one) => areNamesCompatible(name, one));
 }
 
+function isOneWordOf(name: string, fullName: string): boolean {
+  const words = splitName(fullName);
+  return !HIDDEN_NAME.test(name) && words.length > 1 && words.includes(splitName(name).join(' '));
+}
+
 const maskNonAscii = (name: string): string => name.replaceAll(/\P{ASCII}/gu, '?');
 
 /** True after a change of surname, or if a spreadsheet has saved the name in a legacy encoding. */
@@ -54,8 +59,10 @@ function findMismatch(
     const message = `"${name}" seems to be a group, whose members are not known. ${GROUP_HINT}`;
     return isMoodle && isGroup ? { message, isCredited: false } : undefined;
   }
-  if (fitsName(name, numbered)) return undefined;
   const listed = getListedName(numbered) || numbered.id;
+  const mayBeNamesakeGroup =
+    isMoodle && !isIndividual && isOneWordOf(name, getListedName(numbered));
+  if (fitsName(name, numbered) && !mayBeNamesakeGroup) return undefined;
   // A name that was transliterated, or garbled by an archive tool, cannot be compared.
   const mayBeRespelled = isIndividual && /\P{ASCII}/u.test(name + listed);
   const isRenamed = !named && !isGroup && (mayBeRespelled || areNamesSimilar(name, listed));
