@@ -1,7 +1,8 @@
 /** Tests which drafts record their variants when they are handed out. */
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Lesson } from '../../../lessons';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
+import { noticeStore } from '../../state/stores/noticeStore';
 import { buildLessonDocument, buildPreviewDocument } from './buildLesson';
 import type { LessonDraft } from './lessonDraft';
 import {
@@ -11,6 +12,7 @@ import {
   parseLessonDraft,
   serializeLessonDraft,
 } from './lessonDraft';
+import { waitForVariants } from './storedVariants';
 
 installFakeBrowser();
 
@@ -49,4 +51,17 @@ it.each([
   expect(await buildLessonDocument(reload(lessonToDraft(fromOtherVersion)))).toEqual(
     fromOtherVersion,
   );
+});
+
+it('shows a notice while the user waits for the variants', async () => {
+  const listNotices = () =>
+    noticeStore.getState().notices.filter(({ key }) => key === 'writing.recording');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const waiting = waitForVariants(OLD);
+  vi.advanceTimersByTime(500);
+  expect(listNotices(), 'the editor hides the tone "watch"').toMatchObject([{ tone: 'info' }]);
+  await waiting;
+  vi.advanceTimersByTime(60_000);
+  expect(listNotices()).toEqual([]);
 });

@@ -15,6 +15,8 @@ import { getHomeworkIdentity } from '../../state/stores/ownHomework';
 
 const NOTICE_KEY = 'writing.recording';
 const NOTICE_DELAY_MS = 500;
+/** An `info` notice closes by itself, but the editor would hide a `watch` notice. */
+const NOTICE_RENEWAL_MS = 10_000;
 
 const getKeyPrefix = (lesson: Lesson): `variants.${string}` =>
   `variants.${getHomeworkIdentity(lesson)}\n`;
@@ -55,10 +57,11 @@ export async function recordAndStoreVariants(lesson: Lesson): Promise<Result<Les
 
 /** Like `recordAndStoreVariants`, but tells the user who is waiting for it. */
 export async function waitForVariants(lesson: Lesson): Promise<Result<Lesson>> {
-  const timer = setTimeout(
-    () => showNotice({ key: NOTICE_KEY, values: {}, tone: 'watch', way: null }),
-    NOTICE_DELAY_MS,
-  );
+  const notify = (): void => {
+    showNotice({ key: NOTICE_KEY, values: {}, tone: 'info', way: null });
+    timer = setTimeout(notify, NOTICE_RENEWAL_MS);
+  };
+  let timer = setTimeout(notify, NOTICE_DELAY_MS);
   try {
     return await recordAndStoreVariants(lesson);
   } finally {
