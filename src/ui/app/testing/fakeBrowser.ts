@@ -8,7 +8,11 @@ import type { App } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import '../../state/persistence/runLinkAndFileCodec';
-import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
+import {
+  linkedAssignmentStore,
+  programLabs,
+  selectedLabStore,
+} from '../../state/programs/assignmentLink';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { noticeStore } from '../../state/stores/noticeStore';
@@ -37,7 +41,25 @@ interface HistoryEntry {
   readonly state: unknown;
 }
 
+/** An app never unsubscribes from the page's stores, which outlive it here. */
+const unsubscribers: (() => void)[] = [];
+
+async function recordSubscriptions(startApp: () => Promise<App>): Promise<App> {
+  const spies = [vi.spyOn(pageStore, 'subscribe'), vi.spyOn(selectedLabStore, 'subscribe')];
+  try {
+    return await startApp();
+  } finally {
+    for (const spy of spies) {
+      for (const { value } of spy.mock.results) unsubscribers.push(value as () => void);
+      spy.mockRestore();
+    }
+  }
+}
+
 function resetPageState(): void {
+  for (const unsubscribe of unsubscribers.splice(0)) unsubscribe();
+  programLabs.clear();
+  selectedLabStore.setState(selectedLabStore.getInitialState(), true);
   pageStore.setState(pageStore.getInitialState());
   noticeStore.setState(noticeStore.getInitialState());
   linkedAssignmentStore.setState(linkedAssignmentStore.getInitialState());
@@ -46,6 +68,7 @@ function resetPageState(): void {
 /** Gives each test of the calling file a new browser. */
 export function installFakeBrowser(files: Readonly<Record<string, string>>): void {
   beforeEach(() => {
+    lessonProgressStore.setState(lessonProgressStore.getInitialState());
     for (const [name, text] of Object.entries(files)) hostedFiles.set(name, text);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   });
@@ -110,8 +133,11 @@ async function loadPage(entries: HistoryEntry[], sessionStorage: Partial<Storage
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
   resetPageState();
   const algorithm = (await loadAlgorithmWithProperties('raft'))!;
-  const { app, start } = composeApp(createSession(DEFAULT_SCENARIO, algorithm));
-  await start();
+  const app = await recordSubscriptions(async () => {
+    const composed = composeApp(createSession(DEFAULT_SCENARIO, algorithm));
+    await composed.start();
+    return composed.app;
+  });
   await settle();
 
   const showLastEntry = (): Promise<void> => {

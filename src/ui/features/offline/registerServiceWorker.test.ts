@@ -1,5 +1,5 @@
 /** Tests which answers of the host make the page delete its offline copy. */
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getCacheName } from '../../lib/offline/cacheNames';
 import * as support from '../../lib/offline/serviceWorkerSupport';
 import { noticeStore } from '../../state/stores/noticeStore';
@@ -8,6 +8,7 @@ import { enableOfflineCaching } from './registerServiceWorker';
 const SITE = 'https://example.org/conclave/';
 const [EVERY_PATH, PAGE_ONLY] = [/^/, /^\.\/(index\.html)?$/];
 
+beforeEach(() => noticeStore.setState(noticeStore.getInitialState()));
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
