@@ -33,7 +33,10 @@ export function OverviewPanel(): ReactNode {
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
   const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
-  const isExercise = hasRounds(session) || (!isInLesson && hasAnswer(session.scenario));
+  // An ordinary run can have one fixed delay too, and keeps its overview.
+  const network = { links: session.scenario.network?.links ?? {} };
+  const isExercise =
+    hasRounds(session) || (!isInLesson && hasAnswer({ ...session.scenario, network }));
   const isAnswered = useStore(stores.player, () => isAnswerReached(session));
   return (
     <div className="overview">
