@@ -20,7 +20,7 @@ export const settingsTexts = {
   'setup.intro.none': 'No changes yet.',
   'setup.intro.live':
     'Not applied yet. Apply the changes at {{time}} without affecting running timers, or restart the run with them. You can undo either choice.',
-  'setup.intro.anew':
+  'setup.intro.restart':
     'Not applied yet. These changes restart the run and discard your actions. Undo restores the previous run.',
   'setup.intro.bare':
     'Not applied yet. These changes restart the run without the scenario’s faults, which no longer apply. Undo restores the previous run.',

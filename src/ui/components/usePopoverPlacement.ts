@@ -81,6 +81,6 @@ export function usePopoverPlacement(
     element.style.left = `${at.x}px`;
     element.style.top = `${at.y}px`;
     if (at.h < size.h) element.style.maxHeight = `${at.h}px`;
-    // oxlint-disable-next-line react/exhaustive-deps -- asked anew with each of the others
+    // oxlint-disable-next-line react/exhaustive-deps -- measured again whenever one of these changes
   }, [box, scene, width, anchorKey, contentKey, canScroll]);
 }

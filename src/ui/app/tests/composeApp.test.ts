@@ -18,7 +18,13 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { requestTimelineWindow, setLoopMarker } from '../../state/stores/timeNavigationStore';
 import { getPageTitles } from '../pageTitles';
-import { createRunLink, installFakeBrowser, openTab, settle, stored } from '../testing/fakeBrowser';
+import {
+  createRunLink,
+  installFakeSite,
+  openTab,
+  settle,
+  stored,
+} from '../testing/appInFakeBrowser';
 
 const BULLY: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
 const LESSON = JSON.stringify({
@@ -27,22 +33,22 @@ const LESSON = JSON.stringify({
   scenes: [{ title: 'One', scenario: BULLY, until: { atMs: 20 } }],
 });
 
-installFakeBrowser({ 'week.json': LESSON });
+installFakeSite({ 'week.json': LESSON });
 
 const crash = ({ controls }: App, node = 'n1'): unknown => controls.act({ do: 'crash', node });
 
 function readWork(): unknown {
-  const link = decodeShareLink(stored.get('conclave.work') ?? '');
+  const link = decodeShareLink(stored.getItem('conclave.work') ?? '');
   return link.ok ? link.value.document['commands'] : null;
 }
 
 /** Leaves a run with one crash in storage. */
-async function storeWork(): Promise<string | undefined> {
+async function storeWork(): Promise<string | null> {
   const tab = await openTab();
   crash(tab.app);
   tab.close();
   expect(readWork()).toMatchObject([{ do: 'crash', node: 'n1' }]);
-  return stored.get('conclave.work');
+  return stored.getItem('conclave.work');
 }
 
 async function loadLesson(text = LESSON) {
@@ -65,7 +71,7 @@ describe('the stored run', () => {
       expect(pageStore.getState().loadError).not.toBeNull();
       crash(app, 'n2');
       await settle();
-      expect(stored.get('conclave.work')).toBe(work);
+      expect(stored.getItem('conclave.work')).toBe(work);
       expect(urls()).toEqual([url]);
       await app.runAccess.keepWork();
       await settle();
@@ -81,7 +87,7 @@ describe('the stored run', () => {
       tab.app.controls.eventForward();
       await settle();
       tab.close();
-      expect(stored.get('conclave.work'), url).toBe(work);
+      expect(stored.getItem('conclave.work'), url).toBe(work);
     }
   });
 
@@ -94,7 +100,7 @@ describe('the stored run', () => {
     await settle();
     await app.runAccess.openStart();
     await settle();
-    expect(stored.get('conclave.work')).toBe(work);
+    expect(stored.getItem('conclave.work')).toBe(work);
   });
 
   it('survives closing a lesson over a run that was only opened', async () => {
@@ -105,7 +111,7 @@ describe('the stored run', () => {
     leaveLesson(app);
     await settle();
     close();
-    expect(stored.get('conclave.work')).toBe(work);
+    expect(stored.getItem('conclave.work')).toBe(work);
   });
 
   it('is replaced by a change, but not when an older tab only moves its playhead', async () => {
@@ -114,10 +120,10 @@ describe('the stored run', () => {
     crash(app, 'n2');
     await settle();
     expect(readWork()).toMatchObject([{ node: 'n2' }]);
-    stored.set('conclave.work', 'from another tab');
+    stored.setItem('conclave.work', 'from another tab');
     app.controls.eventForward();
     await settle();
-    expect(stored.get('conclave.work')).toBe('from another tab');
+    expect(stored.getItem('conclave.work')).toBe('from another tab');
   });
 });
 

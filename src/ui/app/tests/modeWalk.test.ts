@@ -18,8 +18,14 @@ import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { setLoopMarker } from '../../state/stores/timeNavigationStore';
-import type { Tab } from '../testing/fakeBrowser';
-import { createRunLink, installFakeBrowser, openTab, settle, stored } from '../testing/fakeBrowser';
+import type { Tab } from '../testing/appInFakeBrowser';
+import {
+  createRunLink,
+  installFakeSite,
+  openTab,
+  settle,
+  stored,
+} from '../testing/appInFakeBrowser';
 import type { ModeName } from '../testing/modeWalkMaterial';
 import {
   COMPARED_SCENE,
@@ -36,7 +42,7 @@ import {
   SCENE_END_MS,
 } from '../testing/modeWalkMaterial';
 
-installFakeBrowser({ [HOSTED_LESSON]: JSON.stringify(LESSON) });
+installFakeSite({ [HOSTED_LESSON]: JSON.stringify(LESSON) });
 
 const STEPS_PER_WALK = 40;
 
@@ -68,7 +74,7 @@ const isInLesson = ({ mode }: Walk): boolean => ['lesson', 'practice', 'homework
 const showsOneRun = ({ mode }: Walk): boolean => mode === 'run' || mode === 'counterexample';
 const isOnSimulate = (walk: Walk): boolean => showsOneRun(walk) || walk.mode === 'comparison';
 const readUrlRun = (): ReturnType<typeof readLinkedRun> => readLinkedRun(location.hash);
-const readLastRun = (): string => describeRun(readLinkedRun(stored.get('conclave.work') ?? ''));
+const readLastRun = (): string => describeRun(readLinkedRun(stored.getItem('conclave.work') ?? ''));
 
 const openScenario = (scenario: Scenario, from: 'link' | 'file'): Step => ({
   changesRun: true,
@@ -273,7 +279,7 @@ async function takeStep(walk: Walk, name: string, id: number): Promise<void> {
     expectNoLeftovers(walk.tab.app, walk.mode === from || step.restoresView === true);
   if (walk.scene > 0) {
     const progress = expect.objectContaining({ id: `file ${LESSON.title}`, at: walk.scene });
-    expect(JSON.parse(stored.get('conclave.lessons') ?? '[]')).toContainEqual(progress);
+    expect(JSON.parse(stored.getItem('conclave.lessons') ?? '[]')).toContainEqual(progress);
   }
   expect(readLastRun()).not.toBe(describeRun({ ...DEFAULT_SCENARIO, isCompared: false }));
   // If nothing was stored, any ordinary run that opens is stored, such as a lesson's scene after a reload.

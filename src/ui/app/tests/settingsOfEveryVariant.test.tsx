@@ -15,12 +15,12 @@ import { buildStageScene, createStageSceneCache } from '../../../scene/buildScen
 import { createTestViewOptions } from '../../../scene/testing/fixtures';
 import '../DialogHost';
 import { initPageTranslations } from '../i18nSetup';
-import { installFakeBrowser, openTab } from '../testing/fakeBrowser';
+import { installFakeSite, openTab } from '../testing/appInFakeBrowser';
 import { AppContext } from '../../state/context/appContext';
 import { SettingsDialog } from '../../features/settings/SettingsDialog';
 import * as settingsForm from '../../features/settings/useSettingsForm';
 
-installFakeBrowser({});
+installFakeSite({});
 afterEach(() => void vi.restoreAllMocks());
 
 interface Choice {
@@ -32,7 +32,7 @@ interface Choice {
 function ScenarioAfterChoice({ options, variant }: Choice): string {
   const form = settingsForm.useSettingsForm(options);
   if (form.state.variant !== variant) form.selectVariant(variant);
-  return JSON.stringify(form.plan.anew);
+  return JSON.stringify(form.plan.restarted);
 }
 
 it.each(algorithmRegistry)('$name', async ({ id }) => {

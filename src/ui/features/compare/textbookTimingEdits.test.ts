@@ -31,7 +31,7 @@ it('keeps the timing for a new seed, and drops it together with the script', () 
 it('stores a timeout that equals the default of the normal timing', async () => {
   const bully = (await loadAlgorithm('bully'))!;
   const before = getParamsWithDefaults(EXERCISE, bully);
-  const { anew } = planSettingsChange(EXERCISE, bully, {
+  const { restarted } = planSettingsChange(EXERCISE, bully, {
     before,
     after: { ...before, okWaitMs: 50 },
     specs: getVariantFormSpec(bully, 'textbook', 'textbook').params,
@@ -39,8 +39,8 @@ it('stores a timeout that equals the default of the normal timing', async () => 
     workload: null,
     setup: null,
   });
-  expect(anew).toMatchObject({ timing: 'textbook' });
-  expect(anew?.params).toEqual({ okWaitMs: 50 });
+  expect(restarted).toMatchObject({ timing: 'textbook' });
+  expect(restarted?.params).toEqual({ okWaitMs: 50 });
 });
 
 it.each([

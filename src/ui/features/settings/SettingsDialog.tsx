@@ -139,18 +139,18 @@ function FormWithApplyButtons({
 }: FormWithApplyButtonsProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, runAccess } = useApp();
-  const { live, anew, dropsScript, warnings } = plan;
+  const { live, restarted, dropsScript, warnings } = plan;
   const problem =
     refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
   const time = formatTime(session.playhead.us, i18n.language);
-  const restart = dropsScript ? 'bare' : 'anew';
-  const intro = live !== null ? 'live' : anew !== null ? restart : 'none';
-  const reason = problem ?? (anew === null ? t('setup.nothing') : null);
+  const restart = dropsScript ? 'bare' : 'restart';
+  const intro = live !== null ? 'live' : restarted !== null ? restart : 'none';
+  const reason = problem ?? (restarted === null ? t('setup.nothing') : null);
   const applyAndRestart = (): void => {
-    if (reason !== null || anew === null) return;
+    if (reason !== null || restarted === null) return;
     closeDialogAndFocusCaption();
     notifyScenarioTitleRemoved(session.scenario);
-    void runAccess.openScenario(anew, 'firstLeader', { cause: 'revise' });
+    void runAccess.openScenario(restarted, 'firstLeader', { cause: 'revise' });
   };
   const applyAtPlayhead = (): void => {
     if (reason !== null || live === null) return;

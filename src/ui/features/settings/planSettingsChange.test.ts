@@ -56,7 +56,7 @@ describe('applying settings', () => {
       params: { initiators: ['n2'] },
       commands: [{ atMs: 9, do: 'crash', node: 'n3' }],
     };
-    expect((await plan(ring, { placement: 'random' })).anew).toMatchObject({
+    expect((await plan(ring, { placement: 'random' })).restarted).toMatchObject({
       nodes: [{ id: '1' }, { id: '2' }, { id: '3' }],
       params: { initiators: ['2'] },
       commands: [{ node: '3' }],
@@ -64,27 +64,27 @@ describe('applying settings', () => {
   });
 
   it('does nothing if nothing changed', async () => {
-    expect(await plan(RAFT, {})).toMatchObject({ live: null, anew: null });
+    expect(await plan(RAFT, {})).toMatchObject({ live: null, restarted: null });
     expect(await plan(RAFT, { electionTimeoutMs: [150, 300] })).toMatchObject({ live: null });
   });
 
   it('applies only the changed live parameters at the playhead', async () => {
-    const { live, anew } = await plan(RAFT, { electionTimeoutMs: [400, 500] });
+    const { live, restarted } = await plan(RAFT, { electionTimeoutMs: [400, 500] });
     expect(live).toEqual({ electionTimeoutMs: [400, 500] });
-    expect(anew?.params).toEqual({ electionTimeoutMs: [400, 500], heartbeatMs: 40 });
-    expect(anew?.commands).toEqual(RAFT.commands);
+    expect(restarted?.params).toEqual({ electionTimeoutMs: [400, 500], heartbeatMs: 40 });
+    expect(restarted?.commands).toEqual(RAFT.commands);
   });
 
   it('restarts for other parameters and omits defaults', async () => {
-    const { live, anew } = await plan(RAFT, { noop: true, heartbeatMs: 50 });
+    const { live, restarted } = await plan(RAFT, { noop: true, heartbeatMs: 50 });
     expect(live).toBeNull();
-    expect(anew?.params).toEqual({ noop: true });
-    expect(anew?.seed).toBe('7');
+    expect(restarted?.params).toEqual({ noop: true });
+    expect(restarted?.seed).toBe('7');
   });
 
   it('reports scenario validation errors at the affected parameter', async () => {
-    const { live, anew, problems } = await plan(RAFT, { electionTimeoutMs: [300, 'x'] });
-    expect([live, anew]).toEqual([null, null]);
+    const { live, restarted, problems } = await plan(RAFT, { electionTimeoutMs: [300, 'x'] });
+    expect([live, restarted]).toEqual([null, null]);
     expect(problems.get('electionTimeoutMs')).toMatchObject({
       path: 'params.electionTimeoutMs[1]',
       problem: 'Expected a number of milliseconds, but found "x".',
@@ -103,11 +103,11 @@ describe('applying settings', () => {
       commands: [{ atMs: 5, do: 'block', types: ['ELECTION'] }],
     };
     const same = await plan(ring, { winner: 'min' }, 'passive');
-    expect(same.anew?.params).toEqual({ variant: 'passive', winner: 'min' });
-    expect(same.anew?.commands).toHaveLength(1);
+    expect(same.restarted?.params).toEqual({ variant: 'passive', winner: 'min' });
+    expect(same.restarted?.commands).toHaveLength(1);
     const other = await plan(ring, {}, 'hirschberg-sinclair');
     expect(other.live).toBeNull();
-    expect(other.anew).toEqual({
+    expect(other.restarted).toEqual({
       v: 2,
       algorithm: 'ring',
       nodes: ring.nodes,
@@ -141,19 +141,22 @@ describe('a workload', () => {
   const PAID = { workload: { kind: 'payments', customers: 1 } };
 
   it('is added without its defaults, keeping the nodes, seed, parameters and script', async () => {
-    const { live, anew, dropsScript } = await planWith('payments', { fence: 'bank', customers: 2 });
+    const { live, restarted, dropsScript } = await planWith('payments', {
+      fence: 'bank',
+      customers: 2,
+    });
     expect([live, dropsScript]).toEqual([null, false]);
-    expect(anew).toEqual({ ...RAFT, workload: { kind: 'payments', fence: 'bank' } });
+    expect(restarted).toEqual({ ...RAFT, workload: { kind: 'payments', fence: 'bank' } });
   });
 
   it('causes no restart while it is unchanged', async () => {
-    expect(await planWith('payments', {}, PAID)).toMatchObject({ live: null, anew: null });
-    const { anew } = await planWith('payments', { customers: 2 }, PAID);
-    expect(anew?.workload).toEqual({ kind: 'payments' });
+    expect(await planWith('payments', {}, PAID)).toMatchObject({ live: null, restarted: null });
+    const { restarted } = await planWith('payments', { customers: 2 }, PAID);
+    expect(restarted?.workload).toEqual({ kind: 'payments' });
   });
 
   it('is removed along with the clocks, links and commands of its nodes', async () => {
-    const { anew, dropsScript } = await planWith(
+    const { restarted, dropsScript } = await planWith(
       null,
       {},
       {
@@ -164,7 +167,7 @@ describe('a workload', () => {
       },
     );
     expect(dropsScript).toBe(true);
-    expect(anew).toEqual({
+    expect(restarted).toEqual({
       v: 2,
       algorithm: 'raft',
       nodes: 3,
@@ -176,8 +179,8 @@ describe('a workload', () => {
   });
 
   it('is rejected for an invalid parameter or too many nodes', async () => {
-    const { anew, problems, above } = await planWith('orchestrator', { apis: 99 });
-    expect([anew, problems.size]).toEqual([null, 0]);
+    const { restarted, problems, above } = await planWith('orchestrator', { apis: 99 });
+    expect([restarted, problems.size]).toEqual([null, 0]);
     expect(above.get('apis')?.path).toBe('workload.apis');
     const full = await planWith('payments', { customers: 20 }, { nodes: 40 });
     expect(full.problems.get('')).toMatchObject({

@@ -50,7 +50,7 @@ export interface SettingsChangePlan {
   /** The changes to apply at the playhead, or null if any change requires a restart. */
   readonly live: ParamValues | null;
   /** The updated scenario to restart with. Null if nothing changed or validation failed. */
-  readonly anew: Scenario | null;
+  readonly restarted: Scenario | null;
   /**
    * True if the scenario's scripted commands are dropped because they refer to things that no
    * longer exist.
@@ -190,7 +190,7 @@ export function planSettingsChange(
     names.every((name) => live.has(name) && !isTimerParamOff(scenario, baseAlgorithm, name));
   return {
     live: isLive && !isNoop && checked.ok ? changes : null,
-    anew: checked.ok && !isNoop ? checked.value : null,
+    restarted: checked.ok && !isNoop ? checked.value : null,
     dropsScript: unscripted,
     warnings: (checked.ok && checked.notes) || [],
     ...groupProblemsByParam(checked.ok ? [] : checked.problems),

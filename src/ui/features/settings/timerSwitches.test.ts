@@ -41,16 +41,20 @@ it.each(TIMEOUTS)(
     const listGiven = (one: Scenario | null): readonly string[] =>
       Object.keys(one?.params ?? {}).filter((key) => key !== 'variant');
     const on = await toggle(scenario, name);
-    expect([on.live, listGiven(on.anew)]).toEqual([null, [name]]);
-    const off = await toggle(on.anew!, name);
-    expect([off.live, off.anew?.timing, listGiven(off.anew)]).toEqual([null, 'textbook', []]);
+    expect([on.live, listGiven(on.restarted)]).toEqual([null, [name]]);
+    const off = await toggle(on.restarted!, name);
+    expect([off.live, off.restarted?.timing, listGiven(off.restarted)]).toEqual([
+      null,
+      'textbook',
+      [],
+    ]);
   },
 );
 
 it('keeps a given timeout that equals the default when another setting changes', async () => {
   const raft: Scenario = { v: 2, algorithm: 'raft', nodes: 3, timing: 'textbook' };
-  const started = (await toggle(raft, 'electionTimeoutMs')).anew!;
-  expect((await toggle(started, 'preVote')).anew?.params).toEqual({
+  const started = (await toggle(raft, 'electionTimeoutMs')).restarted!;
+  expect((await toggle(started, 'preVote')).restarted?.params).toEqual({
     ...started.params,
     preVote: true,
   });

@@ -4,7 +4,7 @@ import type { StorageKey } from '../browserStorage';
 import { discardUnsavedWork, listUnsavedWork, promptBeforeLosingWork } from '../unsavedWork';
 
 /** Like a real `Storage`, it has its items as its only enumerable properties. */
-class FakeStorage {
+export class FakeStorage {
   #capacity = Infinity;
 
   /** The maximum length of an item. */

@@ -4,6 +4,7 @@ import { encodeShareLink } from '../../../scenario/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import '../../features/lesson/LessonPlayerPanel';
+import { FakeStorage } from '../../lib/testing/fakeBrowser';
 import type { App } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
@@ -21,7 +22,7 @@ import { composeApp } from '../composeApp';
 const SITE = 'https://example.org/conclave/';
 
 /** The local storage, which all tabs share. */
-export const stored = new Map<string, string>();
+export const stored = new FakeStorage();
 /** The site's files besides the app, by name. */
 const hostedFiles = new Map<string, string>();
 
@@ -65,8 +66,8 @@ function resetPageState(): void {
   linkedAssignmentStore.setState(linkedAssignmentStore.getInitialState());
 }
 
-/** Gives each test of the calling file a new browser. */
-export function installFakeBrowser(files: Readonly<Record<string, string>>): void {
+/** Gives each test of the calling file an empty browser, and a site with these files. */
+export function installFakeSite(files: Readonly<Record<string, string>>): void {
   beforeEach(() => {
     lessonProgressStore.setState(lessonProgressStore.getInitialState());
     for (const [name, text] of Object.entries(files)) hostedFiles.set(name, text);
@@ -90,13 +91,7 @@ export async function settle(): Promise<void> {
   }
 }
 
-const createStorage = (items: Map<string, string>): Partial<Storage> => ({
-  getItem: (key) => items.get(key) ?? null,
-  setItem: (key, value) => void items.set(key, value),
-  removeItem: (key) => void items.delete(key),
-});
-
-async function loadPage(entries: HistoryEntry[], sessionStorage: Partial<Storage>): Promise<Tab> {
+async function loadPage(entries: HistoryEntry[], sessionStorage: FakeStorage): Promise<Tab> {
   const location = new URL(entries.at(-1)!.url);
   const setUrl = (next: string, isNew: boolean, state: unknown = null): void => {
     location.href = new URL(next, location).href;
@@ -112,7 +107,7 @@ async function loadPage(entries: HistoryEntry[], sessionStorage: Partial<Storage
       pushState: (state: unknown, _title: string, next: string) => setUrl(next, true, state),
       replaceState: (state: unknown, _title: string, next: string) => setUrl(next, false, state),
     },
-    localStorage: createStorage(stored),
+    localStorage: stored,
     sessionStorage,
     matchMedia: () => ({ matches: true }),
     addEventListener: events.addEventListener.bind(events),
@@ -171,7 +166,7 @@ async function loadPage(entries: HistoryEntry[], sessionStorage: Partial<Storage
 
 /** Opens a page with reduced motion, which pauses and so writes its URL without being asked. */
 export const openTab = (url = ''): Promise<Tab> =>
-  loadPage([{ url: SITE + url, state: null }], createStorage(new Map()));
+  loadPage([{ url: SITE + url, state: null }], new FakeStorage());
 
 export async function createRunLink(scenario: Scenario): Promise<string> {
   const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
