@@ -4,6 +4,7 @@ import { ExerciseAnswer, ExerciseForm, WorkedSolutionDialog } from '../support/e
 import { downloadFile } from '../support/fileTransfer';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { chooseOption } from '../support/select';
 
@@ -144,5 +145,37 @@ test(
     await conclave.openPanel('Overview');
     await answer.show.click();
     await expect(answer.region).toContainText('Can win at the start: n2');
+  },
+);
+
+test(
+  'a run with one delay for all links is ordinary, and can be solved',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const answer = new ExerciseAnswer(conclave);
+    await conclave.open(
+      await createShareLink({
+        v: 2,
+        algorithm: 'bully',
+        nodes: 3,
+        network: { delayMs: 4 },
+        params: { okWaitMs: 9, coordinatorWaitMs: 30 },
+        initial: { leader: 'n3', down: ['n3'] },
+        commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+        untilMs: 60,
+        view: { at: 0 },
+      }),
+    );
+    await expect(conclave.details).toContainText('No established leader');
+    await conclave.details.getByText('Solve as an exercise').click();
+    await answer.show.click();
+    await expect(answer.winner('n2')).toBeVisible();
+    await expect(answer.total).toHaveText('5');
+    await expect(answer.count('Time in ms', 17)).toBeVisible();
+
+    await new PresentationPage(conclave).enter();
+    await expect(conclave.leaderBar).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Exercise' })).toHaveCount(0);
   },
 );

@@ -349,6 +349,14 @@ export function hasAnswer(scenario: Scenario): boolean {
   return isExercise(scenario) || (findDefinition(scenario) !== null && hasExplicitTiming(scenario));
 }
 
+/**
+ * True if the page poses the run as a question, and not as a run to explore. In milliseconds, that takes
+ * a delay for each link, as the exercise form writes them: many ordinary runs have one delay for all.
+ */
+export function isQuestion(scenario: Scenario): boolean {
+  return hasAnswer({ ...scenario, network: { links: scenario.network?.links ?? {} } });
+}
+
 /** True once the playhead has passed the last event. Events on hold may still change the answer. */
 export function isAnswerReached({ ended, playhead, frontier }: RunView): boolean {
   return ended !== null && ended.reason !== 'held' && playhead.event >= frontier.event;

@@ -1,6 +1,7 @@
 /** Texts of the Overview's sections on the answer to an exercise and the message count formulas. */
 export const exerciseAnswerTexts = {
   'exerciseAnswer.region': 'Answer',
+  'exerciseAnswer.collapsed': 'Solve as an exercise',
   'exerciseAnswer.question': 'Exercise',
   'exerciseAnswer.hint': 'Step through the election one round at a time, or skip to the answer.',
   'exerciseAnswer.initiators_one': 'Initiator: {{nodes}}',

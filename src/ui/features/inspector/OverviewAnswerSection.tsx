@@ -4,7 +4,7 @@
  */
 import { CircleDashed, Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
@@ -84,6 +84,20 @@ export function OverviewAnswer(): ReactNode {
       <ArrivalOrderNote />
       <Conventions conventions={counts.conventions} />
     </section>
+  );
+}
+
+/** The messages are counted only while the section is open. */
+export function CollapsedAnswer(): ReactNode {
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="disclosure" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <h3>{t('exerciseAnswer.collapsed')}</h3>
+      </summary>
+      {isOpen && <OverviewAnswer />}
+    </details>
   );
 }
 

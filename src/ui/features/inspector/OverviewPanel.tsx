@@ -1,6 +1,7 @@
 /**
  * The Overview panel: the leader, the election, the nodes and their logs at the playhead, for any
- * algorithm. In an exercise, the answer replaces the leader and the election.
+ * algorithm. In a question, the answer replaces the leader and the election. Any other run with an
+ * answer has it in a collapsed section.
  */
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
@@ -8,13 +9,13 @@ import { useStore } from 'zustand';
 import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { hasRounds } from '../../../narration/rounds';
-import { hasAnswer, isAnswerReached } from '../../../session/exerciseAnswer';
+import { hasAnswer, isAnswerReached, isQuestion } from '../../../session/exerciseAnswer';
 import { useApp } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { CourseInvitation } from '../syllabus/CourseInvitation';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
-import { OverviewAnswer } from './OverviewAnswerSection';
+import { CollapsedAnswer, OverviewAnswer } from './OverviewAnswerSection';
 import { OverviewElection } from './OverviewElectionSection';
 import { OverviewFormulas } from './OverviewFormulasSection';
 import { OverviewLeader } from './OverviewLeaderSection';
@@ -33,10 +34,7 @@ export function OverviewPanel(): ReactNode {
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
   const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
-  // An ordinary run can have one fixed delay too, and keeps its overview.
-  const network = { links: session.scenario.network?.links ?? {} };
-  const isExercise =
-    hasRounds(session) || (!isInLesson && hasAnswer({ ...session.scenario, network }));
+  const isExercise = hasRounds(session) || (!isInLesson && isQuestion(session.scenario));
   const isAnswered = useStore(stores.player, () => isAnswerReached(session));
   return (
     <div className="overview">
@@ -57,6 +55,7 @@ export function OverviewPanel(): ReactNode {
           {!isExercise && <OverviewFormulas />}
         </OverviewLogs>
       </Fragment>
+      {!isExercise && !isInLesson && hasAnswer(session.scenario) && <CollapsedAnswer />}
       {session.scenario === DEFAULT_SCENARIO && <CourseInvitation />}
     </div>
   );

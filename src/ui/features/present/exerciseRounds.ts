@@ -1,12 +1,12 @@
 /** Steps through a presented exercise: the question, each round in which something happens, the answer. */
 import { getRoundNumber, getStartEvent } from '../../../narration/rounds';
-import { hasAnswer } from '../../../session/exerciseAnswer';
+import { isQuestion } from '../../../session/exerciseAnswer';
 import type { RunView, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 
 /** A lesson, a comparison and a counterexample have steps of their own. */
 export function isPlainExercise({ mode, session }: App): boolean {
-  return ['exercise', 'run'].includes(mode.getState().kind) && hasAnswer(session.scenario);
+  return ['exercise', 'run'].includes(mode.getState().kind) && isQuestion(session.scenario);
 }
 
 export function isAtQuestion(run: RunView): boolean {
