@@ -279,6 +279,18 @@ it('writes no worksheet for groups whose members are unknown or unclear', () => 
   expect(findWorksheetProblem(twins)).toContain('Several groups');
 });
 
+it.each([
+  [['Owls_11', 'Жаворонки_12', 'Night Hawks_13'], true],
+  [['Team 1_11', 'Team 2_12', 'Night Hawks_13'], true],
+  [['Sukarno_11', 'Li Wei_12', 'Mo Ray_13'], false],
+  [['李伟_11', '王芳_12'], false],
+  [['Osallistuja_11', 'Osallistuja_12'], false],
+])('without a roster, takes %j for groups: %s', (folders, areGroups) => {
+  expect(findWorksheetProblem(grade(inMoodle(...folders)))).toEqual(
+    areGroups ? expect.stringContaining('seems to be a group') : null,
+  );
+});
+
 it.each<Files>([
   { 'LATE_anon_k7Qp2_4711_a.js': 'A', 'LATE_anon_k7Qp2_4712_a.pdf': '' },
   { 'anon_23456_4711_a.js': 'A' },

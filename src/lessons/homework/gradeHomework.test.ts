@@ -17,6 +17,7 @@ import { findCopiedAnswers } from './findCopiedAnswers';
 import type { ClassGrades } from './gradeTypes';
 import { formatGradesCsv } from './gradesCsv';
 import { applyChange, createChangeMatcher, recordChange } from './markChanges';
+import { findWorksheetProblem } from './moodleWorksheet';
 import type { InstanceScene } from './studentInstance';
 import type { HomeworkSubmission } from './submission';
 import { formatSubmissionFile } from './submission';
@@ -80,6 +81,11 @@ Participant 3,Bob Kahn,s2002,Larks,,6`;
       'u1@example.org 6',
       'u2@example.org 6',
     ]);
+  });
+
+  it("writes no worksheet for a group's homework without a roster", async () => {
+    const grades = await gradeZip({ 'Larks_1_assignsubmission_file/a.txt': toUrl(bob) });
+    expect(findWorksheetProblem(grades)).toContain('"Larks" seems to be a group');
   });
 
   it('ignores a number that contradicts the name', async () => {

@@ -19,6 +19,9 @@ import { isWorksheetHeader } from './worksheetColumns';
 const GROUP_HINT =
   'For group work, use a roster with one column "Group", such as the grading worksheet of this assignment.';
 
+const describeUnknownGroup = (name: string): string =>
+  `"${name}" seems to be a group, whose members are not known. ${GROUP_HINT}`;
+
 /** What Moodle writes in place of a hidden name. */
 const HIDDEN_NAME = /^(?:participante?|teilnehmer.?(?:in)?|partecipante|deelnemer)$/i;
 
@@ -56,7 +59,7 @@ function findMismatch(
   // Canvas gives a group the number of a member, and Moodle a number that may be any student's too.
   const isMoodle = lmsId?.column === 'Identifier';
   if (numbered === undefined) {
-    const message = `"${name}" seems to be a group, whose members are not known. ${GROUP_HINT}`;
+    const message = describeUnknownGroup(name);
     return isMoodle && isGroup ? { message, isCredited: false } : undefined;
   }
   const listed = getListedName(numbered) || numbered.id;
@@ -118,6 +121,25 @@ export function resolveAccounts<T extends { readonly sender: Sender | null }>(
       ? resolve(item.sender, item.sender.lmsId).map((sender) => ({ ...item, sender }))
       : item,
   );
+}
+
+/** Chinese, Japanese and Korean names have no space, but their letters have no case either. */
+const ONE_WORD = /^[\p{LC}\p{M}\d]+$/u;
+
+/**
+ * Returns a message if most of Moodle's accounts seem to be groups, for then all of them are. Moodle requires
+ * a first name and a surname, so "Owls" is a group, unless that word hides the name of every student.
+ */
+export function detectGroupWork(students: readonly StudentGrade[]): string | null {
+  const accounts = students.filter(({ lmsId }) => lmsId?.column === 'Identifier');
+  const groups = accounts.filter(
+    ({ name, roster }) =>
+      roster === null && !HIDDEN_NAME.test(name) && (hasGroupWord(name) || ONE_WORD.test(name)),
+  );
+  const [first, ...others] = groups.map(({ name }) => name);
+  const isAnonymous = others.length > 0 && others.every((name) => name === first);
+  if (first === undefined || isAnonymous || 2 * groups.length <= accounts.length) return null;
+  return describeUnknownGroup(first);
 }
 
 export const flagMismatch = (sender?: Sender | null): Flag[] =>

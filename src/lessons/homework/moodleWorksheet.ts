@@ -2,6 +2,7 @@
 import { roundDecimal } from '../../lib/roundDecimal';
 import { formatCsvRow } from '../../lib/csvWriter';
 import type { ClassGrades, Flag, StudentGrade } from './gradeTypes';
+import { detectGroupWork } from './lmsAccounts';
 import type { WorksheetColumns } from './worksheetColumns';
 import {
   ENGLISH_WORKSHEET,
@@ -38,6 +39,9 @@ export function findWorksheetProblem(grades: ClassGrades): string | null {
   const exported = findExportedColumns(grades);
   if (exported !== null && !(exported.maxGrade > 0))
     return 'The worksheet has no maximum grade. In Moodle, set the grade type to Point, and download it again.';
+  // A group's number may also be a student's, and only the exported worksheet can tell.
+  const groupWork = exported === null ? detectGroupWork(grades.students) : null;
+  if (groupWork !== null) return groupWork;
   // A late file matches by its name, even in another assignment's worksheet.
   const isFromZip = grades.students.some(({ lmsId }) => lmsId);
   const fits =
