@@ -5,6 +5,7 @@ import { ExportPage } from '../support/exportPageObject';
 import { FirstScreen } from '../support/firstScreenPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { createShareLink } from '../support/runMomentShareLinks';
 import { expectTheme } from '../support/screens';
 import { SharePage } from '../support/sharePageObject';
 
@@ -12,7 +13,10 @@ import { SharePage } from '../support/sharePageObject';
 test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 
 test('prints the cluster, caption and link on one page', FULL, async ({ page }) => {
-  const conclave = await openRun(page);
+  const conclave = await openRun(
+    page,
+    await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, notes: 'Ask first.' }),
+  );
   const screen = new FirstScreen(conclave);
   const { printedLink } = new ExportPage(conclave);
   await conclave.pause();
@@ -28,6 +32,7 @@ test('prints the cluster, caption and link on one page', FULL, async ({ page }) 
   await expect(new Caption(conclave).text).toBeVisible();
   const link = decodeShareLink((await printedLink.getAttribute('href')) ?? '');
   expect(link.ok && link.value.at?.hash).toBe(hash);
+  expect(link).not.toHaveProperty('value.document.notes');
   for (const button of [screen.play, new SharePage(conclave).button, screen.closePanel])
     await expect(button).toBeHidden();
   await page.emulateMedia({ media: null });

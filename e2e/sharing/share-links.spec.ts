@@ -1,4 +1,5 @@
 /** Tests that a share link reproduces a run exactly, and that the URL always contains the current run. */
+import { decodeShareLink } from '../../src/scenario/shareLink';
 import type { SavedViewSettings, Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -231,4 +232,18 @@ test('a link restores the view settings and passes them on', FULL, async ({ page
   await conclave.chooseFromMenu('De-emphasize heartbeats');
   await page.keyboard.press('.');
   await expect.poll(getView).toEqual({ pace: 200, select: 'n3', seats });
+});
+
+test('speaker notes stay in the URL and the file, and out of the link', FULL, async ({ page }) => {
+  const notes = 'Ask first.';
+  const link = await createShareLink({ v: 2, algorithm: 'bully', nodes: 3, notes });
+  const conclave = await openRun(page, link);
+  const share = new SharePage(conclave);
+  await share.open();
+  await expect(conclave.dialog).toContainText('leaves out your speaker notes');
+  const shared = decodeShareLink(new URL(await share.link.inputValue()).hash);
+  expect(shared).toMatchObject({ value: { document: { algorithm: 'bully' } } });
+  expect(shared).not.toHaveProperty('value.document.notes');
+  expect((await share.saveFile()).text).toContain(notes);
+  expect(conclave.getLinkInUrl()?.document['notes']).toBe(notes);
 });

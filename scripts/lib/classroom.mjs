@@ -34,9 +34,9 @@ export async function prepareClassroom({ port, source, host, commandName }) {
     source === undefined
       ? null
       : await resolveStartContent(source, createProcessIo(ROOT)).catch(exitOnCliError);
-  /** @param {string | undefined} lesson */
-  const toServerOptions = (lesson) => ({
-    ...(opening && { opening: opening.address }),
+  /** @type {(lesson: string | undefined, start?: string) => { opening?: string, documents?: Record<string, string> }} */
+  const toServerOptions = (lesson, start = opening?.address) => ({
+    ...(start !== undefined && { opening: start }),
     ...(lesson !== undefined && { documents: { [`/${LESSON_FILE}`]: lesson } }),
   });
   const url = `http://${address}:${port}/`;
@@ -46,7 +46,11 @@ export async function prepareClassroom({ port, source, host, commandName }) {
     forClass:
       address === LOOPBACK
         ? null
-        : { host: address, port, ...toServerOptions(opening?.lesson?.forClass) },
+        : {
+            host: address,
+            port,
+            ...toServerOptions(opening?.lesson?.forClass, opening?.addressForClass),
+          },
     lines: [
       `Students can join at ${url}`,
       ...(process.stdout.isTTY ? ['', ...renderQrCode(url), ''] : []),

@@ -68,6 +68,18 @@ describe('startup content', () => {
     expect(opened.ok && opened.value.scenario.nodes).toBe(4);
   });
 
+  it("hides a scenario's speaker notes from the class", async () => {
+    const own = file('notes.json', { v: 2, algorithm: 'bully', nodes: 4, notes: 'Ask first.' });
+    const { address, addressForClass = '' } = await resolveStartContent(own, io);
+    const opened = await Promise.all(
+      [address, addressForClass].map((one) => loadScenarioLink(one)),
+    );
+    expect(opened.map((one) => one.ok && one.value.scenario.notes)).toEqual([
+      'Ask first.',
+      undefined,
+    ]);
+  });
+
   it("accepts a lesson and hides the teacher's notes from the class", async () => {
     const scenario = { v: 2, algorithm: 'bully', nodes: 3, notes: 'Ask first.' };
     const scenes = [{ title: 'One', scenario, say: 'Look.', notes: 'Wait.' }];

@@ -7,12 +7,14 @@ import { encode } from 'uqr';
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonText, loadLessonCatalog } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/lessonLinkEncoding';
+import { omitSpeakerNotes } from '../scenario/omitSpeakerNotes';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { encodeShareLink } from '../scenario/shareLink';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
+import type { Scenario } from '../scenario/types';
 import { createInvalidInputError } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
 import {
@@ -86,6 +88,8 @@ export function renderQrCode(text: string): readonly string[] {
 export interface StartupScenarioOrLesson {
   /** The query string or fragment to append to the app's URL. */
   readonly address: string;
+  /** A scenario's address without the speaker notes. */
+  readonly addressForClass?: string;
   /** Two JSON versions of the lesson. Only the teacher's version includes the speaker notes. */
   readonly lesson?: { readonly forClass: string; readonly forTeacher: string };
 }
@@ -105,9 +109,12 @@ function createScenarioContent(
   { scenario, algorithm }: LoadedScenario,
   name: string,
 ): StartupScenarioOrLesson {
-  const link = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
-  if (!link.ok) throw createInvalidInputError(name, link.problems, 'converted to a share link');
-  return { address: link.value };
+  const toLink = (one: Scenario): string => {
+    const link = encodeShareLink({ scenario: one, made: getCurrentVersions(algorithm) });
+    if (!link.ok) throw createInvalidInputError(name, link.problems, 'converted to a share link');
+    return link.value;
+  };
+  return { address: toLink(scenario), addressForClass: toLink(omitSpeakerNotes(scenario)) };
 }
 
 /** True for any JSON object with a `scenes` key, even if it is not a valid lesson. */

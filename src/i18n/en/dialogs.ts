@@ -22,6 +22,7 @@ export const dialogTexts = {
   'share.copied': 'Copied',
   'share.copyByHand': 'Could not copy automatically. Press Ctrl+C or ⌘C to copy the selected link.',
   'share.length': '{{count}} characters',
+  'share.withoutNotes': 'The link leaves out your speaker notes. The scenario file keeps them.',
   'share.making': 'Creating link',
   'share.images': 'Images, animations and diagrams',
   'share.file': 'Scenario file',

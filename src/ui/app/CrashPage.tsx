@@ -21,7 +21,7 @@ export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
   const [status, setStatus] = useState('');
   const copy = async (): Promise<void> => {
     try {
-      const link = await runAccess.link();
+      const link = await runAccess.link('author');
       if (!link.ok) throw new Error(link.problems[0]?.problem);
       await navigator.clipboard.writeText(getShareUrl(link.value));
       setStatus(`${t('notice.copied')} ${findReachWarning() ?? ''}`);

@@ -8,6 +8,7 @@ import { printTexts } from '../../../i18n/en/print';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { hideLabCode } from '../../lib/pageUrl';
 import { getAlgorithmName } from '../../state/context/algorithmName';
+import { encodeLinkForStudents } from '../../state/persistence/runLinkAndFileCodec';
 import { findReachWarning, getShareUrl } from '../../lib/shareUrl';
 import './print.css';
 
@@ -31,13 +32,21 @@ function createPrintElement(
   return created;
 }
 
-function createRunFooter({ session, runAccess }: App): HTMLElement {
+/** A printout is for students, so its link has neither a lab's code nor speaker notes. */
+function getPrintedFragment({ runAccess }: App): string {
+  const fragment = hideLabCode(runAccess.getUrlFragmentSync() ?? window.location.hash);
+  const link = fragment.startsWith('#s=') ? encodeLinkForStudents(runAccess.content()) : null;
+  return link?.ok === true ? link.value : fragment;
+}
+
+function createRunFooter(app: App): HTMLElement {
+  const { session } = app;
   const { nodes, seed } = session.scenario;
   const algorithm = getAlgorithmName(session.scenario);
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { event } = session.playhead;
   const link = document.createElement('a');
-  link.href = getShareUrl(hideLabCode(runAccess.getUrlFragmentSync() ?? window.location.hash));
+  link.href = getShareUrl(getPrintedFragment(app));
   const isShort = link.href.length <= MAX_PRINTED_URL_LENGTH;
   link.textContent = isShort ? link.href : getShareUrl('');
   return createPrintElement(

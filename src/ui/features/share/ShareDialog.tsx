@@ -49,7 +49,7 @@ export function ShareDialog(): ReactNode {
     if (playing) controls.pause();
     markSuggestionDone('share');
     let wanted = true;
-    void runAccess.link().then((result) => wanted && setLink(result));
+    void runAccess.link('students').then((result) => wanted && setLink(result));
     const { scenario, playhead } = session;
     return () => {
       wanted = false;
@@ -78,6 +78,7 @@ export function ShareDialog(): ReactNode {
         <>
           <LinkField address={url} />
           <LinkReach>{savePage}</LinkReach>
+          {session.scenario.notes && <p className="note">{t('share.withoutNotes')}</p>}
           {(link.notes ?? []).map(({ problem, hint }) => (
             <p key={problem} className="note">
               {problem} {hint}

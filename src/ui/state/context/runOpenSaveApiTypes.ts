@@ -56,7 +56,8 @@ export interface RunOpenSaveApi {
   hasWork(): boolean;
   /** Returns the run in share link format, including the playhead position by default. */
   content(withPosition?: boolean): ShareLinkContent;
-  link(withPosition?: boolean): Promise<Result<string>>;
+  /** Returns the share link to the playhead. Only the author's link has the speaker notes. */
+  link(reader: 'author' | 'students'): Promise<Result<string>>;
   /** Loads the code that encodes links. Resolves to false if that fails. */
   prepareLinks(): Promise<boolean>;
   /**

@@ -212,8 +212,10 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
     keepWork: () => keepWork(ports, runAccess),
     content: (withPosition) => getLinkContent(ports, withPosition),
-    link: async (withPosition) =>
-      (await getCodec()).encodeShareLink(getLinkContent(ports, withPosition)),
+    link: async (reader) => {
+      const { encodeShareLink, encodeLinkForStudents } = await getCodec();
+      return (reader === 'author' ? encodeShareLink : encodeLinkForStudents)(getLinkContent(ports));
+    },
     prepareLinks: async () => (codec ?? (await getCodec().catch(() => null))) !== null,
     getUrlFragmentSync: (withPosition = true, isNew = false) => {
       if (codec === null) return null;

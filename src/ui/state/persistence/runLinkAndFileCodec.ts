@@ -2,7 +2,7 @@
  * Reads and writes links and files. This is a single module so that the schema loads as one chunk,
  * on first use.
  */
-import type { ShareLinkContent, Result } from '../../../scenario/types';
+import type { RunInShareLink, ShareLinkContent, Result } from '../../../scenario/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { encodeShareLink } from '../../../scenario/shareLink';
 import * as load from '../../../scenario/loadScenario';
@@ -17,12 +17,21 @@ import {
 } from './oversizedRunStorage';
 import { looksLikeJsonObject } from '../../../scenario/detectDocument';
 import { findFirstPastedLink } from '../../../scenario/findPastedLinks';
+import { omitSpeakerNotes } from '../../../scenario/omitSpeakerNotes';
 import { findPastedShortLink } from '../../../scenario/shortLinks';
 
 export { looksLikeAssignment, looksLikeLessonDocument } from '../../../scenario/detectDocument';
 export { readUploadedFile } from './readUploadedFile';
 export { encodeShareLink, markRunInFile };
 export { showRunOpenedNotices } from './runOpenedNotices';
+
+export function encodeLinkForStudents({ beside, ...run }: ShareLinkContent): Result<string> {
+  const omitNotes = <T extends RunInShareLink>(one: T): T => ({
+    ...one,
+    scenario: omitSpeakerNotes(one.scenario),
+  });
+  return encodeShareLink({ ...omitNotes(run), ...(beside && { beside: beside.map(omitNotes) }) });
+}
 
 /** Returns the fragment of the link in a message, of whatever kind, or null. */
 export function findLinkInText(text: string): string | null {
