@@ -81,12 +81,24 @@ const ALLOWED_IMPORTS = {
       'fflate',
     ],
   },
+  measure: {
+    internal: [
+      SHARED_TYPES,
+      SESSION_TYPES,
+      '^src/(engine/packedTrace|properties/isUncontested)\\.ts$',
+      ...modulePaths('lib'),
+    ],
+    packages: [],
+  },
   session: {
-    internal: [SHARED_TYPES, ...modulePaths('engine', 'scenario', 'properties', 'lib')],
+    internal: [SHARED_TYPES, ...modulePaths('measure', 'engine', 'scenario', 'properties', 'lib')],
     packages: [],
   },
   lab: {
-    internal: [SHARED_TYPES, ...modulePaths('session', 'scenario', 'engine', 'properties', 'lib')],
+    internal: [
+      SHARED_TYPES,
+      ...modulePaths('session', 'measure', 'scenario', 'engine', 'properties', 'lib'),
+    ],
     packages: [],
   },
   fuzz: {
@@ -97,7 +109,7 @@ const ALLOWED_IMPORTS = {
     packages: [],
   },
   narration: {
-    internal: [SHARED_TYPES, SESSION_TYPES, NO_EFFECT_REASONS, ...modulePaths('lib')],
+    internal: [SHARED_TYPES, SESSION_TYPES, NO_EFFECT_REASONS, ...modulePaths('measure', 'lib')],
     packages: [],
   },
   scene: {
@@ -105,7 +117,7 @@ const ALLOWED_IMPORTS = {
       SHARED_TYPES,
       SESSION_TYPES,
       '^src/session/(logGrid|displayUnit)\\.ts$',
-      ...modulePaths('narration', 'lib'),
+      ...modulePaths('narration', 'measure', 'lib'),
     ],
     packages: ['d3'],
   },
@@ -120,7 +132,7 @@ const ALLOWED_IMPORTS = {
       '^src/scenario/(findRandomSetting|initialTermsValidation|exercise/definitions)\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
-      ...modulePaths('lessons'),
+      ...modulePaths('lessons', 'measure'),
     ],
     packages: [
       'react',
@@ -161,7 +173,7 @@ const ALLOWED_IMPORTS = {
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
       ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
-      ...modulePaths('assignments', 'explanation', 'scorm'),
+      ...modulePaths('assignments', 'explanation', 'scorm', 'measure'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -179,7 +191,15 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation', 'scorm'),
+      ...modulePaths(
+        'measure',
+        'export',
+        'fuzz',
+        'programs',
+        'assignments',
+        'explanation',
+        'scorm',
+      ),
       '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr', 'fflate'],
@@ -188,7 +208,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|explanation|assignments|scorm|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|lab|fuzz|narration|scene|lessons|explanation|assignments|scorm|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

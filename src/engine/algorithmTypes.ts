@@ -35,6 +35,25 @@ export type VoterGroups = readonly (readonly NodeId[])[];
  */
 export type LeadershipRule = 'majority' | 'component' | 'granted';
 
+export interface LockClaim {
+  readonly node: NodeId;
+  /** True if the client's session is valid by its own clock. */
+  readonly canAct: boolean;
+  /** True if the master's database agrees. */
+  readonly isGranted: boolean;
+}
+
+/** The failure detection that compared clusters share. */
+export interface DetectionTiming {
+  /** The silence after a heartbeat that makes a node suspect its leader, before any random wait. */
+  readonly silenceMs: number;
+  /** A follower that asks does so every `pingMs`, and waits `replyMs`. Together they make `silenceMs`. */
+  readonly pingMs: number;
+  readonly replyMs: number;
+  /** A leader that sends heartbeats does so twice per ping. */
+  readonly heartbeatMs: number;
+}
+
 /** The algorithm properties that a variant may override. */
 export type VariantOverrides = Partial<
   Pick<
@@ -50,6 +69,8 @@ export type VariantOverrides = Partial<
     | 'getParamWarnings'
     | 'authority'
     | 'storeLeader'
+    | 'holdsLease'
+    | 'matchDetection'
     | 'electionMessages'
     | 'rules'
     | 'presentation'
@@ -242,6 +263,21 @@ export interface Algorithm {
    * Commands use it for the `store-leader` target. Omitted if the algorithm uses no such service.
    */
   readonly storeLeader?: (world: WorldView) => NodeId | null;
+  /** For a leader with a lease: true if the lease is valid by the node's own clock, so that it may act. */
+  readonly holdsLease?: (world: WorldView, node: NodeId) => boolean;
+  /**
+   * If the leader (`master`) grants a lock to clients, lists the clients that believe they hold it.
+   * Returns null if the run has no clients.
+   */
+  readonly listLockClaims?: (
+    world: WorldView,
+    master: NodeId | null,
+  ) => readonly LockClaim[] | null;
+  /**
+   * Returns the parameters that give this failure detection in a comparison, or null if the real
+   * system cannot be set to it. Omitted if the algorithm has no failure detector.
+   */
+  readonly matchDetection?: (timing: DetectionTiming) => { readonly [name: string]: Json } | null;
   /**
    * The message types that count toward an election's message total (`protocolMessages`). If
    * omitted, none are counted.

@@ -258,6 +258,7 @@ export class CommandExecutor {
     if (actor.paused) return 'paused';
     const { world } = this;
     actor.paused = true;
+    this.world.leadershipDirty = true;
     actor.resumeFirst = command.resumeFirst ?? 'timers';
     actor.pauses++;
     world.fact({ fact: 'paused', node: actor.id });

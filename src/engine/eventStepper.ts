@@ -138,6 +138,7 @@ export class EventStepper {
         world.fact({ fact: 'unseated', node, attempt, why: change.why });
       }
     }
+    world.observer?.onLeadershipCheck?.(world.view);
   }
 
   /**
@@ -417,6 +418,7 @@ export class EventStepper {
   resume(actor: Actor): void {
     const first = actor.resumeFirst;
     actor.paused = false;
+    this.world.leadershipDirty = true;
     const rank = (item: InboxItem): number => {
       if (item.what === 'written') return 0;
       return (item.what === 'timer') === (first === 'timers') ? 1 : 2;

@@ -24,7 +24,15 @@ import { HeldEvents } from './heldEvents';
 import type { HeldEventsState } from './heldEvents';
 import { NetworkLinks } from './networkLinks';
 import type { NetworkLinksState } from './networkLinks';
-import type { StepEffect, Fact, RuleConditionResult, Leadership, Step, Micros } from './protocol';
+import type {
+  StepEffect,
+  Fact,
+  RuleConditionResult,
+  Leadership,
+  Step,
+  Micros,
+  WorldView,
+} from './protocol';
 import { createParamTable } from './nodeParams';
 import type { ParamTable } from './nodeParams';
 import { SteadyStateDetector } from './steadyState';
@@ -95,6 +103,8 @@ export interface RunObserver {
    * duplicates are not counted.
    */
   readonly sends?: { add(event: number, type: string): void };
+  /** Called after every event that can change who leads. */
+  readonly onLeadershipCheck?: (world: WorldView) => void;
 }
 
 /** A fact before its event number and time are added. */

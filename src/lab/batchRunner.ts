@@ -14,14 +14,17 @@ import type { Property } from '../properties/types';
 import type { RunSpec } from '../engine/runSpec';
 import { buildRunSpec, reseedRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
-import { computeElectionMetrics } from '../session/electionMetrics';
-import type { ElectionMetrics as ElectionFigures } from '../session/electionMetrics';
+import { computeElectionMetrics } from '../measure/released/electionMetrics';
+import type { ElectionMetrics as ElectionFigures } from '../measure/released/electionMetrics';
 import type { ExerciseCounts } from '../session/exerciseAnswer';
 import { countToEnd, isExercise } from '../session/exerciseAnswer';
-import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
+import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
 import { getMetricsEndUs } from '../session/runEndReasonAndTime';
 import { DEFAULT_HEADLESS_UNTIL_MS, runToEnd } from '../session/runToEnd';
-import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from '../session/runSummary';
+import {
+  computeMultipleEffectiveLeadersUs,
+  computeSplitBrainUs,
+} from '../measure/released/splitBrainTime';
 import type { MessageCounts } from '../session/runSummary';
 import { hasTwoEffectiveLeaders } from '../session/safetyViolations';
 import type { LeadershipClaim } from '../session/types';

@@ -7,7 +7,7 @@ import { formatFullList } from '../lib/formatNameList';
 import { listStarters } from '../session/describeExercise';
 import { listMetricNames, getMetricOverRange } from '../session/runMetrics';
 import type { RunDataForGoals } from '../session/goalEvaluation';
-import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
+import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
 import type { Playhead, LeadershipPeriod, RunView } from '../session/types';
 import { findFirstCandidate } from './questions/computeAnswer';
 

@@ -58,6 +58,9 @@ const ENGINE_OPTIONS = [
   'voters',
   'ranksNodes',
   'storeLeader',
+  'holdsLease',
+  'listLockClaims',
+  'matchDetection',
   'textbookTiming',
 ] as const satisfies readonly (keyof EngineOptions)[];
 

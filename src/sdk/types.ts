@@ -104,6 +104,9 @@ export type EngineOptions = Partial<
     | 'voters'
     | 'ranksNodes'
     | 'storeLeader'
+    | 'holdsLease'
+    | 'listLockClaims'
+    | 'matchDetection'
     | 'textbookTiming'
   >
 >;
@@ -178,6 +181,8 @@ export type VariantDefinition = Partial<
     | 'quorum'
     | 'recovers'
     | 'rules'
+    | 'holdsLease'
+    | 'matchDetection'
     | 'textbookTiming'
   >
 >;

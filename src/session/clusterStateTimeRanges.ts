@@ -6,8 +6,8 @@ import { findReachableNodes } from '../lib/graphSearch';
 import type { Topology, Fact, LinkName, Micros, NodeId } from '../engine/protocol';
 import type { StateCondition } from '../scenario/types';
 import { SPLIT_BRAIN_LABELS } from './eventConditionKinds';
-import { findLeaderlessSpans } from './leaderlessTime';
-import type { TimeSpan } from './leaderlessTime';
+import { findLeaderlessSpans } from '../measure/released/leaderlessTime';
+import type { TimeSpan } from '../measure/statusHistory';
 import type { RunView } from './types';
 
 /** The run data needed to find when the cluster was in a state such as split brain. */

@@ -175,6 +175,9 @@ class SessionImpl implements Session {
   get facts(): RunRecorder['facts'] {
     return this.recorder.facts;
   }
+  get statusChanges(): Session['statusChanges'] {
+    return this.recorder.statuses.changes;
+  }
   get ended(): RunEndInfo | null {
     return this.recorder.ended;
   }

@@ -31,7 +31,7 @@ import {
 } from './exerciseElections';
 import { findQuestionEnd, hasExplicitTiming, isUntimed } from './exerciseTime';
 import { isVoteGrantMessage } from './isVoteGrantMessage';
-import { findMessageThatCausedEvent } from './markElectionMessages';
+import { findMessageThatCausedEvent } from '../measure/markElectionMessages';
 import { describeRunEndReason } from './runEndReasonAndTime';
 import type { Playhead, RunView } from './types';
 

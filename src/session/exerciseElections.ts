@@ -1,7 +1,7 @@
 /** Divides an exercise into its elections, and measures who wins each and how long it takes. */
 import type { Fact, Micros, NodeId, SentMessageRecord } from '../engine/protocol';
 import { TEXTBOOK_DELAY_US } from '../scenario/textbookTiming';
-import { findMessageThatCausedEvent } from './markElectionMessages';
+import { findMessageThatCausedEvent } from '../measure/markElectionMessages';
 import type { LeadershipPeriod, RunView } from './types';
 
 /** All times are in message delays since the first election message, timeouts included. */

@@ -2,7 +2,7 @@
  * Message counts at any position of a growing run. Each send is indexed once, so a query takes about
  * the same time in an hour-long run as in a short one.
  */
-import { ProtocolMessageCounter } from './electionMessageCounts';
+import { ProtocolMessageCounter } from '../measure/released/electionMessageCounts';
 import type { RunView } from './types';
 
 /** Numbers of sends by message type. */

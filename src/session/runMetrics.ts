@@ -3,8 +3,11 @@
  * range, a counter reports its increase and a gauge reports its final value.
  */
 import type { Micros } from '../engine/protocol';
-import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
-import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './runSummary';
+import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
+import {
+  computeMultipleEffectiveLeadersUs,
+  computeSplitBrainUs,
+} from '../measure/released/splitBrainTime';
 import type { Playhead, RunView, TraceView } from './types';
 
 /** The run data needed to compute metrics. */

@@ -10,10 +10,11 @@ import { getNetworkDelayBounds } from '../engine/networkDelay';
 import { Trace } from '../engine/packedTrace';
 import { getGraphSize } from '../lib/graphSearch';
 import { ProgramError } from '../lib/programError';
+import { StatusRecorder } from '../measure/statusHistory';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../properties/types';
 import { KeyframeStore } from './keyframeStore';
-import { markElectionMessages } from './markElectionMessages';
+import { markElectionMessages } from '../measure/markElectionMessages';
 import type { TriggeredModelDeviation, RunEndInfo } from './types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
@@ -79,6 +80,7 @@ export class RunRecorder {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
+  readonly statuses: StatusRecorder;
   deviations: readonly TriggeredModelDeviation[] = [];
   readonly keyframes = new KeyframeStore();
   /** The virtual time up to which the run has been computed. It can lie between two events. */
@@ -93,7 +95,9 @@ export class RunRecorder {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
     this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
+    this.statuses = new StatusRecorder(spec.algorithm);
     this.kernel.observe({
+      onLeadershipCheck: this.statuses.record,
       trace: this.trace,
       facts: this.facts,
       onStep: (step) => {
@@ -189,6 +193,7 @@ export class RunRecorder {
     const frame = this.keyframes.before(events);
     this.kernel.restore(frame.snapshot);
     this.trace.truncate(frame.events);
+    this.statuses.truncate(frame.events);
     const kept = this.facts.findIndex((fact) => fact.event >= frame.events);
     if (kept >= 0) this.facts.length = kept;
     this.deviations = this.deviations.filter(({ event }) => event < frame.events);

@@ -3,29 +3,29 @@
  * values come from the same records that the UI shows.
  */
 import type { ProgramErrorDetails } from '../lib/programError';
-import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
+import type { NodeId, Micros } from '../engine/protocol';
 import type { InconclusiveKind, PropertyVerdict } from '../properties/types';
 import type { Scenario, SimulatorVersions } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
-import type {
-  CommandRecord,
-  LeadershipPeriod,
-  RunEndInfo,
-  LeadershipClaim,
-  Session,
-  TraceView,
-} from './types';
+import type { CommandRecord, RunEndInfo, Session, TraceView } from './types';
+import { measureFromFirstFault, measureRun } from '../measure/measureAtPlayhead';
+import type { Totals } from '../measure/metrics';
+import {
+  computeMultipleEffectiveLeadersUs,
+  computeSplitBrainUs,
+} from '../measure/released/splitBrainTime';
+import { RUN_START, listOutages } from '../measure/statusHistory';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import { isRunLimitReason } from '../engine/runLimits';
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { describeCommandOutcome } from './describeCommand';
 import { isUncontested } from '../properties/isUncontested';
-import { computeElectionMetrics } from './electionMetrics';
-import type { ElectionMetrics } from './electionMetrics';
+import { computeElectionMetrics } from '../measure/released/electionMetrics';
+import type { ElectionMetrics } from '../measure/released/electionMetrics';
 import { readNodeStates } from './finalNodeStates';
 import type { FinalNodeState } from './finalNodeStates';
-import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
-import { countElectionProtocolMessages } from './electionMessageCounts';
+import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
+import { countElectionProtocolMessages } from '../measure/released/electionMessageCounts';
 import { getRunMetricsEndUs, describeRunEndReason } from './runEndReasonAndTime';
 
 /** The number of messages sent, by message type. */
@@ -59,6 +59,12 @@ export interface Summary {
   };
   /** Each node's state at the end of the run. */
   readonly finalState: { readonly [node: NodeId]: FinalNodeState };
+  /** The intervals without a working leader. The last one may end with the run. */
+  readonly outages: readonly { readonly fromMs: number; readonly toMs: number }[];
+  readonly outageMs: number;
+  readonly twoActiveLeadersMs: number;
+  /** The metrics from the first fault, or from the start if there is none. */
+  readonly afterFault: Totals;
   readonly reigns: readonly {
     readonly leader: NodeId;
     readonly attempt: number;
@@ -117,85 +123,6 @@ export interface Summary {
 const ms = (us: Micros): number => us / 1000;
 const msOrNull = (us: Micros | null): number | null => (us === null ? null : us / 1000);
 
-/** Returns the total time covered by at least two spans. */
-export function computeOverlapUs(
-  spans: readonly { readonly fromUs: Micros; readonly toUs: Micros | null }[],
-  endUs: Micros,
-): Micros {
-  const edges = spans.flatMap(({ fromUs, toUs }) => [
-    { us: fromUs, change: 1 },
-    { us: toUs ?? endUs, change: -1 },
-  ]);
-  edges.sort((a, b) => a.us - b.us || a.change - b.change);
-  let open = 0;
-  let since = 0;
-  let total = 0;
-  for (const { us, change } of edges) {
-    if (open >= 2) total += us - since;
-    open += change;
-    since = us;
-  }
-  return total;
-}
-
-/**
- * Merges each node's touching or overlapping spans, so that a leader's new attempt does not count
- * as a second leader.
- */
-function mergeSpansByNode(
-  spans: readonly {
-    readonly node: NodeId;
-    readonly fromUs: Micros;
-    readonly toUs: Micros | null;
-  }[],
-  endUs: Micros,
-): { fromUs: Micros; toUs: Micros }[] {
-  const merged: { node: NodeId; fromUs: Micros; toUs: Micros }[] = [];
-  for (const { node, fromUs, toUs } of spans) {
-    const last = merged.findLast((span) => span.node === node);
-    const to = toUs ?? endUs;
-    if (last !== undefined && last.toUs >= fromUs) last.toUs = Math.max(last.toUs, to);
-    else merged.push({ node, fromUs, toUs: to });
-  }
-  return merged;
-}
-
-/** True if any two spans overlap. The spans must be sorted by start time. */
-function hasOverlap(spans: readonly LeadershipClaim[]): boolean {
-  let lastUs = 0;
-  for (const { fromUs, toUs } of spans) {
-    if (fromUs < lastUs) return true;
-    lastUs = toUs ?? Infinity;
-  }
-  return false;
-}
-
-export function computeSplitBrainUs(
-  selfBeliefs: readonly LeadershipClaim[],
-  endUs: Micros,
-): Micros {
-  if (!hasOverlap(selfBeliefs)) return 0;
-  return computeOverlapUs(mergeSpansByNode(selfBeliefs, endUs), endUs);
-}
-
-/**
- * Returns the time during which two or more leaders could make their operations take effect. This
- * is only possible if each side of a partition can have its own leader (the `component` rule).
- */
-export function computeMultipleEffectiveLeadersUs(
-  leadershipPeriods: readonly LeadershipPeriod[],
-  leadershipRule: LeadershipRule,
-  endUs: Micros,
-): Micros {
-  if (leadershipRule !== 'component') return 0;
-  const spans = leadershipPeriods.map(({ leader, fromUs, toUs }) => ({
-    node: leader,
-    fromUs,
-    toUs,
-  }));
-  return computeOverlapUs(mergeSpansByNode(spans, endUs), endUs);
-}
-
 function toCounts(counts: Iterable<readonly [string, number]>): MessageCounts {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -248,6 +175,8 @@ export function buildRunSummary(session: Session): Summary {
   const { world } = session;
   const { workload, bug } = session.algorithm;
   const ended = session.ended?.reason ?? 'until';
+  const end = { event: trace.length, us: endUs };
+  const { outageMs, twoActiveLeadersMs } = measureRun(session, RUN_START, end);
   return {
     scenario: session.toScenario(),
     made: getCurrentVersions(session.algorithm),
@@ -263,6 +192,12 @@ export function buildRunSummary(session: Session): Summary {
     traceHash: session.hashAt(),
     beliefs: Object.fromEntries(world.candidates.map((id) => [id, { ...world.node(id).belief }])),
     finalState: readNodeStates(session),
+    outages: listOutages(session.statusChanges, { from: RUN_START, to: end }).map(
+      ({ fromUs, toUs }) => ({ fromMs: ms(fromUs), toMs: ms(toUs) }),
+    ),
+    outageMs,
+    twoActiveLeadersMs,
+    afterFault: measureFromFirstFault(session, end),
     reigns: leadershipPeriods.map(({ leader, attempt, fromUs, toUs }) => ({
       leader,
       attempt,

@@ -24,6 +24,7 @@ import type {
 } from '../engine/protocol';
 import type { RunLimitReason } from '../engine/runLimits';
 import type { CommandSkipReason } from '../engine/skipReasons';
+import type { StatusChange } from '../measure/statusHistory';
 import type { PropertyResult } from '../properties/types';
 import type { Command, CommandAction, ShareLinkContent, Scenario } from '../scenario/types';
 
@@ -130,6 +131,7 @@ export interface RunView {
   readonly frontier: Playhead;
   readonly trace: TraceView;
   readonly facts: readonly Fact[];
+  readonly statusChanges: readonly StatusChange[];
   readonly leadershipPeriods: readonly LeadershipPeriod[];
   readonly elections: readonly Election[];
   readonly selfBeliefs: readonly LeadershipClaim[];

@@ -5,6 +5,7 @@
  */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
 import type { VariantDefinition } from '../../sdk/types';
+import { matchPingDetection } from '../shared/pingFailureDetector';
 import { about } from './presentation/about';
 import { about as originalAbout } from './presentation/garcia-molina/about';
 import { presentation as originalPresentation } from './presentation/garcia-molina/index';
@@ -20,6 +21,11 @@ import { deriveParams, params, textbookTiming } from './protocol/params';
 
 const original: VariantDefinition = {
   about: originalAbout,
+  // A follower waits one interval and one reply timeout before it asks.
+  matchDetection: ({ pingMs, replyMs }) => ({
+    pingEveryMs: pingMs - originalParams.params.okWaitMs.default,
+    pingWaitMs: replyMs,
+  }),
   params: originalParams.params,
   deriveParams: originalParams.deriveParams,
   textbookTiming: originalParams.textbookTiming,
@@ -37,6 +43,7 @@ export const algorithm = defineAlgorithm({
     'The live node with the highest ID becomes the coordinator (leader). A node that does not reply in time is assumed to have crashed.',
   about,
   ranksNodes: true,
+  matchDetection: matchPingDetection,
   params,
   deriveParams,
   textbookTiming,

@@ -10,8 +10,9 @@ import { presentation } from './presentation/index';
 import { rules } from './presentation/rules';
 import { voting } from './presentation/voting/index';
 import { client } from './protocol/client';
-import { findActiveMaster } from './protocol/election';
+import { findActiveMaster, holdsLease } from './protocol/election';
 import { replica } from './protocol/layer';
+import { listLockClaims } from './protocol/lockClaims';
 import { electionMessages } from './protocol/messages';
 import { MAX_CLIENTS, deriveParams, params } from './protocol/params';
 
@@ -24,6 +25,13 @@ export const algorithm = defineAlgorithm({
   leadershipRule: 'granted',
   quorum: true,
   authority: findActiveMaster,
+  holdsLease,
+  listLockClaims,
+  matchDetection: ({ silenceMs, heartbeatMs }) => ({
+    leaseMs: silenceMs,
+    renewEveryMs: heartbeatMs,
+    backoffMs: [silenceMs / 30, silenceMs / 2],
+  }),
   params,
   deriveParams,
   nodeKinds: {

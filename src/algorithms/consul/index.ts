@@ -24,6 +24,8 @@ export const algorithm = defineAlgorithm({
   leadershipRule: 'granted',
   authority: findLockHolder,
   storeLeader: (world) => findEmbeddedRaftLeader(world, raft.spec),
+  // The servers wait twice the TTL, which is at least 10 s.
+  matchDetection: ({ silenceMs }) => (silenceMs < 20_000 ? null : { ttlMs: silenceMs / 2 }),
   params,
   deriveParams,
   getParamWarnings,

@@ -26,6 +26,9 @@ export const algorithm = defineAlgorithm({
   rejoinsBy: ({ careful }) => (careful === true ? null : 'restart'),
   authority: findLeader,
   storeLeader: (world) => findEmbeddedRaftLeader(world, raft.spec),
+  // A TTL is whole seconds, and at least 2 s.
+  matchDetection: ({ silenceMs, heartbeatMs }) =>
+    silenceMs < 2000 ? null : { ttlMs: silenceMs, keepAliveMs: heartbeatMs },
   params,
   deriveParams,
   nodeKinds: {

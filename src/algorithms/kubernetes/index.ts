@@ -20,6 +20,15 @@ export const algorithm = defineAlgorithm({
   about,
   leadershipRule: 'granted',
   authority: findLeaseHolder,
+  // A Lease stores whole seconds. The other two keep the proportions of client-go's defaults.
+  matchDetection: ({ silenceMs }) =>
+    silenceMs % 1000 > 0
+      ? null
+      : {
+          leaseDurationMs: silenceMs,
+          renewDeadlineMs: (2 * silenceMs) / 3,
+          retryPeriodMs: (2 * silenceMs) / 15,
+        },
   params,
   deriveParams,
   getParamWarnings,

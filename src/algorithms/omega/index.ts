@@ -22,6 +22,8 @@ export const algorithm = defineAlgorithm({
     'Each node trusts the highest ID that it does not suspect, and waits longer after every false suspicion.',
   about,
   ranksNodes: true,
+  // A node is suspected after one period without a reply, which is two periods after the last request that it answered.
+  matchDetection: ({ silenceMs }) => ({ timeoutMs: silenceMs / 2, deltaMs: silenceMs / 2 }),
   textbookTiming: { params: { timeoutMs: 3, deltaMs: 3, stopAfter: 1 }, backgroundTimers: [] },
   checks: { properties: [] },
   params,

@@ -11,7 +11,7 @@ import { presentation as multiPresentation } from './presentation/multi/index';
 import { rules as multiRules } from './presentation/multi/rules';
 import { presentation as singlePresentation } from './presentation/single/index';
 import { rules as singleRules } from './presentation/single/rules';
-import { findLeaseholder } from './protocol/lease/findLeaseholder';
+import { findLeaseholder, holdsLease } from './protocol/lease/findLeaseholder';
 import { layer as leaseLayer } from './protocol/lease/layer';
 import { electionMessages as leaseElectionMessages } from './protocol/lease/messages';
 import { findLeaderWithQuorum } from './protocol/multi/leader';
@@ -47,6 +47,10 @@ const multi: VariantDefinition = {
   about: multiAbout,
   leadershipRule: 'majority',
   authority: findLeaderWithQuorum,
+  matchDetection: ({ silenceMs, heartbeatMs }) => ({
+    retryMs: [silenceMs, 1.5 * silenceMs],
+    heartbeatMs,
+  }),
   heartbeats: ['Heartbeat', 'HeartbeatReply'],
   params: multiParams,
   deriveParams: () => ({ variant: 'multi' }),
@@ -70,6 +74,12 @@ const lease: VariantDefinition = {
   about: leaseAbout,
   leadershipRule: 'granted',
   authority: findLeaseholder,
+  holdsLease,
+  matchDetection: ({ silenceMs }) => ({
+    leaseMs: silenceMs,
+    retryMs: [silenceMs / 4, silenceMs / 3],
+    restartWaitMs: 1.5 * silenceMs,
+  }),
   // Acquiring the lease requires replies from a majority of acceptors.
   quorum: true,
   params: leaseParams,

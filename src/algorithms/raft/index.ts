@@ -22,6 +22,10 @@ export const algorithm = defineAlgorithm({
   leadershipRule: 'majority',
   authority: findLeaderWithQuorum,
   voters: getVoterGroups,
+  matchDetection: ({ silenceMs, heartbeatMs }) => ({
+    electionTimeoutMs: [silenceMs, 1.5 * silenceMs],
+    heartbeatMs,
+  }),
   params,
   deriveParams,
   nodeKinds: { replica: { layers: { raft: layer } } },

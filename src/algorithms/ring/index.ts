@@ -5,6 +5,7 @@
  */
 import type { TextbookTiming } from '../../engine/protocol';
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { matchPingDetection } from '../shared/pingFailureDetector';
 import { about } from './presentation/about';
 import {
   changRobertsPresentation,
@@ -57,6 +58,12 @@ export const algorithm = defineAlgorithm({
   description:
     'Nodes pass IDs around a ring. The node with the highest ID becomes the coordinator (leader).',
   ranksNodes: true,
+  // A compared ring skips dead nodes, and its nodes ping together like the other clusters' nodes.
+  matchDetection: (timing) => ({
+    ...matchPingDetection(timing),
+    ackWaitMs: params.ackWaitMs.typical,
+    staggerPings: false,
+  }),
   // A ring election may never finish: a message can be lost, or circulate forever because the node
   // that would stop it is down.
   recovers: false,
@@ -93,6 +100,7 @@ export const algorithm = defineAlgorithm({
     'hirschberg-sinclair': {
       nodeKinds: { replica: { layers: { ring: hirschbergSinclair } } },
       params: intactRingParams,
+      matchDetection: matchPingDetection,
       rules: hirschbergSinclairRules,
       about: about.hirschbergSinclair,
       presentation: hirschbergSinclairPresentation,
@@ -101,6 +109,7 @@ export const algorithm = defineAlgorithm({
     peterson: {
       nodeKinds: { replica: { layers: { ring: peterson } } },
       params: intactRingParams,
+      matchDetection: matchPingDetection,
       rules: petersonRules,
       about: about.peterson,
       presentation: petersonPresentation,

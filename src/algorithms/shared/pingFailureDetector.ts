@@ -3,7 +3,13 @@
  * leader periodically and suspects it after one missed reply. The textbooks assume that a leader
  * failure is detected but do not say how.
  */
-import type { Context, MessageContext, NodeId, Micros } from '../../engine/protocol';
+import type {
+  Context,
+  DetectionTiming,
+  MessageContext,
+  NodeId,
+  Micros,
+} from '../../engine/protocol';
 
 /** The fields of a node's state that the failure detector uses. */
 export interface PingState {
@@ -24,6 +30,11 @@ type PingMessages = { PING: object; PONG: object };
 type PingTimer = 'ping' | 'pingWait';
 type PingContext = Context<PingMessages, PingTimer, PingParams>;
 type PingMessageContext = MessageContext<PingMessages, PingTimer, PingParams>;
+
+export const matchPingDetection = ({ pingMs, replyMs }: DetectionTiming) => ({
+  pingEveryMs: pingMs,
+  pingWaitMs: replyMs,
+});
 
 export function startPinging(ctx: PingContext): void {
   ctx.setTimer('ping', ctx.params.pingEveryUs);

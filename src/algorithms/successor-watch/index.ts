@@ -17,6 +17,7 @@ import {
   getParamWarnings,
   majorityParams,
   majorityTextbookTiming,
+  matchDetection,
   params,
   textbookTiming,
 } from './protocol/params';
@@ -28,6 +29,11 @@ const majority: VariantDefinition = {
   authority: createQuorumLeaderFinder({
     leads: ({ role, stable }: MajorityState) => (role === 'leader' ? stable.epoch : null),
     agreedTo: ({ stable }: MajorityState) => stable.epoch,
+  }),
+  matchDetection: (timing) => ({
+    ...matchDetection(timing),
+    confirmEveryMs: timing.heartbeatMs,
+    leaseMs: timing.silenceMs,
   }),
   params: majorityParams,
   getParamWarnings,
@@ -44,6 +50,7 @@ export const algorithm = defineAlgorithm({
     'The highest ID leads. Each node watches the next higher ID, and takes over if that node was the leader and falls silent.',
   about,
   ranksNodes: true,
+  matchDetection,
   params,
   deriveParams,
   textbookTiming,

@@ -23,6 +23,10 @@ export const algorithm = defineAlgorithm({
   // election.
   rejoinsBy: () => 'suspicion',
   authority: findEffectiveLeader,
+  matchDetection: ({ silenceMs, heartbeatMs }) => ({
+    syncLimitMs: silenceMs,
+    pingEveryMs: heartbeatMs,
+  }),
   params,
   nodeKinds: { replica: { layers: { fle: layer } } },
   heartbeats: ['PING'],

@@ -24,6 +24,7 @@ export const algorithm = defineAlgorithm({
   leadershipRule: 'granted',
   authority: findLowestZnodeOwner,
   storeLeader: findEnsembleLeader,
+  matchDetection: ({ silenceMs, replyMs }) => ({ sessionTimeoutMs: silenceMs, tickMs: replyMs }),
   variants: { successor: {}, herd: {} },
   params,
   deriveParams,

@@ -3,6 +3,7 @@
  * movable playhead. `world` always shows the last simulated event, not the playhead.
  */
 import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
+import { StatusRecorder } from '../../measure/statusHistory';
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
@@ -37,6 +38,7 @@ export class RecordedRun implements RunView {
   readonly params: object;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
+  readonly statusChanges: RunView['statusChanges'];
   readonly leadershipPeriods: Mutable<LeadershipPeriod>[] = [];
   readonly elections: Mutable<Election>[] = [];
   readonly selfBeliefs: readonly LeadershipClaim[] = [];
@@ -68,7 +70,10 @@ export class RecordedRun implements RunView {
       this.delayUs = { min, mean: (min + max) / 2, max };
     } else this.delayUs = { min: delay.minUs, mean: delay.p50Us, max: delay.p99Us * 2 };
     this.elections.push(createElection(0, 0, null));
+    const statuses = new StatusRecorder(spec.algorithm);
+    this.statusChanges = statuses.changes;
     this.kernel.observe({
+      onLeadershipCheck: statuses.record,
       trace: this.trace,
       facts: this.facts,
       reasons: true,

@@ -345,11 +345,16 @@ export function findActiveMaster(
 ): { readonly leader: NodeId; readonly token: number } | null {
   let best: { readonly leader: NodeId; readonly token: number } | null = null;
   for (const id of world.candidates) {
-    const node = world.node(id);
-    if (!node.up) continue;
-    const { role, leaseEnd, ballot } = node.state as ReplicaState;
-    if (role !== 'master' || leaseEnd === null || node.clock.localUs >= leaseEnd) continue;
+    if (!holdsLease(world, id)) continue;
+    const { ballot } = world.node(id).state as ReplicaState;
     if (best === null || ballot > best.token) best = { leader: id, token: ballot };
   }
   return best;
+}
+
+export function holdsLease(world: WorldView, id: NodeId): boolean {
+  const node = world.node(id);
+  if (!node.up) return false;
+  const { role, leaseEnd } = node.state as ReplicaState;
+  return role === 'master' && leaseEnd !== null && node.clock.localUs < leaseEnd;
 }

@@ -1,5 +1,5 @@
 /** The parameters of both variants. The course gives no values, so all defaults are Conclave's. */
-import type { ScenarioParams, TextbookTiming } from '../../../engine/protocol';
+import type { DetectionTiming, ScenarioParams, TextbookTiming } from '../../../engine/protocol';
 import type { DerivedParams, ParamDefinitions } from '../../../sdk/params';
 
 const source = 'Conclave’s default. The course gives no value';
@@ -44,6 +44,11 @@ export function deriveParams(_resolved: object, given: ScenarioParams) {
 
 export type Params = DerivedParams<typeof params, typeof deriveParams>;
 export type MajorityParams = DerivedParams<typeof majorityParams, typeof deriveParams>;
+
+export const matchDetection = ({ pingMs, replyMs }: DetectionTiming) => ({
+  checkEveryMs: pingMs,
+  replyWaitMs: replyMs,
+});
 
 export const getParamWarnings = ({ leaseUs, confirmEveryUs }: MajorityParams): readonly string[] =>
   leaseUs <= confirmEveryUs ? ['doubt.noLeader'] : [];

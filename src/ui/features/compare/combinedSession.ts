@@ -177,6 +177,9 @@ export class CombinedSession implements Session {
   get facts(): Session['facts'] {
     return this.first.facts;
   }
+  get statusChanges(): Session['statusChanges'] {
+    return this.first.statusChanges;
+  }
   get deviations(): Session['deviations'] {
     return this.first.deviations;
   }

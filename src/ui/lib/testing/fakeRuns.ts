@@ -60,6 +60,7 @@ export function createFakeRun(world: WorldView, overrides: Partial<RunView> = {}
     leadershipPeriods: [],
     elections: [] as readonly Election[],
     selfBeliefs: [],
+    statusChanges: [],
     commands: [],
     revision: 0,
     ended: null,

@@ -3,16 +3,16 @@
  * leader adds no downtime.
  */
 import { describe, expect, it } from 'vitest';
-import { algorithm as raft } from '../algorithms/raft/index';
-import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
-import type { Algorithm } from '../engine/protocol';
-import { loadScenarioDocument } from '../scenario/loadScenario';
-import type { LoadedScenario } from '../scenario/loadScenario';
-import type { Scenario } from '../scenario/types';
+import { algorithm as raft } from '../../algorithms/raft/index';
+import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
+import type { Algorithm } from '../../engine/protocol';
+import { loadScenarioDocument } from '../../scenario/loadScenario';
+import type { LoadedScenario } from '../../scenario/loadScenario';
+import type { Scenario } from '../../scenario/types';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
-import { runToEnd } from './runToEnd';
-import { buildRunSummary } from './runSummary';
-import type { Summary } from './runSummary';
+import { runToEnd } from '../../session/runToEnd';
+import { buildRunSummary } from '../../session/runSummary';
+import type { Summary } from '../../session/runSummary';
 
 const runAndSummarize = (scenario: Scenario, algorithm: Algorithm): Summary =>
   buildRunSummary(runToEnd(scenario, algorithm, () => []));

@@ -2,10 +2,10 @@
  * The metrics of one election, as printed by the `run` and `lab` subcommands. Times are in
  * milliseconds, and null while the election is in progress.
  */
-import type { NodeId } from '../engine/protocol';
+import type { NodeId } from '../../engine/protocol';
 import { sumSpansInRange } from './leaderlessTime';
-import type { TimeSpan } from './leaderlessTime';
-import type { Election } from './types';
+import type { TimeSpan } from '../statusHistory';
+import type { Election } from '../../session/types';
 
 export interface ElectionMetrics {
   readonly startMs: number;

@@ -2,14 +2,9 @@
  * Computes the time with no established leader, from which the downtime of each election and of the
  * whole run is derived.
  */
-import type { Micros } from '../engine/protocol';
-import type { LeadershipPeriod } from './types';
-
-/** A time range that includes `fromUs` and excludes `toUs`. */
-export interface TimeSpan {
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
-}
+import type { Micros } from '../../engine/protocol';
+import type { LeadershipPeriod } from '../../session/types';
+import type { TimeSpan } from '../statusHistory';
 
 /**
  * Returns the sorted time ranges before `endUs` with no established leader. Leadership periods must

@@ -2,11 +2,11 @@
  * Counts the messages of each election as textbooks do: only election and announcement messages, up
  * to the last one. The CLI's summary and the Overview panel both use this counter.
  */
-import type { Fact, NodeId, SentMessageRecord } from '../engine/protocol';
-import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
-import { isUncontested } from '../properties/isUncontested';
-import { findMessageThatCausedEvent } from './markElectionMessages';
-import type { RunView } from './types';
+import type { Fact, NodeId, SentMessageRecord } from '../../engine/protocol';
+import { countSortedValuesAtMost } from '../../lib/countSortedValuesAtMost';
+import { isUncontested } from '../../properties/isUncontested';
+import { findMessageThatCausedEvent } from '../markElectionMessages';
+import type { RunView } from '../../session/types';
 
 /**
  * For each message type, the event numbers at which such messages were sent, in ascending order.

@@ -1,0 +1,37 @@
+/** What a view may measure: a run up to its playhead, however far the run has been computed. */
+import type { Playhead, RunView, TraceView } from '../session/types';
+import type { ClusterStatus } from './clusterStatus';
+import type { MessageTotals } from './messageTotals';
+import { MessageCounter, sumCounts } from './messageTotals';
+import type { Totals } from './metrics';
+import { getRangeFromFirstFault, measureTotals } from './metrics';
+import type { RunRange, StatusInterval } from './statusHistory';
+import { RUN_START, getStatusAfter, listStatusIntervals } from './statusHistory';
+
+const counters = new WeakMap<TraceView, { revision: number; counter: MessageCounter }>();
+
+export function countMessages({ trace, revision }: RunView, range: RunRange): MessageTotals {
+  let cached = counters.get(trace);
+  if (cached?.revision !== revision)
+    counters.set(trace, (cached = { revision, counter: new MessageCounter(trace) }));
+  return cached.counter.count(range);
+}
+
+export const getStatus = ({ statusChanges, playhead }: RunView): ClusterStatus =>
+  getStatusAfter(statusChanges, playhead.event);
+
+export const listIntervalsSoFar = ({
+  statusChanges,
+  playhead,
+}: RunView): readonly StatusInterval[] =>
+  listStatusIntervals(statusChanges, { from: RUN_START, to: playhead });
+
+export function measureRun(run: RunView, from: Playhead = RUN_START, to = run.playhead): Totals {
+  const { statusChanges, facts } = run;
+  const countElectionMessages = (range: RunRange): number =>
+    sumCounts(countMessages(run, range).election);
+  return measureTotals({ statusChanges, facts, countElectionMessages }, { from, to });
+}
+
+export const measureFromFirstFault = (run: RunView, to = run.playhead): Totals =>
+  measureRun(run, getRangeFromFirstFault(run.facts, to).from, to);

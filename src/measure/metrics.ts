@@ -1,0 +1,100 @@
+/** Every metric that users see. Views, experiments, the CLI and the manual all read this table. */
+import type { Fact } from '../engine/protocol';
+import type { CommandAction } from '../scenario/types';
+import type { Playhead } from '../session/types';
+import type { ClusterStatus } from './clusterStatus';
+import type { RunRange, StatusChange } from './statusHistory';
+import { RUN_START, countChanges, getStatusAfter, listStatusIntervals } from './statusHistory';
+
+export interface MeasuredRun {
+  readonly statusChanges: readonly StatusChange[];
+  readonly facts: readonly Fact[];
+  countElectionMessages(range: RunRange): number;
+}
+
+export interface Metric {
+  readonly name: string;
+  readonly unit: 'ms' | 'count';
+  readonly definition: string;
+  readonly measure: (run: MeasuredRun, range: RunRange) => number;
+  /** For a duration: true if it grows while the cluster has this status. */
+  readonly grows?: (status: ClusterStatus) => boolean;
+}
+
+function defineDuration(
+  name: string,
+  definition: string,
+  grows: NonNullable<Metric['grows']>,
+): Metric {
+  const measure: Metric['measure'] = ({ statusChanges }, range) =>
+    listStatusIntervals(statusChanges, range)
+      .filter(grows)
+      .reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0) / 1000;
+  return { name, unit: 'ms', definition, measure, grows };
+}
+
+export const METRICS: Readonly<Record<MetricId, Metric>> = {
+  outageMs: defineDuration(
+    'No working leader',
+    'The time without a running leader that most nodes follow and can reach.',
+    ({ working }) => working === null,
+  ),
+  twoActiveLeadersMs: defineDuration(
+    'Two active leaders',
+    'The time during which two or more running nodes could each act as the leader.',
+    ({ conflicting }) => conflicting.length > 0,
+  ),
+  electionMessages: {
+    name: 'Election messages',
+    unit: 'count',
+    definition: 'All messages sent, except heartbeats, renewals and replication.',
+    measure: (run, range) => run.countElectionMessages(range),
+  },
+  attempts: {
+    name: 'Election attempts',
+    unit: 'count',
+    definition: 'The distinct terms, ballots or rounds that nodes started.',
+    measure: ({ facts }, { from, to }) =>
+      new Set(
+        facts
+          .slice(countChanges(facts, from.event), countChanges(facts, to.event))
+          .flatMap((one) => (one.fact === 'attempt' ? one.key : [])),
+      ).size,
+  },
+};
+
+export const METRIC_IDS = [
+  'outageMs',
+  'twoActiveLeadersMs',
+  'electionMessages',
+  'attempts',
+] as const;
+
+export type MetricId = (typeof METRIC_IDS)[number];
+
+export interface Totals extends Readonly<Record<MetricId, number>> {
+  /** The durations that were still growing at the end of the range. */
+  readonly ongoing: readonly MetricId[];
+}
+
+export function measureTotals(run: MeasuredRun, range: RunRange): Totals {
+  const status = getStatusAfter(run.statusChanges, range.to.event);
+  return {
+    outageMs: METRICS.outageMs.measure(run, range),
+    twoActiveLeadersMs: METRICS.twoActiveLeadersMs.measure(run, range),
+    electionMessages: METRICS.electionMessages.measure(run, range),
+    attempts: METRICS.attempts.measure(run, range),
+    ongoing: METRIC_IDS.filter((id) => METRICS[id].grows?.(status)),
+  };
+}
+
+export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandAction['do']>([
+  ...(['crash', 'pause', 'wipe', 'partition', 'cut', 'block', 'clock', 'set'] as const),
+  ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
+]);
+
+/** Returns the range from the first fault to `to`. Before any fault, it starts with the run. */
+export function getRangeFromFirstFault(facts: readonly Fact[], to: Playhead): RunRange {
+  const fault = facts.find((one) => one.fact === 'command' && FAULT_COMMANDS.has(one.action.do));
+  return { from: fault !== undefined && fault.event < to.event ? fault : RUN_START, to };
+}
