@@ -16,6 +16,7 @@ import { listSearchedNodeCounts } from '../fuzz/search/searchSpace';
 import { loadSearchTarget } from '../fuzz/search/searchTarget';
 import type { Counterexample, SearchResult, SearchTarget } from '../fuzz/search/types';
 import { listViolationSteps } from '../narration/violationSteps';
+import { getLoadedProperties } from '../properties/registry';
 import { buildRunSummary } from '../session/runSummary';
 import { runToEnd } from '../session/runToEnd';
 import type { Session } from '../session/types';
@@ -63,7 +64,8 @@ export function formatShrinking({
 /** The steps of a built-in algorithm, in the words of its captions. */
 function formatCaptionedSteps(run: Session, found: Counterexample): readonly string[] {
   const { say, instant } = createExportTextFormatter(run);
-  const steps = listViolationSteps(run, { ...found, why: found.explanation });
+  const property = getLoadedProperties(run.algorithm).find(({ id }) => id === found.property);
+  const steps = listViolationSteps(run, found, property);
   return [
     'How it happened:',
     ...steps.map(

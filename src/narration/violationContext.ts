@@ -2,11 +2,17 @@
 import type { Fact, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { getActor, listMessageChain } from './causalPast';
-import { isAboutLogs, listLogChanges } from './logChangeSteps';
+import { listLogChanges } from './logChangeSteps';
 import { isNotableEvent } from './notableEvents';
 import { getRunHistory } from './runHistoryIndex';
 
 type BeliefFact = Extract<Fact, { fact: 'belief' }>;
+
+interface Subject {
+  readonly last: number;
+  readonly nodes: readonly NodeId[];
+  readonly isAboutLogs: true | undefined;
+}
 
 interface MainSteps {
   /** The causal past of the violation. */
@@ -45,10 +51,14 @@ function listUnansweredRequest(run: RunView, past: readonly number[], event: num
   return [request, ...drops.slice(-1)];
 }
 
-/** Lists how a node came to follow a leader that `why` names, and how that leader was elected. */
-function listBeliefSteps(beliefs: readonly BeliefFact[], id: NodeId, why: string): number[] {
+/** Lists how a node came to follow a leader that is one of `nodes`, and how that leader was elected. */
+function listBeliefSteps(
+  beliefs: readonly BeliefFact[],
+  id: NodeId,
+  nodes: readonly NodeId[],
+): number[] {
   const belief = beliefs.findLast(({ node }) => node === id);
-  if (!belief?.leader || !why.split(/[ ,:.]+/).includes(belief.leader)) return [];
+  if (!belief?.leader || !nodes.includes(belief.leader)) return [];
   const claim = beliefs.findLast(
     ({ node, leader, event }) => node === belief.leader && leader === node && event <= belief.event,
   );
@@ -58,10 +68,9 @@ function listBeliefSteps(beliefs: readonly BeliefFact[], id: NodeId, why: string
 /** Lists the context, most important first. An event may occur more than once. */
 export function listContextSteps(
   run: RunView,
-  violation: { readonly event: number; readonly why: string; readonly nodes: readonly NodeId[] },
+  { last, nodes, isAboutLogs }: Subject,
   { past, events, bugSteps }: MainSteps,
 ): readonly number[] {
-  const { event: last, why, nodes } = violation;
   const isNotable = (event: number): boolean => isNotableEvent(run, event);
   const facts = getRunHistory(run).factsIn(0, last + 1);
   const beliefs = facts.filter((fact) => fact.fact === 'belief');
@@ -69,9 +78,10 @@ export function listContextSteps(
   const listedClaims = events.filter((event) => claims.includes(event));
   // A commit can matter without being in the causal past, because nobody may have heard of it.
   const recent = Array.from({ length: Math.min(last + 1, MAX_STEPS_READ) }, (_, age) => last - age);
-  const logHistory = isAboutLogs(run, why)
-    ? [listLogChanges(run, recent.toReversed()), claims]
-    : [];
+  const logHistory =
+    isAboutLogs && run.algorithm.presentation.logs
+      ? [listLogChanges(run, recent.toReversed()), claims]
+      : [];
   const networkChanges = facts.filter(({ fact }) => fact === 'links').map(({ event }) => event);
   const origins = [...bugSteps, ...listedClaims]
     .flatMap((event) => listMessageChain(run, event).slice(-1))
@@ -87,7 +97,7 @@ export function listContextSteps(
   return [
     ...logHistory,
     networkChanges,
-    nodes.flatMap((id) => listBeliefSteps(beliefs, id, why)),
+    nodes.flatMap((id) => listBeliefSteps(beliefs, id, nodes)),
     listedClaims.flatMap((event) => listUnansweredRequest(run, past, event)),
     origins,
     introductions,

@@ -1,5 +1,8 @@
 /** Tests the steps that explain a violation, and the causal past that they are chosen from. */
 import { expect, it } from 'vitest';
+import { mapValues } from '../lib/mapValues';
+import { getLoadedProperties } from '../properties/registry';
+import { runToEnd } from '../session/runToEnd';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';
 import { BUG_EXAMPLES } from '../tests/mutants/bugExamples';
 import { listCausalPast } from './causalPast';
@@ -19,12 +22,13 @@ async function explain(document: object, property: string) {
   const violation = run.findings().find(({ id }) => id === property)?.breach;
   if (!violation) throw new Error(`${property} is not violated`);
   const translate = createTestTranslator(run.algorithm.presentation.texts.en);
-  const steps = listViolationSteps(run, violation);
+  const declared = getLoadedProperties(run.algorithm).find(({ id }) => id === property);
+  const steps = listViolationSteps(run, violation, declared);
   const lines = steps.map(
     ({ kind, phrase, note }) =>
       `${kind}: ${formatPhrase(phrase, translate)}${note ? ` ${formatPhrase(note, translate)}` : ''}`,
   );
-  return { run, violation, steps, lines };
+  return { run, violation, declared, steps, lines };
 }
 
 const matching = (...patterns: RegExp[]) => patterns.map((one) => expect.stringMatching(one));
@@ -94,6 +98,27 @@ it('says when each Paxos value is chosen, and tags only steps that the bug chang
   const tagged = lines.filter((line) => line.startsWith('bug:'));
   expect(tagged).not.toEqual([]);
   expect(tagged.filter((line) => !line.includes('ignores the report'))).toEqual([]);
+});
+
+it('prefers the steps that applied a rule of the property', async () => {
+  const { run, violation, steps } = await explainExample('chubby-votes-twice', 'C1');
+  const listKeys = (list: typeof steps) => list.map(({ phrase }) => phrase.key).join(' ');
+  expect(listKeys(steps)).toContain('say.RN3');
+  expect(listKeys(listViolationSteps(run, violation))).not.toContain('say.RN3');
+});
+
+it.for([
+  ['commits-old-term-entry', 'R4'],
+  ['forwards-every-id', 'G2'],
+  ['paxos-never-persists', 'P1'],
+  ['chubby-renews-alone', 'C1'],
+] as const)('lists the same steps for %s however the texts are worded', async ([bug, property]) => {
+  const { run, violation, declared, steps } = await explainExample(bug, property);
+  const { presentation } = run.algorithm;
+  const texts = { en: mapValues(presentation.texts.en, () => 'Something happens.') };
+  const algorithm = { ...run.algorithm, presentation: { ...presentation, texts } };
+  const reworded = { ...violation, why: 'Something is wrong' };
+  expect(listViolationSteps(runToEnd(run.scenario, algorithm), reworded, declared)).toEqual(steps);
 });
 
 it('covers two leaders that never heard of each other, and leaves out routine traffic', async () => {

@@ -2,7 +2,7 @@
  * Explains a property violation by the few steps that led to it. The candidates are the faults, the
  * causal past of the violation and the messages that this past lost. Each gets a score, and the
  * best are listed with their usual captions, along with the steps needed to understand them.
- * Nothing here depends on the algorithm.
+ * Nothing here depends on the algorithm, or on the wording of a caption or of the violation.
  */
 import type { Micros, NodeId, StepAnnotation, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -16,9 +16,13 @@ import { listContextSteps } from './violationContext';
 export interface ExplainedViolation {
   /** The last event that counts. */
   readonly event: number;
-  /** What happened, in English. Steps whose captions use the same words are preferred. */
-  readonly why: string;
   readonly nodes: readonly NodeId[];
+}
+
+/** The fields of the violated `Property` that say what it is about. */
+interface PropertySubject {
+  readonly rules?: readonly string[];
+  readonly isAboutLogs?: true;
 }
 
 export interface ViolationStep {
@@ -40,6 +44,7 @@ const SCORES = {
   counterpart: 90,
   bug: 75,
   forcedStep: 70,
+  ruleOfProperty: 63,
   lostMessage: 62,
   chainStart: 62,
   directCause: 62,
@@ -50,8 +55,6 @@ const SCORES = {
   notable: 20,
   /** Added for a node that a fault hit, because its steps before and after show the damage. */
   faultedNodeBonus: 20,
-  /** Added at most for words that the caption shares with the violation. */
-  sharedWordsBonus: 50,
   /** Subtracted for each later fault, and for each chosen step with the same caption. */
   olderFaultPenalty: 8,
   repeatPenalty: 16,
@@ -88,10 +91,6 @@ class StepScores {
 
   raise(event: number, score: number): void {
     this.byEvent.set(event, Math.max(score, this.byEvent.get(event) ?? 0));
-  }
-
-  add(event: number, bonus: number): void {
-    this.byEvent.set(event, bonus + (this.byEvent.get(event) ?? 0));
   }
 }
 
@@ -183,42 +182,20 @@ function scoreDrops(
   for (const [event, score] of drops.slice(-MAX_CAPTIONED)) scores.raise(event, score);
 }
 
-/** Words that fit almost any step of an election. */
-const COMMON_WORDS = new Set(
-  'after alrea becam becom befor belie coord elect leade longe maste messa recog remai still their there thoug witho which'.split(
-    ' ',
-  ),
-);
-
-/** Returns the first five letters of each long word, so that "commits" matches "committed". */
-function listWordStems(text: string): ReadonlySet<string> {
-  const words = text.replaceAll(/\{\{.*?\}\}/g, '').match(/[a-z]{5,}/gi) ?? [];
-  const stems = words.map((word) => word.slice(0, 5).toLowerCase());
-  return new Set(stems.filter((stem) => !COMMON_WORDS.has(stem)));
-}
-
-/**
- * Prefers captions about the subject of the violation, such as the commit of an entry that was
- * lost. A word counts less the more captions contain it.
- */
-function scoreSharedWords(
+/** Scores the steps that applied one of the rules. Of a node's steps with one caption, only the last counts. */
+function scoreRules(
   run: RunView,
   phrases: ReadonlyMap<number, TranslatablePhrase>,
-  why: string,
+  rules: readonly string[],
   scores: StepScores,
 ): void {
-  const { en } = run.algorithm.presentation.texts;
-  const captions = [...phrases].map(([event, { key }]) => ({
-    event,
-    stems: listWordStems(en[key] ?? ''),
-  }));
-  const bonuses = new Map<number, number>();
-  for (const stem of listWordStems(why)) {
-    const matching = captions.filter(({ stems }) => stems.has(stem));
-    const bonus = SCORES.sharedWordsBonus / Math.sqrt(matching.length);
-    for (const { event } of matching) bonuses.set(event, bonus + (bonuses.get(event) ?? 0));
+  const latest = new Map<string, number>();
+  for (const [event, { key }] of phrases) {
+    const { node, effects } = run.step(event);
+    if (effects.some((one) => one.do === 'rule' && rules.includes(one.id)))
+      latest.set(`${node} ${key}`, event);
   }
-  for (const [event, bonus] of bonuses) scores.add(event, Math.min(SCORES.sharedWordsBonus, bonus));
+  for (const event of latest.values()) scores.raise(event, SCORES.ruleOfProperty);
 }
 
 function countEqualValues(a: TranslatablePhrase, b: TranslatablePhrase): number {
@@ -244,24 +221,12 @@ function findCounterpart(
   return best?.[0] ?? null;
 }
 
-/** A phrase can have values that its template does not show. */
-function hasSameWording(run: RunView, a: TranslatablePhrase, b: TranslatablePhrase): boolean {
-  const template = run.algorithm.presentation.texts.en[a.key];
-  const isShown = (name: string): boolean => template?.includes(`{{${name}`) ?? true;
-  return (
-    a.key === b.key &&
-    Object.entries(a.values ?? {}).every(
-      ([name, value]) => b.values?.[name] === value || !isShown(name),
-    )
-  );
+function isSamePhrase(a: TranslatablePhrase, b: TranslatablePhrase): boolean {
+  return a.key === b.key && countEqualValues(a, b) === Object.keys(a.values ?? {}).length;
 }
 
 /** Picks the best steps one by one. Of equal ones, the later is closer to the violation. */
-function pickSteps(
-  run: RunView,
-  candidates: readonly ViolationStep[],
-  scores: StepScores,
-): ViolationStep[] {
+function pickSteps(candidates: readonly ViolationStep[], scores: StepScores): ViolationStep[] {
   const faults = candidates.filter(
     ({ event }) => scores.faults.has(event) || scores.repairs.has(event),
   ).length;
@@ -278,7 +243,7 @@ function pickSteps(
     picked.push(best);
     // A step that is retried again and again is listed once.
     for (const other of remaining) {
-      const isSame = hasSameWording(run, other.phrase, best.phrase);
+      const isSame = isSamePhrase(other.phrase, best.phrase);
       if (isSame && (scores.byEvent.get(other.event) ?? 0) < SCORES.counterpart)
         remaining.delete(other);
     }
@@ -308,6 +273,7 @@ function annotateSteps(run: RunView, last: number): ReadonlyMap<number, StepAnno
 export function listViolationSteps(
   run: RunView,
   violation: ExplainedViolation,
+  { rules, isAboutLogs }: PropertySubject = {},
 ): readonly ViolationStep[] {
   const { trace, algorithm } = run;
   const last = Math.min(violation.event, trace.length - 1);
@@ -344,8 +310,8 @@ export function listViolationSteps(
     const isFaulted = scores.faultedNodes.has(getActor(run, event) ?? '');
     scores.raise(event, SCORES.bug + (isFaulted ? SCORES.faultedNodeBonus : 0));
   }
-  scoreSharedWords(run, phrases, violation.why, scores);
   scoreDrops(run, past, { ...violation, event: last }, scores);
+  if (rules !== undefined) scoreRules(run, phrases, rules, scores);
   addCaptions(scores.byEvent.keys());
 
   const annotations = annotateSteps(run, last);
@@ -357,11 +323,15 @@ export function listViolationSteps(
     return { event, us: trace.timeUs(event), node, kind, phrase, ...(note && { note }) };
   };
   const inOrder = (events: Iterable<number>) => [...events].sort((a, b) => a - b).map(createStep);
-  const picked = pickSteps(run, inOrder(phrases.keys()), scores);
+  const picked = pickSteps(inOrder(phrases.keys()), scores);
   const annotated = [...annotations].flatMap(([event, { causes }]) => [...causes, event]);
   const bugSteps = picked.filter(({ kind }) => kind === 'bug').map(({ event }) => event);
   const events = picked.map(({ event }) => event);
-  const context = listContextSteps(run, { ...violation, event: last }, { past, events, bugSteps });
+  const context = listContextSteps(
+    run,
+    { last, nodes: violation.nodes, isAboutLogs },
+    { past, events, bugSteps },
+  );
   const listed = new Set([...events, ...annotated.toReversed(), ...context]);
   return inOrder([...listed].slice(0, MAX_STEPS_WITH_CONTEXT));
 }

@@ -79,7 +79,8 @@ function checker(property: Property, run: CheckerRunInfo, embedding: EmbeddedLay
 }
 
 /**
- * Wraps properties for an embedded layer, and prefixes their IDs with its name, as in `raft:R1`.
+ * Wraps properties for an embedded layer, and prefixes their IDs and rules with its name, as in
+ * `raft:R1`.
  */
 export function adaptPropertiesToEmbeddedLayer(
   properties: readonly Property[],
@@ -94,6 +95,7 @@ export function adaptPropertiesToEmbeddedLayer(
     filters.set(filter, outer);
     return outer;
   };
+  const addPrefix = (id: string): string => `${embedding.part}:${id}`;
   return properties.map(({ unless, ...property }) => ({
     ...property,
     ...(unless && {
@@ -101,7 +103,8 @@ export function adaptPropertiesToEmbeddedLayer(
         unless(faultStats, getEmbeddedLayerWorldView(world, embedding), run),
     }),
     ...(property.subscribesTo && { subscribesTo: embedFilter(property.subscribesTo) }),
-    id: `${embedding.part}:${property.id}`,
+    ...(property.rules && { rules: property.rules.map(addPrefix) }),
+    id: addPrefix(property.id),
     start: (run) => checker(property, run, embedding),
   }));
 }

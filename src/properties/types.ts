@@ -144,6 +144,13 @@ export interface Property {
    * users would notice. The counterexample search prefers violations of the other properties.
    */
   readonly isInternal?: true;
+  /**
+   * The IDs of the rules that matter to the property, as a step records them (`C1`, `app:RL4`). The
+   * explanation of a violation prefers the steps that applied one of them.
+   */
+  readonly rules?: readonly string[];
+  /** True if the explanation of a violation must also list the latest log changes and leaders. */
+  readonly isAboutLogs?: true;
   /** The property as one plain sentence. Also its key in the property catalog. */
   readonly claim: string;
   /** The assumptions, as text; empty if there are none. */

@@ -74,6 +74,7 @@ export const increasingGenerations = defineProperty({
   assumes: DURABILITY_ASSUMPTION,
   unless: describeWipedReplica,
   source: 'Burrows 2006, section 2.4: the lock generation number',
+  rules: ['LK1'],
   memory: () => ({
     clientOf: createRewindableMap<number, NodeId>(),
     spans: createRewindableValue<readonly GenerationRange[]>([]),
@@ -107,6 +108,7 @@ export const fencedWrites = defineProperty({
   assumes: DURABILITY_ASSUMPTION,
   unless: describeWipedReplica,
   source: 'Burrows 2006, section 2.4: sequencers',
+  rules: ['LK1'],
   memory: () => ({ spans: createRewindableValue<readonly GenerationRange[]>([]) }),
   holds(step, { spans }) {
     const transition = getReplicaTransition(step);
@@ -173,6 +175,7 @@ export const noLateWrites = defineProperty({
   assumes:
     'The lock-delay is longer than any message delay, and clocks run at nearly the same rate.',
   source: 'Burrows 2006, section 2.4: the purpose of the lock-delay',
+  rules: ['LK1'],
   memory: (run) => ({
     params: run.params as Params,
     released: createRewindableValue(false),

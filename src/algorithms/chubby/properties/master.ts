@@ -53,6 +53,7 @@ export const oneValidLease = defineProperty({
   assumes: 'Clocks run at nearly the same rate, and no disk is wiped.',
   source:
     'Burrows 2006, section 2.1: replicas promise not to elect a different master during the lease',
+  rules: ['RN3'],
   memory: (run) => ({
     params: run.params as Params,
     /** Replicas that believe they are the master. */

@@ -12,6 +12,7 @@ export const oneVoteAtATime = defineProperty({
   isInternal: true,
   claim: 'A replica votes for no other candidate until its latest promise has expired.',
   source: 'Burrows 2006, section 2.1: replicas promise not to elect a different master',
+  rules: ['VR2', 'RN2'],
   memory: () => ({
     promises: createRewindableMap<NodeId, { readonly to: NodeId; readonly untilUs: Micros }>(),
     /** A promise counts from its handler, although a disk write may delay the message. */
@@ -45,6 +46,7 @@ export const majorityForEveryLease = defineProperty({
   isInternal: true,
   claim: 'A master gets or renews its lease only with the votes of a majority.',
   source: 'Burrows 2006, section 2.1: the master must continue to win a majority of the vote',
+  rules: ['RN3'],
   memory: () => ({
     replies: createRewindableMap<NodeId, readonly { request: string; from: NodeId }[]>(),
   }),

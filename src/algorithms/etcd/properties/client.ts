@@ -108,6 +108,7 @@ export const stepsDownOnSessionEnd = defineProperty({
   claim: 'A leader steps down when its client library detects that the session has ended.',
   assumes: 'Applications watch session.Done() (“careful”).',
   source: 'etcd: client/v3/lease.go; client/v3/concurrency/session.go, Done',
+  rules: ['SE4', 'SE6'],
   memory: () => ({ unaware: createRewindableValue<NodeId | null>(null) }),
   holds(step, { unaware }) {
     recordUnawareClient(unaware, step);

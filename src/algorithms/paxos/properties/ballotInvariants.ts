@@ -130,6 +130,8 @@ export const noConflictingAccept = defineProperty({
     'No acceptor accepts a value that conflicts with one that was chosen, or could still be chosen, in a lower ballot.',
   ...assumesDurableDisks,
   source: 'Lamport, Paxos Made Simple, section 2.2: P2c; TLA+ specification of Paxos: SafeAt',
+  rules: ['AD2', 'MAD2'],
+  isAboutLogs: true,
   memory: ({ candidates }) => ({
     candidates,
     /** For each slot, the proposals that may still be chosen. */

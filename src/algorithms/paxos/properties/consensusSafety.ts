@@ -30,6 +30,8 @@ export const agreement = defineProperty({
   claim: 'Agreement: at most one value is ever chosen (one per slot in Multi-Paxos).',
   ...assumesDurableDisks,
   source: CONSISTENCY,
+  rules: ['AD2', 'MAD2'],
+  isAboutLogs: true,
   memory: (run) => ({
     ...createChosenValueTracker(run.candidates),
     /** The first node to learn each slot, and the value it learned. */
@@ -74,6 +76,7 @@ export const validity = defineProperty({
   id: 'P2',
   claim: 'Validity: only a value that has been proposed can be chosen.',
   source: CONSISTENCY,
+  isAboutLogs: true,
   memory: (run) => ({
     ...createChosenValueTracker(run.candidates),
     requested: createRewindableMap<string, boolean>(),
@@ -96,6 +99,8 @@ export const learnsOnlyChosenValues = defineProperty({
   claim: 'A node learns a value only if it has been chosen.',
   ...assumesDurableDisks,
   source: CONSISTENCY,
+  rules: ['AD2', 'MAD2'],
+  isAboutLogs: true,
   memory: (run) => createChosenValueTracker(run.candidates),
   holds(step, memory) {
     if (getVariant(step) === 'lease') return true;

@@ -184,6 +184,7 @@ export const progress = defineProperty({
   assumes:
     'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Lamport, Paxos Made Simple, section 2.4: Progress',
+  rules: ['MPM2'],
   memory: createMemory,
   holds(step, memory, facts) {
     if (getVariant(step) === 'lease') return true;

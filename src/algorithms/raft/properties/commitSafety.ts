@@ -139,6 +139,8 @@ export const leaderCompleteness = defineProperty({
   claim: 'Leader Completeness: a committed entry is present in the log of every later leader.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft, Figure 3: Leader Completeness',
+  rules: ['C1', 'C2'],
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: createCommitHistory,
   holds(step, history) {
@@ -179,6 +181,8 @@ export const stateMachineSafety = defineProperty({
   claim: 'State Machine Safety: all servers apply the same commands in the same order.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft, Figure 3: State Machine Safety',
+  rules: ['CR1'],
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: () => ({
     applied: createRewindableMap<number, { readonly entry: LogEntry; readonly node: NodeId }>(),
@@ -212,6 +216,7 @@ export const appliesOnlyCommitted = defineProperty({
   claim: 'A server applies only committed entries.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft, Figure 2: volatile state',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   holds(step) {
     const transition = getTransition(step);
@@ -230,6 +235,7 @@ export const commitsOnlyOwnTerm = defineProperty({
   isInternal: true,
   claim: 'A leader never commits an entry from an earlier term by counting replicas.',
   source: 'Raft §5.4.2, Figure 8',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   holds(step) {
     const transition = getCommittingLeader(step);
@@ -247,6 +253,7 @@ export const durableCommit = defineProperty({
   claim: 'A leader commits an entry only when a majority has it on disk.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft §5.3; thesis §10.2.1',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: ({ candidates }) => ({ candidates }),
   holds(step, { candidates }) {

@@ -50,6 +50,7 @@ export const oneVotePerTerm = defineProperty({
   claim: 'A node votes for at most one candidate per term, even if it crashes.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
+  rules: ['RV4'],
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: () => ({
     /** For each server, the highest term that it has persisted or used in a vote reply. */
@@ -104,6 +105,8 @@ export const electionRestriction = defineProperty({
   claim:
     'Election restriction: every leader is elected by a majority of voters whose logs are no more up-to-date than its own.',
   source: 'Raft §5.2, §5.4.1',
+  rules: ['RV4'],
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: ({ candidates }) => ({
     candidates,

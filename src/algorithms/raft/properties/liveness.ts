@@ -308,6 +308,7 @@ export const liveness = defineProperty({
   assumes:
     'A majority of nodes is up and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
+  rules: ['CR1'],
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: createMemory,
   holds(step, memory, facts) {

@@ -20,6 +20,7 @@ export const leaderAppendOnly = defineProperty({
   isInternal: true,
   claim: 'Leader Append-Only: a leader never overwrites or deletes entries in its own log.',
   source: 'Raft, Figure 3: Leader Append-Only',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   holds(step) {
     const transition = getTransition(step);
@@ -54,6 +55,7 @@ export const logMatching = defineProperty({
     'Log Matching: if two logs contain an entry with the same index and term, they are identical up to that entry.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft, Figure 3: Log Matching',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: () => ({ known: createRewindableMap<string, SeenEntry>() }),
   holds(step, { known }) {

@@ -54,6 +54,7 @@ export const usesLatestConfiguration = defineProperty({
   isInternal: true,
   claim: 'Each node uses the latest configuration in its own log.',
   source: 'Raft §6; Raft thesis §4.1',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: () => ({
     /** The index of the last configuration entry in each log that has one. */
@@ -129,6 +130,7 @@ export const safeMembershipChange = defineProperty({
     'When the membership changes, any majority of the new configuration overlaps any majority of the previous one.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft thesis §4.1 and §4.3; hashicorp/raft',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   holds(step) {
     const transition = getTransition(step);

@@ -69,6 +69,8 @@ export const noStaleReads = defineProperty({
   assumes:
     'The leader confirms its leadership with a majority before serving a read. Alternatively, it holds a lease, clocks run at nearly the same rate, and no node pauses or restarts.',
   source: 'Raft §8; Raft thesis §6.4',
+  rules: ['C1'],
+  isAboutLogs: true,
   memory: () => ({
     /** The highest index that any server knows to be committed. */
     committed: createRewindableValue(0),

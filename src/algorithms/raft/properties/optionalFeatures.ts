@@ -75,6 +75,7 @@ export const checkQuorum = defineProperty({
     'With CheckQuorum, a leader that loses contact with a majority steps down within twice the minimum election timeout.',
   assumes: 'No events are held manually, and the parameters do not change during the run.',
   source: 'etcd-io/raft, CheckQuorum',
+  rules: ['L1'],
   memory: ({ writeUsMax }) => ({
     writeUsMax,
     contacts: createRewindableMap<NodeId, Contact>(),

@@ -40,6 +40,7 @@ export const snapshotConsistency = defineProperty({
   claim: 'A snapshot matches the state produced by applying the entries it covers.',
   ...SAFETY_ASSUMPTIONS,
   source: 'Raft thesis §5.1',
+  isAboutLogs: true,
   subscribesTo: isMoreThanIdleHeartbeat,
   memory: () => ({
     /** The command at each index, taken from the first server that applied it. */

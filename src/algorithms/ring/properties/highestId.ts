@@ -78,6 +78,7 @@ export const forwardsOnce = defineProperty({
   id: 'G7',
   claim: 'No node forwards a message that it has recently received, unless it has restarted since.',
   source: 'Conclave’s rule for duplicates',
+  rules: ['HI1'],
   appliesTo: isHighestId,
   memory: () => ({ received: createRewindableMap<string, readonly string[]>() }),
   holds(step, { received }, facts) {

@@ -66,6 +66,8 @@ export const leaderCompleteness = defineProperty({
   claim: 'Leader Completeness: every committed transaction is in the log of every later leader.',
   ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions',
+  rules: ['CO1'],
+  isAboutLogs: true,
   memory: () => ({
     commits: createRewindableList<CommittedTransaction>(),
     leaders: createRewindableList<LeadershipWithLog>(),
@@ -123,6 +125,7 @@ export const totalOrder = defineProperty({
   claim: 'Total order: all logs contain the same transactions in the same order.',
   ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: total order',
+  isAboutLogs: true,
   memory: () => ({ records: createRewindableMap<Zxid, TransactionRecord>() }),
   holds(step, { records }) {
     const transition = getTransition(step);
@@ -156,6 +159,8 @@ export const commitsAreFinal = defineProperty({
   claim: 'A committed transaction is never rolled back.',
   ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: reliable delivery',
+  rules: ['CO1'],
+  isAboutLogs: true,
   memory: () => ({
     committed: createRewindableMap<number, { readonly zxid: Zxid; readonly node: NodeId }>(),
   }),
@@ -189,6 +194,7 @@ export const committedByQuorum = defineProperty({
   claim: 'A leader commits a transaction only after a quorum has written it to disk.',
   ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper Internals, Active Messaging: a leader commits once a quorum has acknowledged',
+  isAboutLogs: true,
   memory: ({ candidates }) => ({ candidates, initialLogs: createRewindableMap<NodeId, Log>() }),
   holds(step, { candidates, initialLogs }) {
     const transition = getTransition(step);

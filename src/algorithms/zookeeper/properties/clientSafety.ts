@@ -27,6 +27,7 @@ export const readsQueueBeforeLeading = defineProperty({
   isInternal: true,
   claim: 'A candidate becomes the leader only after reading that its znode is first in the queue.',
   source: 'ZooKeeper recipes, Leader Election',
+  rules: ['EL2'],
   holds(step) {
     const transition = getClientTransition(step);
     if (transition === null) return true;

@@ -15,6 +15,7 @@ import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
 import { isAboutLogs } from '../../../narration/logChangeSteps';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { listViolationSteps } from '../../../narration/violationSteps';
+import { getLoadedProperties } from '../../../properties/registry';
 import type { Session } from '../../../session/types';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -62,9 +63,10 @@ function explainRun(
     ? getViolatingOutcome(violation)
     : getSafeOutcome(session, original, t('violation.holds', { property }));
   const why = (violation ?? original?.violation)?.explanation ?? '';
+  const declared = getLoadedProperties(session.algorithm).find(({ id }) => id === property);
   const steps = cause
     ? listProgramSteps(cause)
-    : listViolationSteps(session, { ...outcome, why }).map(({ phrase, note, ...step }) => ({
+    : listViolationSteps(session, outcome, declared).map(({ phrase, note, ...step }) => ({
         ...step,
         text: format(phrase),
         ...(note && { note: format(note) }),

@@ -35,6 +35,7 @@ export const acquiresLease = defineProperty({
   assumes:
     'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.',
   source: 'PaxosLease, section 3: two round trips',
+  rules: ['LAC3', 'LPP3', 'LLE1'],
   memory: (run) => ({
     run,
     requesters: createRewindableValue<readonly NodeId[]>([]),
