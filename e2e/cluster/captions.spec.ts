@@ -98,7 +98,7 @@ const STUCK_RUNS = [
   {
     scenario: createRaftScenario([{ atMs: 5, do: 'pause', node: ['n1', 'n2', 'n3'] }]),
     fromUs: 600_000,
-    says: 'only 2 of 5 nodes are running. A majority is 3, so no leader can be elected.',
+    says: 'only 2 of 5 nodes are running. A majority is 3, so there can be no working leader.',
     remedy: 'Resume n1',
   },
 ];
@@ -116,15 +116,17 @@ test('explains a stuck or ended run, and offers a remedy', FULL, async ({ page }
     });
   }
 
-  await test.step('repeated split votes offer a new seed', async () => {
+  await test.step('repeated split votes are counted, and not called a dead end', async () => {
     const even = createRaftScenario([], {
       nodes: 4,
       params: { electionTimeoutMs: [150, 150], heartbeatMs: 50 },
       network: { delayMs: 10 },
     });
     await openMoment(conclave, await findFirstMatchingMoment(even, ({ us }) => us > 2_000_000));
-    await expect(caption.text).toContainText(/No leader has been elected after \d+ attempts/);
-    await expect(caption.remedy('New seed')).toBeVisible();
+    await expect(caption.text).toContainText(
+      /no working leader for at least .*, after \d+ attempts/,
+    );
+    await expect(caption.remedy('New seed')).toHaveCount(0);
   });
 
   await test.step('an ended scenario offers a replay', async () => {

@@ -248,7 +248,7 @@ export interface Presentation {
   readonly explainNoLeader?: (world: WorldView) => LeaderlessExplanation | null;
   /**
    * Returns a sentence about anything unusual in the current leader's situation, or null if all is
-   * normal. It is shown instead of the reason the node is the leader.
+   * normal. It is shown instead of the reason the node is the leader, and only for a working leader.
    */
   readonly underLeader?: (world: WorldView, leader: NodeId) => TranslatablePhrase | null;
   /**

@@ -4,10 +4,12 @@
  * backward or scrubbing.
  */
 import type { Micros } from '../engine/protocol';
+import { getStatusAfter } from '../measure/statusHistory';
 import type { RunView } from '../session/types';
 import { getRunHistory } from './runHistoryIndex';
 import { hasNotableMessageInFlight } from './notableEvents';
 import { hasRounds } from './rounds';
+import { findWorkingLeader } from './workingLeader';
 
 /**
  * The speeds the user can choose: a 1-2-5 series from 1 to 100,000 virtual ms per wall-clock
@@ -105,12 +107,14 @@ function getShortestFlightUs({ delayUs }: RunView): Micros {
 }
 
 /**
- * Returns true if there is no established leader and some candidate is up and not paused, so that
- * its timers run.
+ * Returns true if there is neither a working leader nor a split brain, and some candidate is up and
+ * not paused, so that its timers run.
  */
 function isElectionInProgress(run: RunView, us: Micros): boolean {
   const history = getRunHistory(run);
-  if (history.leaderships.at(us).length > 0) return false;
+  const events = run.trace.countAt(us);
+  const isSplit = getStatusAfter(run.statusChanges, events).conflicting.length > 0;
+  if (isSplit || findWorkingLeader(run, events) !== null) return false;
   return run.world.candidates.some((id) => {
     const { up, paused } = history.node(id);
     return up.at(us) && !paused.at(us);

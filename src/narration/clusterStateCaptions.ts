@@ -3,6 +3,8 @@
  * is none. Uses recorded facts, so it works for any time in the run.
  */
 import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
+import { hasPrimary, listServers, needsQuorum } from '../measure/clusterStatus';
+import { countChanges, getStatusAfter } from '../measure/statusHistory';
 import type { RunView } from '../session/types';
 import { describePartitionedLeader } from './partitionedLeaderCaption';
 import { countAgreement } from './countAgreement';
@@ -16,7 +18,7 @@ import {
   describeAllCandidates,
   filterClusterMembers,
 } from './clusterMembershipQueries';
-import { getCoordinationServers } from './coordinationServiceCaptions';
+import { findWorkingLeader } from './workingLeader';
 import {
   NARRATION_NAMESPACE,
   formatNameList,
@@ -35,23 +37,28 @@ function getLiveCandidates(run: RunView, history: RunHistory, events: number): r
 export function describeClusterState(run: RunView, us: Micros): TranslatablePhrase {
   // The playhead can stop between events that share a timestamp.
   const events = us === run.playhead.us ? run.playhead.event : run.trace.countAt(us);
+  return describeClusterStateAfter(run, events);
+}
+
+export function describeClusterStateAfter(run: RunView, events: number): TranslatablePhrase {
   const history = getRunHistory(run);
   const live = getLiveCandidates(run, history, events);
   if (live.length === 0) return describeAllCandidates(run, 'stateAllDown');
-  const believers = history.believers.after(events);
-  const [first, second] = believers;
-  if (first === undefined) return describeLeaderlessCluster(run, history, events, live);
-  if (second !== undefined) {
-    // At least two nodes claim leadership here, so the fallback phrase is never used.
-    return describeLeaderConflict(run, events) ?? createNarrationPhrase('stateNobody');
-  }
-  const isEstablished = history.leaderships.after(events).some(({ node }) => node === first.node);
-  return isEstablished
-    ? describeEstablishedLeader(run, history, events, live, first)
-    : describeUnestablishedLeader(run, history, events, live, first);
+  const [claim] = history.believers.after(events);
+  if (claim === undefined) return describeLeaderlessCluster(run, history, events, live);
+  const { node, attempt } = claim;
+  const conflict = describeLeaderConflict(run, events);
+  if (conflict !== null) return conflict;
+  if (history.node(node).paused.after(events))
+    return createNarrationPhrase('statePausedLeader', { node });
+  if (isNewlyElected(run, node, events))
+    return createPhraseWithTerm(run, 'stateElected', attempt, { node });
+  return findWorkingLeader(run, events) === node
+    ? describeWorkingLeader(run, history, events, live, claim)
+    : describeClaimant(run, history, events, claim);
 }
 
-function describeEstablishedLeader(
+function describeWorkingLeader(
   run: RunView,
   history: RunHistory,
   events: number,
@@ -61,7 +68,13 @@ function describeEstablishedLeader(
   const { node, attempt } = claim;
   const describeLeader = (key: string, values = {}): TranslatablePhrase =>
     createPhraseWithTerm(run, key, attempt, { node, ...values });
-  if (history.node(node).paused.after(events)) return describeLeader('statePausedLeader');
+  const { working, conflicting } = getStatusAfter(run.statusChanges, events);
+  if (hasPrimary(run) && conflicting.length > 0)
+    return createNarrationPhrase('stateTwoPrimaries', {
+      node,
+      clients: formatNameList(conflicting),
+    });
+  if (working === null) return createNarrationPhrase('stateNoPrimary', { node });
   if (run.world.candidates.length === 1) {
     const { leadsBy } = run.algorithm.presentation;
     return leadsBy
@@ -80,52 +93,45 @@ function describeEstablishedLeader(
   return describeLeader(areAllUp ? 'stateAgreed' : 'stateAgreedUp');
 }
 
-/**
- * Describes a node that believes it is the leader but lacks the support that the algorithm
- * requires, such as a majority.
- */
-function describeUnestablishedLeader(
+/** Describes the only node that believes it is the leader, while it is not a working leader. */
+function describeClaimant(
   run: RunView,
   history: RunHistory,
   events: number,
-  live: readonly NodeId[],
   claim: SelfDeclaredLeader,
 ): TranslatablePhrase {
+  const { algorithm, statusChanges, world } = run;
   const { node, attempt } = claim;
-  if (isNewlyElected(run, node, events))
-    return createPhraseWithTerm(run, 'stateElected', attempt, { node });
-  const total = run.world.candidates.length;
-  const needed = Math.floor(total / 2) + 1;
+  const describe = (key: string, values = {}): TranslatablePhrase =>
+    createPhraseWithTerm(run, key, attempt, { node, ...values });
+  const isGranted = algorithm.leadershipRule === 'granted';
+  const isEstablished = history.leaderships.after(events).some((one) => one.node === node);
+  const change = statusChanges[countChanges(statusChanges, events) - 1];
+  if (isGranted && listServers(run).length > 0)
+    return createNarrationPhrase(isEstablished ? 'stateUnserved' : 'stateUnbacked', { node });
+  if (isGranted && (!isEstablished || change?.stale.includes(node)))
+    return createNarrationPhrase('stateLapsed', { node });
   const reached = history.countReachable(node, events);
-  if (run.algorithm.leadershipRule === 'majority' && reached < needed && areAllNodesVoters(run)) {
-    return createPhraseWithTerm(run, 'stateMinority', attempt, { node, reached, total, needed });
-  }
-  if (run.algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, claim, events)) {
-    return createPhraseWithTerm(run, 'stateLostMajority', attempt, { node });
-  }
-  if (run.algorithm.leadershipRule === 'granted') {
-    return createNarrationPhrase(
-      getCoordinationServers(run).length > 0 ? 'stateUnbacked' : 'stateLapsed',
-      { node },
-    );
-  }
-  const count = live.filter((id) => history.node(id).belief.after(events).leader === node).length;
-  if (count === 1) return createPhraseWithTerm(run, 'stateUnheardByAll', attempt, { node });
-  return createPhraseWithTerm(run, 'stateUnheard', attempt, countAgreement(run, node, events));
-}
-
-/** Returns true if an election is in progress and some node has already tried to win it. */
-function hasElectionAttempt(run: RunView, history: RunHistory, events: number): boolean {
-  const open = run.elections.findLast(({ startEvent }) => startEvent < events);
-  if (open === undefined || (open.endEvent !== null && open.endEvent < events)) return false;
-  return history.factsIn(open.startEvent, events).some(({ fact }) => fact === 'attempt');
+  const total = world.candidates.length;
+  const needed = Math.floor(total / 2) + 1;
+  if (needsQuorum(algorithm) && reached < needed && areAllNodesVoters(run))
+    return describe('stateMinority', { reached, total, needed });
+  // A lease is held from the moment of the win, before any other node knows of it.
+  if (isGranted && (change?.event ?? 0) <= claim.since) return describe('stateElected');
+  if (algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, claim, events))
+    return describe('stateLostMajority');
+  const up = world.candidates.filter((id) => history.node(id).up.after(events));
+  if (2 * reached <= up.length) return describe('stateCutOff', { reached, total: up.length });
+  return up.some((id) => id !== node && history.node(id).belief.after(events).leader === node)
+    ? describe('stateUnheard', countAgreement(run, node, events))
+    : describe('stateUnheardByAll');
 }
 
 /** Returns the sentence that explains how a candidate wins the election. */
 function getWinCondition(run: RunView): string {
   if ('toWin' in run.algorithm.presentation.texts.en) return markAsTranslationKey('toWin');
   return markAsTranslationKey(
-    `${NARRATION_NAMESPACE}:${getCoordinationServers(run).length > 0 ? 'serversDecide' : 'undecided'}`,
+    `${NARRATION_NAMESPACE}:${listServers(run).length > 0 ? 'serversDecide' : 'undecided'}`,
   );
 }
 
@@ -154,7 +160,8 @@ function describeLeaderlessCluster(
   }
   const [leader] = leaders;
   if (leader === undefined) {
-    if (hasElectionAttempt(run, history, events))
+    const open = run.elections.findLast(({ startEvent }) => startEvent < events);
+    if (open && (open.endEvent ?? events) >= events && history.hasAttempt(open.startEvent, events))
       return createNarrationPhrase('stateChoosing', { how: getWinCondition(run) });
     // A program need not say when it starts an election.
     if (run.algorithm.program !== undefined) return createNarrationPhrase('stateLeaderless');
@@ -162,7 +169,7 @@ function describeLeaderlessCluster(
     // leadership, so avoid saying that nothing has started.
     if (run.algorithm.presentation.layout === 'tiers') return createNarrationPhrase('stateVacant');
     // Messages of an earlier election can still be in flight.
-    const isFirst = (history.attemptEvents[0] ?? events) >= events;
+    const isFirst = !history.hasAttempt(0, events);
     return createNarrationPhrase(isFirst ? 'stateNobody' : 'stateNobodyAgain');
   }
   if (leaders.size > 1)

@@ -4,58 +4,48 @@
  * the playhead.
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
+import { listServers, needsQuorum } from '../measure/clusterStatus';
 import type { RunView } from '../session/types';
-import { findFirstDueTimer, formatTimeUntil } from './timerRemainingTime';
+import { isLinkedBothWays } from './diagnoseMissingQuorum';
+import { findFirstDueTimer, getCountdown } from './timerRemainingTime';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
-export function getCoordinationServers({ world, algorithm }: RunView): readonly NodeId[] {
-  const { kinds } = algorithm.presentation;
-  return world.ids.filter((id) => {
-    const { candidate, kind } = world.node(id);
-    return !candidate && kinds?.[kind]?.place === 'service';
-  });
-}
-
-/** Returns true if both nodes are up and connected in both directions. */
-export function canNodesCommunicate({ world }: RunView, a: NodeId, b: NodeId): boolean {
-  if (!world.node(a).up || !world.node(b).up) return false;
-  return a === b || (world.linked(a, b) && world.linked(b, a));
-}
+export const getCoordinationServers: (run: RunView) => readonly NodeId[] = listServers;
 
 /**
- * Describes a leader that cannot renew its lease because it cannot reach enough of the nodes that
- * grant it. Returns null if it can renew, or if the algorithm does not grant leadership.
+ * Describes a node that holds a lease, but reaches too few of the nodes that renew it. Returns null
+ * if it reaches enough of them, or holds no lease.
  */
-export function describeLeaderUnableToRenewLease(run: RunView): TranslatablePhrase | null {
+export function describeLeaderUnableToRenewLease(
+  run: RunView,
+  node: NodeId,
+): TranslatablePhrase | null {
   const { world, algorithm } = run;
-  const [leadership, second] = world.leaderships;
-  if (leadership === undefined || second !== undefined || algorithm.leadershipRule !== 'granted')
+  const { paused, state } = world.node(node);
+  if (algorithm.leadershipRule !== 'granted' || world.leaderships.length === 0 || paused)
     return null;
-  const { node } = leadership;
-  if (world.node(node).belief.leader !== node || world.node(node).paused) return null;
-  const servers = getCoordinationServers(run);
-  const needsQuorum = algorithm.quorum === true;
-  const grantors = needsQuorum ? world.candidates : servers;
-  const reached = grantors.filter((id) => canNodesCommunicate(run, node, id)).length;
-  const needed = needsQuorum ? Math.floor(grantors.length / 2) + 1 : 1;
-  if (reached >= needed) return null;
-  const values = needsQuorum
+  const byQuorum = needsQuorum(algorithm);
+  const grantors = byQuorum ? world.candidates : listServers(run);
+  const reached = grantors.filter(
+    (id) => world.node(id).up && isLinkedBothWays(run, node, id),
+  ).length;
+  const needed = byQuorum ? Math.floor(grantors.length / 2) + 1 : 1;
+  if (reached >= needed || grantors.length === 0) return null;
+  const key = byQuorum ? 'leadsFew' : 'leadsApart';
+  const values = byQuorum
     ? { node, reached, total: grantors.length, needed }
-    : { node, servers: formatNameList(servers) };
-  const key = needsQuorum ? 'leadsFew' : 'leadsApart';
+    : { node, servers: formatNameList(grantors) };
   const lease = algorithm.presentation
-    .decorations(world.node(node).state, world, node)
+    .decorations(state, world, node)
     .find((one) => one.kind === 'lease');
-  const left = formatTimeUntil(run, lease?.service ?? null);
-  return left === null
-    ? createNarrationPhrase(key, values)
-    : createNarrationPhrase(`${key}Until`, { ...values, left });
+  const countdown = getCountdown(run, lease?.service ?? null);
+  return createNarrationPhrase(countdown ? `${key}Until` : key, { ...values, ...countdown });
 }
 
 /** Describes a node that the servers list as the leader while no node believes it is the leader. */
 export function describeUnclaimedLeadership(run: RunView): TranslatablePhrase | null {
   const { world, algorithm, leadershipPeriods, playhead } = run;
-  const designated = getCoordinationServers(run).length > 0 ? algorithm.authority(world) : null;
+  const designated = listServers(run).length > 0 ? algorithm.authority(world) : null;
   if (designated === null || !world.node(designated.leader).up) return null;
   const hasLed = leadershipPeriods.some(
     ({ leader, attempt, fromEvent }) =>
@@ -71,12 +61,14 @@ export function describeUnclaimedLeadership(run: RunView): TranslatablePhrase | 
 export function describeLeaderlessCoordinationService(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
   const { roles } = algorithm.presentation;
-  const all = getCoordinationServers(run);
+  const all = listServers(run);
   const live = all.filter((id) => world.node(id).up);
   const glyphs = live.map((id) => roles[world.node(id).role]?.glyph);
   // A server that has not started has no role and takes no part in an election.
   if (glyphs.includes('keeps') || glyphs.includes(undefined)) return null;
   if (glyphs.some((glyph) => glyph !== 'plain')) return createNarrationPhrase('serversChoose');
+  // A server may have won already, and take its new role only when its write completes.
+  if (live.some((id) => world.node(id).writingUntilUs !== null)) return null;
   const first = findFirstDueTimer(run, live, () => true);
   // A single server needs no votes, but still waits for its election timeout.
   return first && createNarrationPhrase(all.length === 1 ? 'serverStarts' : 'serversWait', first);

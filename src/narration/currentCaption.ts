@@ -149,7 +149,7 @@ function getFirstSentence(text: string): string {
 /** Reduces a sentence about the cluster's state to who the leader is. */
 function getMainClause(state: string): string {
   return state.replace(
-    /^(There is no (?:leader|master)(?: yet)?|(?:Node )?\S+ (?:(?:is|believes it is still) the (?:leader|master)|has been elected))[ ,].*/,
+    /^(There is no (?:working )?(?:leader|master)(?: yet)?|(?:Node )?\S+ (?:(?:is|believes it is still) the (?:leader|master)|has been elected))[ ,].*/,
     '$1.',
   );
 }

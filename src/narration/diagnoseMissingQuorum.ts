@@ -1,12 +1,18 @@
 /**
- * Detects that no leader can be elected because a majority of the voters or servers is unavailable.
- * Reports the missing nodes and suggests a fix.
+ * Proves that there can be no working leader, because no majority of the voters or servers is
+ * available. Reports the missing nodes and suggests a fix.
  */
-import type { NodeId, TranslatablePhrase, VoterGroups } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
+import { listServers, needsQuorum } from '../measure/clusterStatus';
 import type { RunView } from '../session/types';
-import { canNodesCommunicate, getCoordinationServers } from './coordinationServiceCaptions';
-import { formatNameList, createNarrationPhrase } from './phraseFormat';
-import type { PhrasePlaceholderValues } from './phraseFormat';
+import { areAllNodesVoters } from './clusterMembershipQueries';
+import {
+  NARRATION_NAMESPACE,
+  formatNameList,
+  createNarrationPhrase,
+  markAsTranslationKey,
+} from './phraseFormat';
+import { listClaimants } from './workingLeader';
 
 export type StuckClusterSuggestedFix =
   | ('restart' | 'resume' | 'timeout' | 'freeDisk')
@@ -19,166 +25,87 @@ export interface StuckClusterDiagnosis {
   readonly node?: NodeId;
 }
 
-/**
- * Explains that the cluster is stuck because a quorum is missing, or returns null if enough nodes
- * are available. Call only when there is no established leader.
- */
+export const isLinkedBothWays = ({ world }: RunView, a: NodeId, b: NodeId): boolean =>
+  a === b || (world.linked(a, b) && world.linked(b, a));
+
+/** Returns null if enough nodes are available. Call only when there is no established leader. */
 export function diagnoseMissingQuorum(run: RunView): StuckClusterDiagnosis | null {
-  const { algorithm } = run;
-  if (algorithm.bug?.weakensQuorum === true) return null;
-  const byMajority = algorithm.leadershipRule === 'majority' || algorithm.quorum === true;
-  return (byMajority ? findMissingNodeQuorum(run) : null) ?? findMissingServerQuorum(run);
+  if (run.algorithm.bug?.weakensQuorum === true) return null;
+  return (needsQuorum(run.algorithm) ? diagnoseVoters(run) : null) ?? diagnoseServers(run);
 }
 
-/** The available and unavailable members of a set of nodes that decides by majority. */
-interface QuorumStatus {
-  readonly total: number;
-  readonly needed: number;
-  readonly down: readonly NodeId[];
-  readonly live: readonly NodeId[];
-  readonly paused: readonly NodeId[];
-}
-
-function getQuorumStatus({ world }: RunView, ids: readonly NodeId[]): QuorumStatus {
-  const live = ids.filter((id) => world.node(id).up);
-  return {
-    total: ids.length,
-    needed: Math.floor(ids.length / 2) + 1,
-    down: ids.filter((id) => !world.node(id).up),
-    live,
-    paused: live.filter((id) => world.node(id).paused),
+function diagnoseVoters(run: RunView): StuckClusterDiagnosis | null {
+  const { algorithm, world } = run;
+  const diagnose = (by: NodeId | null): StuckClusterDiagnosis | null => {
+    const groups = algorithm.voters?.(world, by) ?? null;
+    if (groups === null) return diagnoseGroup(run, world.candidates, 'nodeGroupAll');
+    return groups.map((ids) => diagnoseGroup(run, ids, 'nodeGroupVoters')).find(Boolean) ?? null;
   };
+  const found = diagnose(null);
+  if (found === null || areAllNodesVoters(run)) return found;
+  // A node that knows another membership could win a quorum of that one.
+  return world.candidates.every((id) => !world.node(id).up || diagnose(id)) ? found : null;
 }
 
-/** Returns a candidate that believes it is the leader, unaware that the quorum is missing. */
-function findClaimedLeader({ world }: RunView): NodeId | undefined {
-  return world.candidates.find((id) => world.node(id).belief.leader === id);
+function diagnoseServers(run: RunView): StuckClusterDiagnosis | null {
+  const servers = listServers(run);
+  if (servers.length === 0) return null;
+  const isUp = (id: NodeId): boolean => run.world.node(id).up;
+  const clients = run.world.candidates.filter(isUp);
+  const isReached = (server: NodeId): boolean =>
+    isUp(server) && clients.some((id) => isLinkedBothWays(run, id, server));
+  const found = diagnoseGroup(run, servers, 'nodeGroupServers');
+  if (found !== null || clients.length === 0 || servers.some(isReached)) return found;
+  return { phrase: createNarrationPhrase('endServersCut'), remedy: 'heal' };
 }
 
-/**
- * Detects a missing quorum when the membership has changed or some nodes are not voters. The
- * resulting captions give no vote counts.
- */
-function findMissingVoterQuorum(run: RunView, groups: VoterGroups): StuckClusterDiagnosis | null {
-  for (const group of groups) {
-    const { needed, down, live, paused } = getQuorumStatus(run, group);
-    const node = findLastCrashedNode(run, down);
-    if (live.length < needed && node !== null) {
-      const sentence = createNarrationPhrase('endVotersDown', { missing: formatNameList(down) });
-      return { phrase: sentence, remedy: 'restart', node };
-    }
-    const [pausedNode] = paused;
-    if (live.length - paused.length < needed && pausedNode !== undefined) {
-      const sentence = createNarrationPhrase('endVotersPaused', {
-        missing: formatNameList(paused),
-      });
-      return { phrase: sentence, remedy: 'resume', node: pausedNode };
-    }
-    if (!hasConnectedQuorum(run, live, needed))
-      return { phrase: createNarrationPhrase('endVotersCut'), remedy: 'heal' };
-  }
-  return null;
-}
-
-function findMissingNodeQuorum(run: RunView): StuckClusterDiagnosis | null {
-  const groups = run.algorithm.voters?.(run.world, null) ?? null;
-  if (groups !== null) return findMissingVoterQuorum(run, groups);
-  const { total, needed, down, live, paused } = getQuorumStatus(run, run.world.candidates);
-  const node = findLastCrashedNode(run, down);
-  const leader = findClaimedLeader(run);
-  const phraseWithLeader = (key: string, values: PhrasePlaceholderValues): TranslatablePhrase =>
-    leader === undefined
-      ? createNarrationPhrase(key, values)
-      : createNarrationPhrase(`${key}Led`, { ...values, leader });
-  if (live.length < needed && node !== null) {
-    const values = { count: live.length, total, needed, missing: formatNameList(down) };
-    const none =
-      total === 1
-        ? createNarrationPhrase('endServerDown', { node })
-        : createNarrationPhrase('endNodesDown', { total });
-    return {
-      phrase: live.length === 0 ? none : phraseWithLeader('endMajorityDown', values),
-      remedy: 'restart',
-      node,
-    };
-  }
-  const [pausedNode] = paused;
-  const runningCount = live.length - paused.length;
-  if (runningCount < needed && pausedNode !== undefined) {
-    const values = {
-      count: runningCount,
-      total,
-      needed,
-      missing: formatNameList([...down, ...paused]),
-    };
-    return {
-      phrase: phraseWithLeader('endMajorityPaused', values),
-      remedy: 'resume',
-      node: pausedNode,
-    };
-  }
-  if (hasConnectedQuorum(run, live, needed)) return null;
-  const sentence =
-    down.length > 0 && leader === undefined
-      ? createNarrationPhrase('endMajorityCutDown', {
-          needed,
-          total,
-          missing: formatNameList(down),
-        })
-      : phraseWithLeader('endMajorityCut', { needed, total });
-  return { phrase: sentence, remedy: 'heal' };
-}
-
-/**
- * Returns true if some live node is connected in both directions to `needed` live nodes, including
- * itself.
- */
-function hasConnectedQuorum(run: RunView, live: readonly NodeId[], needed: number): boolean {
-  return live.some((id) => live.filter((to) => canNodesCommunicate(run, id, to)).length >= needed);
-}
-
-function findMissingServerQuorum(run: RunView): StuckClusterDiagnosis | null {
+/** Diagnoses a set of nodes that decides by majority. `groupKey` is the text key of their name. */
+function diagnoseGroup(
+  run: RunView,
+  ids: readonly NodeId[],
+  groupKey: string,
+): StuckClusterDiagnosis | null {
   const { world } = run;
-  const ids = getCoordinationServers(run);
-  if (ids.length === 0) return null;
-  const { total, needed, down, live, paused } = getQuorumStatus(run, ids);
-  const leader = findClaimedLeader(run);
-  const phraseWithLeader = (
-    key: string,
-    values: PhrasePlaceholderValues = {},
-  ): TranslatablePhrase =>
-    leader === undefined
-      ? createNarrationPhrase(key, values)
-      : createNarrationPhrase(`${key}Led`, { ...values, leader });
-  const node = findLastCrashedNode(run, down);
-  if (live.length < needed && node !== null) {
-    const many = { count: live.length, total, needed, missing: formatNameList(down) };
-    const key = live.length === 0 ? 'endServersGone' : 'endServersDown';
-    const sentence =
-      total === 1 ? phraseWithLeader('endServerDown', { node }) : phraseWithLeader(key, many);
-    return { phrase: sentence, remedy: 'restart', node };
-  }
-  const [pausedNode] = paused;
-  if (live.length - paused.length < needed && pausedNode !== undefined) {
-    return {
-      phrase: phraseWithLeader('endServerPaused', { node: pausedNode }),
-      remedy: 'resume',
-      node: pausedNode,
-    };
-  }
-  if (!hasConnectedQuorum(run, live, needed))
-    return { phrase: phraseWithLeader('endServersPartitioned'), remedy: 'heal' };
-  const { candidates } = world;
-  const isReached = candidates.some((id) =>
-    live.some((server) => canNodesCommunicate(run, id, server)),
-  );
-  if (isReached || !candidates.some((id) => world.node(id).up)) return null;
-  return { phrase: phraseWithLeader('endServersCut'), remedy: 'heal' };
+  const needed = Math.floor(ids.length / 2) + 1;
+  const leader = listClaimants(run).find((id) => ids.includes(id));
+  const describe = (key: string, missing: readonly NodeId[], node = ''): TranslatablePhrase => {
+    const count = ids.length - missing.length;
+    const group = markAsTranslationKey(`${NARRATION_NAMESPACE}:${groupKey}`);
+    const values = { count, total: ids.length, needed, group, missing: formatNameList(missing) };
+    if (count === 0 && key !== 'Stalled') return createNarrationPhrase(`endGroup${key}`, values);
+    return leader === undefined || key === 'Stalled'
+      ? createNarrationPhrase(`endMajority${key}`, { ...values, node })
+      : createNarrationPhrase(`endMajority${key}Led`, { ...values, leader });
+  };
+  const isTooMany = (missing: readonly NodeId[]): boolean => ids.length - missing.length < needed;
+  const down = ids.filter((id) => !world.node(id).up);
+  const crashed = findLastCrashedNode(run, isTooMany(down) ? down : []);
+  if (crashed !== null) return { phrase: describe('Down', down), remedy: 'restart', node: crashed };
+  const paused = ids.filter((id) => world.node(id).paused);
+  if (paused[0] !== undefined && isTooMany([...down, ...paused]))
+    return { phrase: describe('Paused', [...down, ...paused]), remedy: 'resume', node: paused[0] };
+  const blocked = ids.filter((id) => isBlockedOnDisk(run, id) && !paused.includes(id));
+  const [node] = blocked;
+  const silent = [...down, ...paused, ...blocked];
+  if (node !== undefined && isTooMany(silent))
+    return { phrase: describe('Stalled', silent, node), remedy: 'freeDisk', node };
+  const hasQuorum = (some: readonly NodeId[]): boolean =>
+    some.some((id) => some.filter((to) => isLinkedBothWays(run, id, to)).length >= needed);
+  // In a topology, nodes without a link between them may still be connected.
+  if (world.topology || hasQuorum(ids.filter((id) => !down.includes(id)))) return null;
+  // Crashed nodes are a cause only if their side would have a majority with them.
+  const key = leader === undefined && hasQuorum(ids) ? 'CutDown' : 'Cut';
+  return { phrase: describe(key, down), remedy: 'heal' };
 }
 
-/** Returns the first node that is blocked on a write to a stalled disk. */
-export function findNodeBlockedOnDisk({ world }: RunView): NodeId | undefined {
-  return world.ids.find((id) => world.node(id).writingUntilUs === Infinity);
+const isBlockedOnDisk = ({ world }: RunView, id: NodeId): boolean =>
+  world.node(id).writingUntilUs === Infinity;
+
+/** Reports the first node that is blocked on a write to a stalled disk, in a cluster without a leader. */
+export function findStalledDisk(run: RunView): StuckClusterDiagnosis | null {
+  const node = run.world.ids.find((id) => isBlockedOnDisk(run, id));
+  if (node === undefined) return null;
+  return { phrase: createNarrationPhrase('hangs', { node }), remedy: 'freeDisk', node };
 }
 
 /** Returns the node in `down` that crashed most recently, or null if `down` is empty. */

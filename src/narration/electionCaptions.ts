@@ -2,8 +2,9 @@
  * Builds one-sentence captions for election events: an election started, or a leader was elected,
  * established or lost. What a node believes is read from the run's records and never guessed.
  */
-import type { NodeId, TranslatablePhrase, LeadershipEndReason } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
+import { describeClusterStateAfter } from './clusterStateCaptions';
 import { countAgreement } from './countAgreement';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
@@ -16,61 +17,37 @@ import { describeLeaderConflict } from './leaderConflictCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 import { describeInitiallyDown } from './initiallyDownCaption';
 import { describeEvent } from './stepCaptions';
+import { findWorkingLeader } from './workingLeader';
 
 /** English caption templates for election events. */
 export const electionCaptionTexts = {
   openedAtStart: 'The run begins with no leader.',
   opened: 'An election begins.',
   openedBy: '{{node}} has lost its leader, so an election begins.',
-  attempt: '{{node}} starts an election.',
+  attempt: '{{node}} starts an election{for}.',
   asks: '{{node}} tries to become the leader.',
-  attemptIn: '{{node}} starts an election for {{word}} {{attempt}}.',
   attemptMany: '{{nodes}} start elections at the same time.',
   joinsMany: '{{nodes}} join the election in progress.',
-  takesLead: '{{node}} becomes the leader.',
-  takesLeadIn: '{{node}} becomes the leader for {{word}} {{attempt}}.',
-  takesLeadUnheard: '{{node}} becomes the leader, but the other nodes do not know yet.',
-  takesLeadUnheardIn:
-    '{{node}} becomes the leader for {{word}} {{attempt}}, but the other nodes do not know yet.',
-  acceptedByMajority: '{{node}} is the leader now that a majority has accepted it.',
-  acceptedByMajorityIn:
-    '{{node}} is the leader for {{word}} {{attempt}} now that a majority has accepted it.',
-  acceptedByVoters: '{{node}} is the leader now that a majority of the voters has accepted it.',
-  acceptedByVotersIn:
-    '{{node}} is the leader for {{word}} {{attempt}} now that a majority of the voters has accepted it.',
-  accepted_one: '{{node}} is the leader, and {{count}} of {{total}} {{among}} agrees.',
-  accepted_other: '{{node}} is the leader, and {{count}} of {{total}} {{among}} agree.',
-  acceptedIn_one:
-    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agrees.',
-  acceptedIn_other:
-    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agree.',
+  takesLead: '{{node}} becomes the leader{for}.',
+  takesLeadUnheard: '{{node}} becomes the leader{for}, but the other nodes do not know yet.',
+  acceptedByMajority: '{{node}} is the leader{for} now that a majority has accepted it.',
+  acceptedByVoters:
+    '{{node}} is the leader{for} now that a majority of the voters has accepted it.',
+  accepted_one: '{{node}} is the leader{for}, and {{count}} of {{total}} {{among}} agrees.',
+  accepted_other: '{{node}} is the leader{for}, and {{count}} of {{total}} {{among}} agree.',
   granted: '{{node}} is the leader because {{why}}.',
-  alone: '{{node}} is the leader because it is the only node.',
-  aloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
-  stepsDown: '{{node}} steps down as the leader.',
-  stepsDownIn: '{{node}} steps down as the leader for {{word}} {{attempt}}.',
-  stepsDownWhy: '{{node}} steps down as the leader because {{why}}.',
-  stepsDownWhyIn: '{{node}} steps down as the leader for {{word}} {{attempt}} because {{why}}.',
+  grantedUnheard: '{{node}} has been elected because {{why}}.',
+  alone: '{{node}} is the leader{for} because it is the only node.',
+  stepsDown: '{{node}} steps down as the leader{for}.',
+  stepsDownWhy: '{{node}} steps down as the leader{for} because {{why}}.',
   givesWay: '{{node}} no longer believes it is the leader.',
-  lostLinks:
-    '{{node}} can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}). It believes it is still the leader but cannot make progress.',
-  lostLinksIn:
-    '{{node}} can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}). It believes it is still the leader for {{word}} {{attempt}} but cannot make progress.',
-  lostVoters:
-    '{{node}} can no longer reach a majority of the voters. It believes it is still the leader but cannot make progress.',
-  lostVotersIn:
-    '{{node}} can no longer reach a majority of the voters. It believes it is still the leader for {{word}} {{attempt}} but cannot make progress.',
-  lostLease: '{{node}} is no longer the leader, but it does not know that yet.',
-  lostLeaseIn:
-    '{{node}} is no longer the leader for {{word}} {{attempt}}, but it does not know that yet.',
-  lostByCrash: '{{node}} is no longer the leader because it is down.',
-  lostByCrashIn: '{{node}} is no longer the leader for {{word}} {{attempt}} because it is down.',
+  lostLease: '{{node}} is no longer the leader{for}, but it does not know that yet.',
+  lostByCrash: '{{node}} is no longer the leader{for} because it is down.',
 };
 
-const LEADERSHIP_LOSS_KEYS: Readonly<Record<LeadershipEndReason, string>> = {
+const LEADERSHIP_LOSS_KEYS = {
   crashed: 'lostByCrash',
   steppedDown: 'stepsDown',
-  linksLost: 'lostLinks',
   leaseLost: 'lostLease',
 };
 
@@ -137,48 +114,38 @@ function describeEstablishedLeader(
     summary.after.some((claim) => claim.node === one.node),
   );
   if (leadership === undefined) return null;
-  const { node, attempt } = leadership;
-  const total = run.world.candidates.length;
-  const { leadsBy } = run.algorithm.presentation;
-  if (total === 1 && leadsBy === undefined)
-    return createKeyEventDescription(
-      'accepted',
-      [node],
-      createPhraseWithTerm(run, 'alone', attempt, { node }),
-    );
+  const { node } = leadership;
   const other = summary.after.find((claim) => claim.node !== node)?.node;
-  if (other === undefined) {
-    if (leadsBy !== undefined) {
-      return createKeyEventDescription(
-        'accepted',
-        [node],
-        createNarrationPhrase('granted', { node, why: markAsTranslationKey(leadsBy) }),
-      );
-    }
-    // This caption gives no follower count, because more nodes accept the leader while it is still
-    // shown.
-    if (run.algorithm.leadershipRule === 'majority') {
-      const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
-      return createKeyEventDescription(
-        'accepted',
-        [node],
-        createPhraseWithTerm(run, key, attempt, { node }),
-      );
-    }
+  const conflict = describeLeaderConflict(run, summary.until);
+  if (other === undefined || conflict === null)
     return createKeyEventDescription(
       'accepted',
       [node],
-      createPhraseWithTerm(run, 'accepted', attempt, countAgreement(run, node, summary.until)),
+      describeWin(run, leadership, summary.until),
     );
+  const { priority } = KEY_EVENT_KINDS.twoLeaders;
+  return createKeyEventDescription('accepted', [node, other], conflict, priority);
+}
+
+function describeWin(
+  run: RunView,
+  { node, attempt }: Pick<LeadershipChange, 'node' | 'attempt'>,
+  events: number,
+): TranslatablePhrase {
+  const { leadsBy } = run.algorithm.presentation;
+  const isWorking = findWorkingLeader(run, events) === node;
+  if (leadsBy !== undefined) {
+    const why = markAsTranslationKey(leadsBy);
+    return createNarrationPhrase(isWorking ? 'granted' : 'grantedUnheard', { node, why });
   }
-  const sentence = describeLeaderConflict(run, summary.until);
-  if (sentence === null) return null;
-  return createKeyEventDescription(
-    'accepted',
-    [node, other],
-    sentence,
-    KEY_EVENT_KINDS.twoLeaders.priority,
-  );
+  if (!isWorking) return describeClusterStateAfter(run, events);
+  if (run.world.candidates.length === 1)
+    return createPhraseWithTerm(run, 'alone', attempt, { node });
+  if (run.algorithm.leadershipRule !== 'majority')
+    return createPhraseWithTerm(run, 'accepted', attempt, countAgreement(run, node, events));
+  // This caption gives no follower count, because more nodes accept the leader while it is shown.
+  const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
+  return createPhraseWithTerm(run, key, attempt, { node });
 }
 
 /** Counts the live candidates that believe in this leader, including the leader itself. */
@@ -204,25 +171,19 @@ function describeLeadershipLoss(
   const knows = summary.after.every((one) => one.node !== node);
   const why = leadership.why === 'leaseLost' && knows ? 'steppedDown' : leadership.why;
   const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
-  const reason = why === 'steppedDown' ? findStepDownReason(run, summary, node) : null;
-  if (reason !== null) {
-    return createKeyEventDescription(
+  const describe = (key: string, values = {}): KeyEventDescription =>
+    createKeyEventDescription(
       kind,
       [node],
-      createPhraseWithTerm(run, 'stepsDownWhy', attempt, { node, why: reason }),
+      createPhraseWithTerm(run, key, attempt, { node, ...values }),
     );
-  }
+  // A leader that loses its majority is unaware of it, so there is no step to report.
   if (why === 'linksLost')
-    return createKeyEventDescription(
-      kind,
-      [node],
-      describeLostMajority(run, summary.until, leadership),
-    );
-  return createKeyEventDescription(
-    kind,
-    [node],
-    createPhraseWithTerm(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }),
-  );
+    return createKeyEventDescription(kind, [node], describeClusterStateAfter(run, summary.until));
+  const reason = why === 'steppedDown' ? findStepDownReason(run, summary, node) : null;
+  return reason === null
+    ? describe(LEADERSHIP_LOSS_KEYS[why])
+    : describe('stepsDownWhy', { why: reason });
 }
 
 /** Describes a node that stops believing it is the leader after it has already lost leadership. */
@@ -240,19 +201,6 @@ function describeStaleLeaderStepDown({
     [gone.node],
     createNarrationPhrase('givesWay', { node: gone.node }),
   );
-}
-
-/** A leader that loses its majority is unaware of it, and still believes it is the leader. */
-function describeLostMajority(
-  run: RunView,
-  events: number,
-  { node, attempt }: LeadershipChange,
-): TranslatablePhrase {
-  if (!areAllNodesVoters(run)) return createPhraseWithTerm(run, 'lostVoters', attempt, { node });
-  const total = run.world.candidates.length;
-  const reached = getRunHistory(run).countReachable(node, events);
-  const needed = Math.floor(total / 2) + 1;
-  return createPhraseWithTerm(run, 'lostLinks', attempt, { node, reached, total, needed });
 }
 
 /** Returns the algorithm's text explaining why the node stepped down, or null if it has none. */
@@ -330,7 +278,7 @@ const FIRST_ATTEMPT_PRIORITY = 45;
 
 function isFirstAttempt(run: RunView, { event }: SimultaneousFactsSummary): boolean {
   const open = run.elections.findLast(({ startEvent }) => startEvent <= event);
-  return open !== undefined && getRunHistory(run).attemptsIn(open.startEvent, event) === 0;
+  return open !== undefined && !getRunHistory(run).hasAttempt(open.startEvent, event);
 }
 
 function describeResume(

@@ -9,6 +9,7 @@ import { getRunHistory } from './runHistoryIndex';
 import { describeLeadershipObstacle } from './leadershipObstacleCaptions';
 import { describeClusterState } from './clusterStateCaptions';
 import { NARRATION_NAMESPACE, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+import { findWorkingLeader, listClaimants } from './workingLeader';
 
 /** Describes the state of the cluster at the playhead, including the reason for it. */
 export function explainLeadershipStatus(run: RunView): TranslatablePhrase {
@@ -48,18 +49,11 @@ export function describeInitialLeader(run: RunView): TranslatablePhrase | null {
  */
 function explainSoleLeader(run: RunView): TranslatablePhrase | null {
   const { world } = run;
-  const [leadership, second] = world.leaderships;
-  if (leadership === undefined || second !== undefined || world.candidates.length === 1)
-    return null;
+  const node = findWorkingLeader(run);
   // During a network partition it is more important to report which nodes the leader cannot reach.
-  if (world.groups.length > 1) return null;
-  const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
-  if (believers.join() !== leadership.node) return null;
-  return explainWhyNodeLeads(
-    run,
-    world.node(leadership.node).paused ? 'leadsPaused' : 'leadsBy',
-    leadership.node,
-  );
+  if (node === null || world.candidates.length === 1 || world.groups.length > 1) return null;
+  const isUndisputed = world.leaderships.length === 1 && listClaimants(run).length === 1;
+  return isUndisputed ? explainWhyNodeLeads(run, 'leadsBy', node) : null;
 }
 
 /**

@@ -5,6 +5,8 @@
  */
 import type { TranslatablePhrase, Leadership } from '../engine/protocol';
 import { electsOnlyOnce } from '../lib/electsOnlyOnce';
+import { listServers } from '../measure/clusterStatus';
+import { getStatusAfter } from '../measure/statusHistory';
 import type { RunView } from '../session/types';
 import { hasEdge } from '../lib/graphSearch';
 import { createPhraseWithTerm, getTermLabelKey } from './electionRoundLabels';
@@ -12,7 +14,7 @@ import { getRunHistory } from './runHistoryIndex';
 import type { SelfDeclaredLeader } from './runHistoryIndex';
 import { getLeaderClaimPropagation } from './leaderClaimPropagation';
 import { areAllNodesVoters } from './clusterMembershipQueries';
-import { getCoordinationServers } from './coordinationServiceCaptions';
+import { findWorkingLeader } from './workingLeader';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
 /**
@@ -70,16 +72,18 @@ function findConflictReason(
     if (run.algorithm.leadershipRule !== 'granted' || !hasLostLeadership) return 'Plain';
     return isPaused ? 'Asleep' : 'Lost';
   }
-  if (!history.linked(ahead.node, behind.node, events)) {
+  // With a service, the news comes from a server, and the stale leader may ignore it.
+  const servers = listServers(run);
+  const isServed = servers.some((id) => history.linked(id, behind.node, events));
+  if (!isServed && !history.linked(ahead.node, behind.node, events)) {
     if (!history.linked(behind.node, ahead.node, events)) return 'Partitioned';
-    if (hasEdge(run.world.topology, ahead.node, behind.node)) return 'OneWay';
+    if (servers.length === 0 && hasEdge(run.world.topology, ahead.node, behind.node))
+      return 'OneWay';
   }
   if (isPaused) return 'Paused';
-  const isStuck = history.node(behind.node).diskStuck.after(events);
-  if (isStuck && !isSplitBrain(run, history.leaderships.after(events))) return 'Stuck';
+  if (history.node(behind.node).diskStuck.after(events)) return 'Stuck';
   if (propagation.hasSentTo(behind.node, events)) return 'Yet';
-  // With a service, the news comes from a server, and the stale leader may ignore it.
-  return getCoordinationServers(run).length > 0 ? 'Plain' : 'Untold';
+  return servers.length > 0 ? 'Plain' : 'Untold';
 }
 
 /**
@@ -101,7 +105,7 @@ export function isSplitBrain(
 /**
  * Describes the nodes that believe they are the leader after `events` events, or returns null if
  * there are fewer than two. By default, `opening` depends on whether the newer leader is
- * established.
+ * working.
  */
 export function describeLeaderConflict(
   run: RunView,
@@ -110,18 +114,16 @@ export function describeLeaderConflict(
 ): TranslatablePhrase | null {
   const history = getRunHistory(run);
   const believers = history.believers.after(events);
+  const { conflicting } = getStatusAfter(run.statusChanges, events);
+  const isSplit = believers.filter(({ node }) => conflicting.includes(node)).length > 1;
   if (believers.length > 2) {
     const nodes = formatNameList(believers.map(({ node }) => node));
-    const isSplit = isSplitBrain(run, history.leaderships.after(events));
     return createNarrationPhrase(isSplit ? 'manySplit' : 'manyLeaders', { nodes });
   }
   const pair = orderClaims(run, believers);
   if (pair === null) return null;
   const { ahead, behind } = pair;
-  const leaderships = history.leaderships.after(events);
-  const holdsLeadership = (one: SelfDeclaredLeader): boolean =>
-    leaderships.some(({ node }) => node === one.node);
-  const isEstablished = holdsLeadership(ahead);
+  const working = findWorkingLeader(run, events);
   const values = { node: ahead.node, other: behind.node };
   // Neither leader is stale if there is only one election, or if a deliberate bug gives one term two.
   if (
@@ -129,23 +131,29 @@ export function describeLeaderConflict(
     (run.algorithm.bug !== undefined && ahead.attempt === behind.attempt)
   )
     return createPhraseWithTerm(run, 'rivalsSame', ahead.attempt, values);
-  if (isEstablished && holdsLeadership(behind) && isSplitBrain(run, leaderships)) {
+  // A grant says which of two active leaders is the right one. A claim that is not established yet is
+  // told as the event that `opening` names.
+  const isGranted = run.algorithm.leadershipRule === 'granted';
+  if (isSplit && !isGranted && (!opening || history.leaderships.after(events).length > 1)) {
     if (!areAllNodesVoters(run)) return createNarrationPhrase('rivalsSplitMembers', values);
     const reason = findConflictReason(run, pair, events);
     // The `Untold` sentence calls the leaders connected, which takes both directions.
     const isOneWay = reason === 'Untold' && !history.linked(behind.node, ahead.node, events);
-    return createNarrationPhrase(`rivalsSplit${isOneWay ? 'Plain' : reason}`, values);
+    return createNarrationPhrase(
+      `rivalsSplit${isOneWay || reason === 'Stuck' ? 'Plain' : reason}`,
+      values,
+    );
   }
   // The node with the older term or ballot claimed leadership last, so the caption must not say
   // that it "still" believes it is the leader.
   if (behind.since > ahead.since) {
-    const late = isEstablished ? 'rivalsLate' : 'rivalsLateBelieves';
+    const late = working === ahead.node ? 'rivalsLate' : 'rivalsLateBelieves';
     return createPhraseWithTerm(run, late, ahead.attempt, values);
   }
   // The service still backs the earlier leader, so that one is not the stale one.
-  if (run.algorithm.leadershipRule === 'granted' && holdsLeadership(behind) && !isEstablished)
+  if (isGranted && working === behind.node)
     return createNarrationPhrase('rivalsLate', { node: behind.node, other: ahead.node });
-  const openingKey = opening ?? (isEstablished ? 'leads' : 'believes');
+  const openingKey = opening ?? (working === ahead.node ? 'leads' : 'believes');
   const key = `rivals_${openingKey}_${findConflictReason(run, pair, events)}`;
   return createPhraseWithTerm(run, key, ahead.attempt, values);
 }
@@ -159,12 +167,7 @@ export function describeLeaderConflictBriefly(
   events: number,
 ): TranslatablePhrase | null {
   const believers = getRunHistory(run).believers.after(events);
-  const [first, second] = believers;
-  if (first === undefined || second === undefined) return null;
-  if (believers.length > 2) {
-    return createNarrationPhrase('manyLeaders', {
-      nodes: formatNameList(believers.map(({ node }) => node)),
-    });
-  }
-  return createNarrationPhrase('rivalsBrief', { node: first.node, other: second.node });
+  const nodes = formatNameList(believers.map(({ node }) => node));
+  if (believers.length < 2) return null;
+  return createNarrationPhrase(believers.length > 2 ? 'manyLeaders' : 'rivalsBrief', { nodes });
 }

@@ -49,19 +49,16 @@ export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   rivalsLateBelieves: '{{node}} believes it is the leader, and now so does {{other}}.',
   rivalsLateBelievesIn:
     '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{other}} now believes it is the leader for an earlier {{word}}.',
-  rivalsSame: '{{node}} and {{other}} both believe they are the leader.',
-  rivalsSameIn: '{{node}} and {{other}} both believe they are the leader for {{word}} {{attempt}}.',
-  rivalsBrief: '{{node}} and {{other}} both believe they are the leader.',
+  rivalsSame: '{{node}} and {{other}} both believe they are the leader{for}.',
+  rivalsBrief: '{{nodes}} both believe they are the leader.',
   rivalsSplitPartitioned:
     'Split brain: {{node}} and {{other}} are both leaders because a network partition separates them.',
   rivalsSplitOneWay:
     'Split brain: {{node}} and {{other}} are both leaders because the link from {{node}} to {{other}} is down.',
-  rivalsSplitPaused:
-    'Split brain: {{node}} and {{other}} are both leaders. {{other}} is paused and unaware of the conflict.',
   rivalsSplitUntold:
     'Split brain: {{node}} and {{other}} are both leaders. They are connected, but {{other}} has not been notified about {{node}}.',
   rivalsSplitYet:
-    'Split brain: {{node}} and {{other}} are both leaders until {{other}} learns about {{node}}.',
+    'Split brain: {{node}} and {{other}} are both leaders. {{other}} has not learned about {{node}} yet.',
   rivalsSplitMembers:
     'Split brain: {{node}} and {{other}} are both leaders, each with a majority in its own view of the membership.',
   rivalsSplitPlain: 'Split brain: {{node}} and {{other}} are both leaders.',

@@ -11,7 +11,7 @@ import type { Command, Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getPlaybackCaption } from './playbackCaption';
-import { formatRemainingTime } from './timerRemainingTime';
+import { formatRoughDuration } from './timerRemainingTime';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { createTestTranslator } from './testing/testTranslator';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';
@@ -61,6 +61,14 @@ it('blames missing votes on a fault only if the candidate cannot win because of 
     key: 'narration:votesApart',
     values: { others: 'n3, n4 and n5' },
   });
+  // Two votes are missing, and no kind of fault holds back more than one.
+  const both = await explain(
+    { atMs: 2, do: 'pause', node: 'n3' },
+    { atMs: 2, do: 'cut', from: 'n1', to: 'n4' },
+    { atMs: 2, do: 'cut', from: 'n5', to: 'n1', oneWay: true },
+    { atMs: 2, do: 'cut', from: 'n1', to: 'n2' },
+  );
+  expect(both.key).toBe('narration:votes');
 });
 
 describe('a stalled disk', () => {
@@ -112,7 +120,7 @@ describe('unusual conditions under a leader', () => {
     ],
     [
       'payments/twice',
-      /n1 is the leader, but it is paused\. When[^]*n2 is the leader, but .* it will try to charge the invoice[^]*has already been paid/,
+      /n1 believes it is the leader, but it is paused\. When[^]*n2 is the leader, but .* it will try to charge the invoice[^]*has already been paid/,
     ],
     ['register/bottleneck', /n1 is the leader\. Requests are queuing/],
   ])('are reported in %s', async (id, pattern) => {
@@ -179,7 +187,7 @@ describe('explains what an election is waiting for', () => {
       37,
       /^There is no leader yet, but n1, n2 are proposing\. Ballot 2 .* only n2 accepted it so far\.$/,
     ],
-    ['zookeeper-fle', 'longest-log', 247, /until a quorum joins n2, which won the vote/],
+    ['zookeeper-fle', 'longest-log', 247, /^n2 won the vote, and is not the leader until/],
   ] as const)('%s, %s', async (id, preset, ms, expected) => {
     const algorithm = (await loadAlgorithm(id)) as Algorithm;
     const found = getAlgorithmPresets(algorithm).find((one) => one.id === preset);
@@ -199,7 +207,7 @@ it('names the missing voters even if they are scheduled to restart', async () =>
   const back: Command = { atMs: 60_000, do: 'restart', node: ['n1', 'n2', 'n5'] };
   const run = await openSession('raft', [gone, back]);
   expect(getCaptionAt(run, 30_000)).toBe(
-    'With n1, n2 and n5 down, only 2 of 5 nodes are up. A majority is 3, so no leader can be elected.',
+    'With n1, n2 and n5 down, only 2 of 5 nodes are up. A majority is 3, so there can be no working leader.',
   );
 });
 
@@ -207,11 +215,11 @@ it('reports a leader that cannot reach the nodes that renew its lease', async ()
   const cut: Command = { atMs: 20_000, do: 'partition', groups: [['leader'], ['rest']] };
   const run = await openSession('kubernetes', [{ atMs: 20_000, do: 'crash', node: 's1' }]);
   expect(getCaptionAt(run, 22_000)).toMatch(
-    /^n1 is the leader, but it cannot reach s1\. Without a renewal, it can be replaced in about 12\.5 s/,
+    /^There is no working leader because n1 cannot reach s1\. Without a renewal, it can be replaced in about 13 s/,
   );
   const partitioned = await openSession('chubby', [cut]);
   expect(getCaptionAt(partitioned, 20_500)).toMatch(
-    /^n2 is the leader for at most another .* It can reach only 1 of 5 nodes but needs 3 to renew its lease\./,
+    /^n2 holds its lease for about .* It can reach only 1 of 5 nodes but needs 3 to renew it\./,
   );
 });
 
@@ -230,10 +238,18 @@ it('explains during playback why a node starts an election and why it wins', asy
   expect(texts).toMatch(/n4 is elected leader for term 2 with 3 of 5 votes/);
 });
 
-it('does not round a short wait up to the steps of a long lease', async () => {
-  const run = await openSession('etcd', []);
-  expect([23_000, 1_060_000, 31_600_000].map((us) => formatRemainingTime(run, us))).toEqual([
-    '24 ms',
+it('gives no countdown for a server that has won, but is still writing to disk', async () => {
+  const slow: Command = { atMs: 0, do: 'set', disk: { node: 's1', writeMs: 20 } };
+  const run = await openSession('consul', [slow]);
+  run.seekUs(20e6);
+  const ready = run.facts.find((fact) => fact.fact === 'role' && fact.role === 'storeLeader')!;
+  expect(getCaptionAt(run, ready.us / 1000 - 100)).toContain('will not be ready');
+  expect(getCaptionAt(run, ready.us / 1000 - 1)).not.toContain('will not be ready');
+});
+
+it('does not round a short wait up to the steps of a long lease', () => {
+  expect([23_000, 1_060_000, 31_600_000].map((us) => formatRoughDuration(us))).toEqual([
+    '23 ms',
     '1.1 s',
     '32 s',
   ]);

@@ -2,10 +2,13 @@
  * Describes what blocks progress, such as a stalled disk, a missing quorum or an unexpired lease.
  * It uses the state at the playhead, because the captions include countdowns and counts.
  */
-import type { BlockingLease, NodeId, TranslatablePhrase, WorldView } from '../engine/protocol';
+import type { BlockingLease, NodeId, TranslatablePhrase } from '../engine/protocol';
+import { hasPrimary } from '../measure/clusterStatus';
+import { METRICS } from '../measure/metrics';
+import { findOutageStart } from '../measure/statusHistory';
 import type { RunView } from '../session/types';
-import { findNodeBlockedOnDisk, diagnoseMissingQuorum } from './diagnoseMissingQuorum';
-import { findFirstDueTimer, formatTimeUntil } from './timerRemainingTime';
+import { diagnoseMissingQuorum, findStalledDisk, isLinkedBothWays } from './diagnoseMissingQuorum';
+import { findFirstDueTimer, formatRoughDuration, getCountdown } from './timerRemainingTime';
 import {
   describeLeaderUnableToRenewLease,
   describeLeaderlessCoordinationService,
@@ -13,80 +16,88 @@ import {
 } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 import { formatClause } from '../lib/nodeNames';
+import { findWorkingLeader, listClaimants } from './workingLeader';
 
 /**
  * Describes what blocks an election or the current leader. Returns null if there is no specific
  * obstacle to report.
  */
 export function describeLeadershipObstacle(run: RunView): TranslatablePhrase | null {
-  const { world } = run;
-  if (world.leaderships.length > 0)
-    return (
-      describePausedLeader(run) ??
-      describeLeaderUnableToRenewLease(run) ??
-      describeStalledDisk(run) ??
-      describeRemovedVoter(run) ??
-      describeActivityUnderLeader(run)
-    );
-  if (getClaimedLeaders(world).length > 0) return null;
-  const known =
+  const claimants = listClaimants(run);
+  const [node, other] = claimants;
+  if (node === undefined) return describeMissingLeader(run);
+  const paused = describePausedLeader(run, claimants);
+  if (paused !== null || other !== undefined) return paused;
+  if (findWorkingLeader(run) !== node)
+    return describeLeaderUnableToRenewLease(run, node) ?? describeLongOutage(run);
+  const { world, algorithm } = run;
+  return (
+    describeStalledDisk(run, node) ??
+    describeRemovedVoter(run, node) ??
+    // During a partition it is more important to report which nodes the leader cannot reach.
+    (world.groups.length > 1 ? null : (algorithm.presentation.underLeader?.(world, node) ?? null))
+  );
+}
+
+function describeMissingLeader(run: RunView): TranslatablePhrase | null {
+  return (
     diagnoseMissingQuorum(run)?.phrase ??
     describeAwaitedCondition(run) ??
-    describeBlockingLease(run);
-  return (
-    known ??
+    describeBlockingLease(run) ??
     describeLeaderlessCoordinationService(run) ??
     describeRemovedCandidate(run) ??
-    votes(run) ??
-    describeStalledDisk(run) ??
+    describeLongOutage(run) ??
+    describeVotes(run) ??
+    findStalledDisk(run)?.phrase ??
     describeUnclaimedLeadership(run) ??
     describeFirstTimeout(run)
   );
 }
 
-/** Returns the live candidates that believe they are the leader. */
-function getClaimedLeaders(world: WorldView): readonly NodeId[] {
-  return world.candidates.filter((id) => world.node(id).belief.leader === id);
+/** From this many attempts on, their number says more than the state of the latest one. */
+const MANY_ATTEMPTS = 8;
+
+/** The outage is measured up to the latest attempt, so the sentence changes only with the next one. */
+function describeLongOutage(run: RunView): TranslatablePhrase | null {
+  const { facts, statusChanges, playhead } = run;
+  const from = hasPrimary(run) ? null : findOutageStart(statusChanges, playhead);
+  if (from === null) return null;
+  const measured = { facts, statusChanges, countElectionMessages: () => 0 };
+  const count = METRICS.attempts.measure(measured, { from, to: playhead });
+  if (count < MANY_ATTEMPTS) return null;
+  const last = facts.findLast(({ fact, event }) => fact === 'attempt' && event < playhead.event);
+  const span = formatRoughDuration((last?.us ?? from.us) - from.us, Math.floor);
+  return createNarrationPhrase('longOutage', { span, count });
 }
 
 /** Describes a node that believes it is the leader and is paused in the middle of its work. */
-function describePausedLeader({ world, algorithm }: RunView): TranslatablePhrase | null {
-  const node = getClaimedLeaders(world).find((id) => world.node(id).paused);
+function describePausedLeader(
+  run: RunView,
+  claimants: readonly NodeId[],
+): TranslatablePhrase | null {
+  const { world, algorithm } = run;
+  const node = claimants.find((id) => world.node(id).paused);
   const what = node === undefined ? null : (algorithm.presentation.onWaking?.(world, node) ?? null);
   if (node === undefined || what === null) return null;
-  const leader = world.leaderships.findLast((leadership) => leadership.node !== node)?.node;
+  const leader = findWorkingLeader(run);
   const values = { node, what: markAsTranslationKey(what) };
-  return leader === undefined
+  return leader === null
     ? createNarrationPhrase('sleeps', values)
     : createNarrationPhrase('sleepsLed', { ...values, leader });
 }
 
-/** Describes a stalled disk, and names the node that believes it is the leader, if any. */
-function describeStalledDisk(run: RunView): TranslatablePhrase | null {
+function describeStalledDisk(run: RunView, leader: NodeId): TranslatablePhrase | null {
   const { world } = run;
-  const node = findNodeBlockedOnDisk(run);
-  const [leader, otherLeader] = getClaimedLeaders(world);
-  if (node === undefined) {
-    if (leader === undefined || otherLeader !== undefined) return null;
-    if (world.node(leader).diskStuck) return createNarrationPhrase('hangsSoon', { node: leader });
-    const stalledNode = world.ids.find((id) => world.node(id).up && world.node(id).diskStuck);
-    return stalledNode === undefined
-      ? null
-      : createNarrationPhrase('hangsSoonLed', { node: stalledNode, leader });
-  }
-  if (otherLeader !== undefined) return null;
-  return leader === undefined
-    ? createNarrationPhrase('hangs', { node })
-    : createNarrationPhrase('hangsLed', { node, leader });
+  const blocked = findStalledDisk(run)?.node;
+  if (blocked !== undefined) return createNarrationPhrase('hangsLed', { node: blocked, leader });
+  if (world.node(leader).diskStuck) return createNarrationPhrase('hangsSoon', { node: leader });
+  const node = world.ids.find((id) => world.node(id).up && world.node(id).diskStuck);
+  return node === undefined ? null : createNarrationPhrase('hangsSoonLed', { node, leader });
 }
 
-/**
- * Describes a node that is a voter according to its own log but not according to the sole leader's
- * log.
- */
-function describeRemovedVoter({ world, algorithm }: RunView): TranslatablePhrase | null {
-  const [leader, otherLeader] = getClaimedLeaders(world);
-  if (leader === undefined || otherLeader !== undefined) return null;
+/** Describes a node that is a voter according to its own log but not according to the leader's. */
+function describeRemovedVoter(run: RunView, leader: NodeId): TranslatablePhrase | null {
+  const { world, algorithm } = run;
   const votes = (id: NodeId, by: NodeId): boolean =>
     algorithm.voters?.(world, by)?.flat().includes(id) ?? true;
   const node = world.candidates.find(
@@ -108,24 +119,12 @@ function describeRemovedCandidate(run: RunView): TranslatablePhrase | null {
 }
 
 /**
- * Returns the status text that the algorithm or workload supplies while there is a single leader.
- * Returns null during a network partition.
- */
-function describeActivityUnderLeader({ world, algorithm }: RunView): TranslatablePhrase | null {
-  const [leader, otherLeader] = getClaimedLeaders(world);
-  if (leader === undefined || otherLeader !== undefined || world.groups.length > 1) return null;
-  return world.node(leader).paused
-    ? null
-    : (algorithm.presentation.underLeader?.(world, leader) ?? null);
-}
-
-/**
  * Returns the lease or similar grant that must expire before a new leader can take over. Null if
  * there is none, or if there is a leader.
  */
 export function findBlockingLease(run: RunView): BlockingLease | null {
   const { world, algorithm } = run;
-  if (world.leaderships.length > 0 || getClaimedLeaders(world).length > 0) return null;
+  if (listClaimants(run).length > 0) return null;
   const found = algorithm.presentation.heldBy?.(world) ?? null;
   if (found?.endedBy === undefined) return found;
   return run.flights().some(({ message }) => message.type === found.endedBy) ? null : found;
@@ -134,9 +133,9 @@ export function findBlockingLease(run: RunView): BlockingLease | null {
 function describeBlockingLease(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const found = findBlockingLease(run);
-  const left = formatTimeUntil(run, found?.until ?? null);
-  if (found === null || left === null) return null;
-  const values = { what: markAsTranslationKey(found.what), left };
+  const countdown = getCountdown(run, found?.until ?? null);
+  if (found === null || countdown === null) return null;
+  const values = { what: markAsTranslationKey(found.what), ...countdown };
   if (found.of === null) return createNarrationPhrase('heldBack', values);
   const key = world.node(found.of).up ? 'held' : 'heldDown';
   return createNarrationPhrase(found.isOld === true ? 'heldOld' : key, {
@@ -149,8 +148,8 @@ function describeBlockingLease(run: RunView): TranslatablePhrase | null {
 function describeAwaitedCondition(run: RunView): TranslatablePhrase | null {
   const found = run.algorithm.presentation.explainNoLeader?.(run.world) ?? null;
   if (found?.until === undefined) return found;
-  const left = formatTimeUntil(run, found.until);
-  return left === null ? null : { key: found.key, values: { ...found.values, left } };
+  const countdown = getCountdown(run, found.until);
+  return countdown && { key: found.key, values: { ...found.values, ...countdown } };
 }
 
 interface VoteTally {
@@ -175,7 +174,7 @@ function getVoteTallies({ world, algorithm }: RunView): readonly VoteTally[] {
   });
 }
 
-function votes(run: RunView): TranslatablePhrase | null {
+function describeVotes(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const all = getVoteTallies(run).filter(({ yes, needed }) => yes < needed);
   const [first, second] = all;
@@ -196,19 +195,19 @@ function votes(run: RunView): TranslatablePhrase | null {
     return createNarrationPhrase('votesOfMany', { needed, counts });
   }
   const values = { node, count: yes, needed };
-  const live = silent.filter((id) => world.node(id).up);
-  // A fault is the cause only if the candidate cannot win without the nodes that it affects.
-  const answering = live.filter((id) => world.linked(node, id) && world.linked(id, node));
-  if (yes + answering.length >= needed || yes + silent.length < needed)
-    return createNarrationPhrase('votes', values);
-  const down = silent.filter((id) => !live.includes(id));
-  if (yes + live.length < needed)
-    return createNarrationPhrase('votesDown', { ...values, others: formatNameList(down) });
-  const unreachable = live.filter((id) => !world.linked(node, id));
-  if (unreachable.length > 0)
-    return createNarrationPhrase('votesApart', { ...values, others: formatNameList(unreachable) });
-  const unheard = live.filter((id) => !world.linked(id, node));
-  return createNarrationPhrase('votesDeaf', { ...values, others: formatNameList(unheard) });
+  const listSilent = (has: (id: NodeId) => boolean): readonly NodeId[] =>
+    silent.filter((id) => !world.node(id).paused && has(id));
+  const isUp = (id: NodeId): boolean => world.node(id).up;
+  const missing =
+    needed - yes - listSilent((id) => isUp(id) && isLinkedBothWays(run, node, id)).length;
+  // A fault is the cause only if votes are missing, and repairing this fault alone could supply them.
+  const [key, others = []] =
+    Object.entries({
+      votesApart: listSilent((id) => isUp(id) && !world.linked(node, id)),
+      votesDeaf: listSilent((id) => isUp(id) && world.linked(node, id) && !world.linked(id, node)),
+      votesDown: listSilent((id) => !isUp(id) && isLinkedBothWays(run, node, id)),
+    }).find(([, ids]) => missing > 0 && ids.length >= missing) ?? [];
+  return createNarrationPhrase(key ?? 'votes', { ...values, others: formatNameList(others) });
 }
 
 /**

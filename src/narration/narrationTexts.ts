@@ -2,6 +2,7 @@
  * English i18next templates for captions. A key ending in `In` includes the term or ballot, as in
  * "term 2". A key ending in `Robs` names a leader that lost its majority.
  */
+import type { Texts } from '../engine/protocol';
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { commandCaptionTexts } from './commandCaptionTexts';
 import { stuckClusterCaptionTexts } from './stuckClusterTexts';
@@ -28,51 +29,35 @@ const stateTexts = {
   leaderDownFromStartMany: 'The run begins with {{nodes}} down, including the leader, {{leader}}.',
   stateAllDown: 'All nodes are down.',
   stateAllDownEligible: 'All eligible nodes are down.',
-  stateAgreed: '{{node}} is the leader, and all nodes agree.',
-  stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',
-  stateAgreedUp: '{{node}} is the leader, and all live nodes agree.',
-  stateAgreedUpIn: '{{node}} is the leader for {{word}} {{attempt}}, and all live nodes agree.',
-  stateAllButOne: '{{node}} is the leader, but {{other}} is not following it.',
-  stateAllButOneIn:
-    '{{node}} is the leader for {{word}} {{attempt}}, but {{other}} is not following it.',
-  stateAllBut: '{{node}} is the leader, but {{others}} are not following it.',
-  stateAllButIn:
-    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} are not following it.',
+  stateAgreed: '{{node}} is the leader{for}, and all nodes agree.',
+  stateAgreedUp: '{{node}} is the leader{for}, and all live nodes agree.',
+  stateAllButOne: '{{node}} is the leader{for}, but {{other}} is not following it.',
+  stateAllBut: '{{node}} is the leader{for}, but {{others}} are not following it.',
   stateAgreedCut:
-    '{{node}} is the leader, and all live nodes follow it even though some links are down.',
-  stateAgreedCutIn:
-    '{{node}} is the leader for {{word}} {{attempt}}, and all live nodes follow it even though some links are down.',
-  stateApart: '{{node}} is the leader, but {{others}} cannot communicate with {{whom}}.',
-  stateApartIn:
-    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} cannot communicate with {{whom}}.',
-  stateApartFewIn:
-    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
+    '{{node}} is the leader{for}, and all live nodes follow it even though some links are down.',
+  stateApart: '{{node}} is the leader{for}, but {{others}} cannot communicate with {{whom}}.',
   stateApartFew:
-    '{{node}} is the leader, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
-  stateAlone: '{{node}} is the leader because it is the only node.',
-  stateAloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
-  statePausedLeader: '{{node}} is the leader, but it is paused.',
-  statePausedLeaderIn: '{{node}} is the leader for {{word}} {{attempt}}, but it is paused.',
-  leadsBy: '{{node}} is the leader because {{why}}.',
-  leadsByIn: '{{node}} is the leader for {{word}} {{attempt}} because {{why}}.',
-  leadsPaused: '{{node}} is the leader because {{why}}, but it is paused.',
-  leadsPausedIn:
-    '{{node}} is the leader for {{word}} {{attempt}} because {{why}}, but it is paused.',
-  leadsFromStart: '{{node}} is the initial leader because {{why}}.',
-  leadsFromStartIn: '{{node}} is the initial leader for {{word}} {{attempt}} because {{why}}.',
+    '{{node}} is the leader{for}, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
+  stateAlone: '{{node}} is the leader{for} because it is the only node.',
+  statePausedLeader: 'There is no working leader because {{node}} is paused.',
+  leadsBy: '{{node}} is the leader{for} because {{why}}.',
+  leadsFromStart: '{{node}} is the initial leader{for} because {{why}}.',
   startsLed: '{{node}} is the initial leader.',
   stateMinority:
-    '{{node}} believes it is still the leader, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
-  stateMinorityIn:
-    '{{node}} believes it is still the leader for {{word}} {{attempt}}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
-  stateLostMajority: '{{node}} believes it is still the leader, but it has lost its majority.',
-  stateLostMajorityIn:
-    '{{node}} believes it is still the leader for {{word}} {{attempt}}, but it has lost its majority.',
+    '{{node}} believes it is still the leader{for}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateLostMajority: '{{node}} believes it is still the leader{for}, but it has lost its majority.',
   stateUnbacked:
-    '{{node}} believes it is the leader, but the service does not recognize it, so there is no valid leader.',
+    '{{node}} believes it is the leader, but the service does not recognize it, so there is no working leader.',
+  stateUnserved:
+    'There is no working leader because {{node}} cannot reach a server that is serving.',
+  stateCutOff:
+    '{{node}} believes it is the leader{for}, but it can reach only {{reached}} of {{total}} live nodes.',
+  stateNoPrimary: '{{node}} is the leader, but no client is working as the primary.',
+  stateTwoPrimaries: '{{node}} is the leader, but {{clients}} each act as the primary.',
+  longOutage: 'There has been no working leader for at least {{span}}, after {{count}} attempts.',
   stateLapsed:
-    '{{node}} believes it is still the leader, but it has lost its lease, so there is no valid leader.',
-  sleeps: '{{node}} is the leader, but it is paused. When it resumes, {{what}}.',
+    '{{node}} believes it is still the leader, but it has lost its lease, so there is no working leader.',
+  sleeps: '{{node}} believes it is the leader, but it is paused. When it resumes, {{what}}.',
   sleepsLed:
     '{{leader}} is the leader, but {{node}} is paused and believes it is still the leader. When {{node}} resumes, {{what}}.',
   hangs: 'There is no leader, and {{node}} cannot respond because its disk is stalled.',
@@ -84,21 +69,16 @@ const stateTexts = {
   unaware:
     '{{leader}} is the leader. {{node}} does not know that it is no longer a voter, so it may still start elections.',
   hangsLed: '{{leader}} is the leader, but {{node}} cannot respond because its disk is stalled.',
-  stateElected: '{{node}} has been elected and is notifying the other nodes.',
-  stateElectedIn:
-    '{{node}} has been elected for {{word}} {{attempt}} and is notifying the other nodes.',
-  hasWon: '{{node}} has been elected because {{why}}. It is now notifying the other nodes.',
-  hasWonIn:
-    '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',
+  stateElected: '{{node}} has been elected{for} and is notifying the other nodes.',
+  hasWon: '{{node}} has been elected{for} because {{why}}. It is now notifying the other nodes.',
   stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
   nodeGroupAll: 'nodes',
+  nodeGroupVoters: 'voters',
+  nodeGroupServers: 'servers',
   nodeGroupReachable: 'reachable nodes',
-  stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} {{among}} agree.',
-  stateUnheardIn:
-    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} {{among}} agree.',
-  stateUnheardByAll: '{{node}} believes it is the leader, but no other node follows it.',
-  stateUnheardByAllIn:
-    '{{node}} believes it is the leader for {{word}} {{attempt}}, but no other node follows it.',
+  stateUnheard:
+    '{{node}} believes it is the leader{for}, and {{count}} of {{total}} {{among}} agree.',
+  stateUnheardByAll: '{{node}} believes it is the leader{for}, but no other node follows it.',
   stateCandidate: 'There is no leader yet, but {{nodes}} is trying to get elected. {{how}}',
   stateCandidates: 'There is no leader yet, but {{nodes}} are trying to get elected. {{how}}',
   undecided: 'The outcome has not been decided yet.',
@@ -120,13 +100,13 @@ const stateTexts = {
     "There is no leader, and {{node}}'s old {{what}} blocks all candidates for about {{left}} more. Even {{node}} must wait, because it now counts as a new client.",
   heldBack:
     'There is no leader, and the {{what}} is unavailable for about {{left}} more in case its previous holder is still working.',
-  leadsApart: '{{node}} is the leader, but it cannot reach {{servers}}.',
+  leadsApart: 'There is no working leader because {{node}} cannot reach {{servers}}.',
   leadsApartUntil:
-    '{{node}} is the leader, but it cannot reach {{servers}}. Without a renewal, it can be replaced in about {{left}}.',
+    'There is no working leader because {{node}} cannot reach {{servers}}. Without a renewal, it can be replaced in about {{left}}.',
   leadsFew:
-    '{{node}} is the leader until its lease expires. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew the lease.',
+    '{{node}} still holds its lease. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
   leadsFewUntil:
-    '{{node}} is the leader for at most another {{left}}. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew its lease.',
+    '{{node}} holds its lease for about {{left}} more. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
   turnUntaken: 'There is no leader yet because {{node}} has not learned that it has won.',
   turnOver:
     'There is no leader because {{node}} has stepped down, although the service still lists it as the leader.',
@@ -148,7 +128,7 @@ const stateTexts = {
     'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}}.',
   votesOfMany:
     'There is no leader yet because a candidate needs {{needed}} votes, and so far {{counts}}.',
-  stateVacant: 'There is no leader until the service confirms one.',
+  stateVacant: 'There is no leader yet.',
   nodeDown: 'down',
   nodeRole: '{{role}}',
   nodeBadge: '{{word}} {{value}}',
@@ -176,7 +156,21 @@ const skippedCommandTexts = Object.fromEntries(
   Object.entries(COMMAND_SKIP_REASONS).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
 );
 
-export const narrationTexts: { readonly [key: string]: string } = {
+/** Expands each template with `{for}` into one without the term or ballot, and an `In` one with it. */
+function expandTerms(texts: Texts): Texts {
+  const all: { [key: string]: string } = {};
+  for (const [key, text] of Object.entries(texts)) {
+    all[key] = text.replace('{for}', '');
+    if (all[key] === text) continue;
+    all[key.replace(/(_one|_other)?$/, 'In$1')] = text.replace(
+      '{for}',
+      ' for {{word}} {{attempt}}',
+    );
+  }
+  return all;
+}
+
+export const narrationTexts: Texts = expandTerms({
   ...electionCaptionTexts,
   ...stateTexts,
   ...speedReasonTexts,
@@ -190,4 +184,4 @@ export const narrationTexts: { readonly [key: string]: string } = {
   ...stepCaptionTexts,
   ...roundSummaryTexts,
   ...highlightTexts,
-};
+});

@@ -3,12 +3,12 @@
  * are too few to elect another. Uses recorded facts, so it works for any time in the run.
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
+import { listServers, needsQuorum } from '../measure/clusterStatus';
 import type { RunView } from '../session/types';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { getRunHistory } from './runHistoryIndex';
 import type { SelfDeclaredLeader } from './runHistoryIndex';
 import { areAllNodesVoters } from './clusterMembershipQueries';
-import { getCoordinationServers } from './coordinationServiceCaptions';
 import { formatNameList } from './phraseFormat';
 
 /**
@@ -22,7 +22,7 @@ export function describePartitionedLeader(
   events: number,
 ): TranslatablePhrase | null {
   const history = getRunHistory(run);
-  const servers = getCoordinationServers(run);
+  const servers = listServers(run);
   const sources = servers.length > 0 ? servers : [node];
   const isCutOff = (id: NodeId): boolean =>
     !sources.some((to) => history.linked(id, to, events) && history.linked(to, id, events));
@@ -33,7 +33,7 @@ export function describePartitionedLeader(
   const isMinority =
     count <= total / 2 &&
     unreachable.every((id) => history.countReachable(id, events) <= total / 2);
-  const needsMajority = run.algorithm.leadershipRule === 'majority' && areAllNodesVoters(run);
+  const needsMajority = needsQuorum(run.algorithm) && areAllNodesVoters(run);
   const key = isMinority && needsMajority ? 'stateApartFew' : 'stateApart';
   const values = {
     node,

@@ -110,7 +110,7 @@ describe('the narration text catalog', () => {
           ({
             crashed: 'lostByCrash',
             steppedDown: 'stepsDown',
-            linksLost: 'lostLinks',
+            linksLost: 'stateMinority',
             leaseLost: 'lostLease',
           })[why] ?? '',
       ),

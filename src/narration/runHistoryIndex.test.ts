@@ -80,12 +80,11 @@ describe('getRunHistory', () => {
     expect(history.agreed.at(1_200_000)).toBe(false);
   });
 
-  it('counts distinct attempts in a range of events', () => {
-    const all = run.facts.filter((fact) => fact.fact === 'attempt');
-    const keys = new Set(all.map(({ key }) => key));
-    expect(history.attemptsIn(0, run.trace.length)).toBe(keys.size);
-    expect(history.attemptsIn(0, all[0]?.event ?? 0)).toBe(0);
-    expect(history.attemptsIn(all[0]?.event ?? 0, (all[0]?.event ?? 0) + 1)).toBe(1);
+  it('finds an attempt in a range of events', () => {
+    const { event } = run.facts.find((fact) => fact.fact === 'attempt')!;
+    expect(history.hasAttempt(0, event)).toBe(false);
+    expect(history.hasAttempt(event, event + 1)).toBe(true);
+    expect(history.hasAttempt(run.trace.length, Infinity)).toBe(false);
   });
 
   it('grows in place with the run and is rebuilt after a fork', () => {

@@ -120,8 +120,7 @@ export class RunHistory {
    */
   readonly futileAttempts = new TimeSeries<number>(0);
   /** The index of each event that started an election attempt, in ascending order. */
-  readonly attemptEvents: number[] = [];
-  readonly attemptKeys: Attempt[] = [];
+  private readonly attemptEvents: number[] = [];
   private readonly nodes = new Map<NodeId, NodeHistory>();
   private readonly candidates: ReadonlySet<NodeId>;
   private readonly factEvents: number[] = [];
@@ -202,14 +201,9 @@ export class RunHistory {
     return this.factEvents[countSortedValuesAtMost(this.factEvents, event - 1)] === event;
   }
 
-  /** Counts the distinct terms or ballots started by the events in [from, to). */
-  attemptsIn(from: number, to: number): number {
-    const keys = new Set<Attempt>();
-    const last = countSortedValuesAtMost(this.attemptEvents, to - 1);
-    for (let i = countSortedValuesAtMost(this.attemptEvents, from - 1); i < last; i++) {
-      keys.add(this.attemptKeys[i] as Attempt);
-    }
-    return keys.size;
+  /** Returns true if an event in [from, to) started an election attempt. */
+  hasAttempt(from: number, to: number): boolean {
+    return (this.attemptEvents[countSortedValuesAtMost(this.attemptEvents, from - 1)] ?? to) < to;
   }
 
   /** Processes the facts added to the run since the last call. */
@@ -261,7 +255,6 @@ export class RunHistory {
         return this.recordBelief(fact, fact.node, { leader: fact.leader, attempt: fact.attempt });
       case 'attempt':
         this.attemptEvents.push(fact.event);
-        this.attemptKeys.push(fact.key);
         return;
       case 'up':
         this.node(fact.node).role.push(fact, '');

@@ -10,7 +10,8 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as ring } from '../algorithms/ring/index';
 import type { Command, Scenario } from '../scenario/types';
 import { describeClusterState } from './clusterStateCaptions';
-import { findWhyRunIsStuck, MAX_FAILED_ATTEMPTS_BEFORE_STUCK } from './stuckClusterDetection';
+import { explainLeadershipStatus } from './explainLeadershipStatus';
+import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
@@ -40,7 +41,7 @@ describe('findDeadEnd', () => {
     const end = findWhyRunIsStuck(run);
     expect(end).toMatchObject({ remedy: 'restart', node: 'n4' });
     expect(formatPhrase(end?.phrase ?? { key: '' }, createTestTranslator({}))).toBe(
-      'With n2, n4 and n5 down, only 2 of 5 nodes are up. A majority is 3, so no leader can be elected.',
+      'With n2, n4 and n5 down, only 2 of 5 nodes are up. A majority is 3, so there can be no working leader.',
     );
   });
 
@@ -109,14 +110,14 @@ describe('findDeadEnd', () => {
     };
     const partitioned = runCase('chang-roberts');
     expect(formatDeadEnd(partitioned)).toBe(
-      'n5 is the leader, but the ring is partitioned. Until it heals and a new election starts, n1, n2, n3 will have no leader.',
+      'n5 believes it is the leader, but the ring is partitioned. Until it heals, n1, n2, n3 cannot complete an election.',
     );
     expect(findWhyRunIsStuck(partitioned)).toMatchObject({ remedy: 'heal' });
     const heal: Command = { atMs: 5000, do: 'heal' };
     for (const variant of ['chang-roberts', 'passive', 'hirschberg-sinclair']) {
       const healed = runCase(variant, heal);
       expect(formatDeadEnd(healed)).toMatch(
-        /^n5 is the leader, but n1, n2, n3 do not know that\. Their election has stalled/,
+        /^n5 believes it is the leader, but n1, n2, n3 do not follow it\. Their election has stalled/,
       );
       expect(findWhyRunIsStuck(healed)).toMatchObject({ remedy: 'timeout', node: 'n5' });
       const again = runCase(variant, heal, { atMs: 6000, do: 'timeout', node: 'n5' });
@@ -140,7 +141,7 @@ describe('findDeadEnd', () => {
       6e6,
     );
     expect(formatDeadEnd(run)).toBe(
-      'The network is partitioned, but n5 remains the leader. Although n1, n2, n3 cannot reach it, the decision is final.',
+      'The network is partitioned, and n1, n2, n3 cannot reach n5. No other leader is elected, because the decision is final.',
     );
     expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'heal' });
   });
@@ -200,17 +201,35 @@ describe('findDeadEnd', () => {
     expect(findWhyRunIsStuck(createRun([pause(3000)]).runUntil(1e6))).toBeNull();
   });
 
-  it('offers a new seed after repeated split votes', () => {
-    const params = { electionTimeoutMs: [150, 150], heartbeatMs: 50 };
-    const run = createRun([], { params, nodes: 4, network: { delayMs: 10 } });
-    let attempts = 0;
-    for (let us = 0; us <= 3e6 && findWhyRunIsStuck(run.runUntil(us)) === null; us += 50_000)
-      attempts = us / 150_000;
-    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'newSeed' });
-    expect(findWhyRunIsStuck(run)?.phrase.values).toEqual({
-      count: MAX_FAILED_ATTEMPTS_BEFORE_STUCK,
+  it('counts failed attempts, but forecasts nothing, because split votes can end', () => {
+    const run = createRun([{ atMs: 100, do: 'crash', node: 'n1' }], {
+      params: { electionTimeoutMs: [150, 155] },
+      initial: { leader: 'n1' },
     });
-    expect(Math.ceil(attempts)).toBe(MAX_FAILED_ATTEMPTS_BEFORE_STUCK);
+    const sentences = new Set<string>();
+    for (let us = 1e5; run.leadershipPeriods.length < 2 && us < 6e7; us += 10_000) {
+      run.advanceTo(us);
+      expect(findWhyRunIsStuck(run)).toBeNull();
+      const status = explainLeadershipStatus(run);
+      if (status.key.endsWith('longOutage'))
+        sentences.add(formatPhrase(status, createTestTranslator({})));
+    }
+    expect(run.leadershipPeriods).toHaveLength(2);
+    expect([...sentences][0]).toBe(
+      'There has been no working leader for at least 1.1 s, after 8 attempts.',
+    );
+    expect(sentences.size).toBeLessThanOrEqual(run.leadershipPeriods[1]!.attempt!);
+  });
+
+  it('blames a crashed node only if its side would have a majority with it', () => {
+    const explain = (...groups: string[][]): string =>
+      formatDeadEnd(
+        createRun([CRASH('n5'), { atMs: 1000, do: 'partition', groups }], {
+          initial: { leader: 'n5' },
+        }).runUntil(2e6),
+      );
+    expect(explain(['n1', 'n2'], ['rest'])).toMatch(/^With n5 down, no side/);
+    expect(explain(['n1', 'n2'], ['n3', 'n4'], ['n5'])).toMatch(/^No side/);
   });
 
   it('offers a replay at the end of the scenario, but not at earlier times', () => {
@@ -270,21 +289,13 @@ describe('findDeadEnd for algorithms without voting', () => {
     );
   });
 
-  it('offers to unblock messages or heal the network when one node keeps retrying', () => {
+  it('forecasts nothing while a node keeps retrying', () => {
     const endless: readonly Command[] = [
       { atMs: 1000, do: 'block', types: ['COORDINATOR'] },
       { atMs: 1000, do: 'crash', node: 'n5' },
     ];
-    const run = runBully(endless, { initial: { leader: 'n5' } });
-    let count = 0;
-    for (let us = 1e6; us <= 2e7 && findWhyRunIsStuck(run.runUntil(us)) === null; us += 1e5)
-      count++;
-    expect(count).toBeGreaterThan(10);
-    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'unblock' });
-    expect(findWhyRunIsStuck(run)?.phrase.key).toBe('narration:endTriesBlocked');
-    const partitioned = runBully([...endless, { atMs: 1500, do: 'cut', from: 'n1', to: 'n2' }], {
-      initial: { leader: 'n5' },
-    }).runUntil(2e7);
-    expect(findWhyRunIsStuck(partitioned)).toMatchObject({ remedy: 'heal' });
+    const run = runBully(endless, { initial: { leader: 'n5' } }).runUntil(5e6);
+    expect(findWhyRunIsStuck(run)).toBeNull();
+    expect(explainLeadershipStatus(run).key).toBe('narration:longOutage');
   });
 });

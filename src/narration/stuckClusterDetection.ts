@@ -1,15 +1,17 @@
 /**
  * Detects that the cluster cannot elect a leader by itself, or that the run cannot continue, and
- * suggests a fix. The cluster is not considered stuck while a repair is scheduled.
+ * suggests a fix. Each forecast needs a proof, such as a missing quorum or an empty event queue.
+ * Failed attempts prove nothing. The cluster is not considered stuck while a repair is scheduled.
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import { electsOnlyOnce } from '../lib/electsOnlyOnce';
+import { getStatus } from '../measure/measureAtPlayhead';
 import type { RunView } from '../session/types';
 import { describeAllCandidates } from './clusterMembershipQueries';
 import { getRunHistory } from './runHistoryIndex';
 import type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
 import {
-  findNodeBlockedOnDisk,
+  findStalledDisk,
   diagnoseMissingQuorum,
   findLastCrashedNode,
 } from './diagnoseMissingQuorum';
@@ -18,11 +20,9 @@ import { scenarioHighlightHooks } from './keyEventList';
 import { isRoutineMessage } from './notableEvents';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 import { hasRounds } from './rounds';
+import { findWorkingLeader, listClaimants } from './workingLeader';
 
 export type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
-
-/** An election is considered stuck after this many failed attempts. */
-export const MAX_FAILED_ATTEMPTS_BEFORE_STUCK = 8;
 
 /** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
 export const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
@@ -65,22 +65,18 @@ function findRunEnd(run: RunView): StuckClusterDiagnosis | null {
       return way ?? { phrase: createNarrationPhrase('endHeld'), remedy: 'unhold' };
     }
     case 'guardInstant':
-      return { phrase: createNarrationPhrase('endGuardInstant'), remedy: 'newSeed' };
     case 'guardEvents':
-      return { phrase: createNarrationPhrase('endGuardEvents'), remedy: 'newSeed' };
     case 'guardMessages':
-      return { phrase: createNarrationPhrase('endGuardMessages'), remedy: 'newSeed' };
+    case 'error': {
+      const key = `end${ended.reason.charAt(0).toUpperCase()}${ended.reason.slice(1)}`;
+      return { phrase: createNarrationPhrase(key, { detail: ended.detail }), remedy: 'newSeed' };
+    }
     case 'programError':
       return {
         phrase: createNarrationPhrase('endedProgramError', {
           detail: ended.detail.replaceAll('`', ''),
         }),
         remedy: 'replay',
-      };
-    case 'error':
-      return {
-        phrase: createNarrationPhrase('endError', { detail: ended.detail }),
-        remedy: 'newSeed',
       };
   }
 }
@@ -91,8 +87,7 @@ function findRunEnd(run: RunView): StuckClusterDiagnosis | null {
  */
 function findAwaitedRepair(run: RunView): StuckClusterDiagnosis | null {
   const { world, algorithm } = run;
-  const { candidates } = world;
-  if (candidates.some((id) => world.node(id).belief.leader === id)) return null;
+  if (listClaimants(run).length > 0) return null;
   const node = findLastCrashedNode(run, getDownCandidates(run));
   if (node !== null) {
     const own = algorithm.presentation.explainNoLeader?.(world);
@@ -120,28 +115,18 @@ function hasLostMessage({ trace }: RunView): boolean {
   return false;
 }
 
-function findStalledDisk(run: RunView): StuckClusterDiagnosis | null {
-  const node = findNodeBlockedOnDisk(run);
-  return node === undefined
-    ? null
-    : { phrase: createNarrationPhrase('endDisk', { node }), remedy: 'freeDisk', node };
-}
-
 /**
  * Describes a run with no events left, in which the current leaders are final, even if there are
  * several.
  */
 function describeFinalState(run: RunView): TranslatablePhrase {
-  const { world } = run;
-  const { candidates, leaderships } = world;
-  const leaders = candidates.filter((id) => world.node(id).belief.leader === id);
+  const leaders = listClaimants(run);
   const [node, other] = leaders;
   if (node === undefined) return createNarrationPhrase('endQuiet');
   if (leaders.length > 2)
     return createNarrationPhrase('endQuietMany', { nodes: formatNameList(leaders) });
   if (other !== undefined) return createNarrationPhrase('endQuietTwo', { node, other });
-  const isEstablished = leaderships.some((leadership) => leadership.node === node);
-  return isEstablished
+  return findWorkingLeader(run) === node
     ? (explainWhyNodeLeads(run, 'endQuietLed', node) ??
         createNarrationPhrase('endQuietLeader', { node }))
     : createNarrationPhrase('endQuietBelieved', { node });
@@ -151,22 +136,14 @@ function findStuckCluster(run: RunView): StuckClusterDiagnosis | null {
   const { world } = run;
   if (hasPendingRepair(run)) return null;
   if (world.leaderships.length > 0) return findStrandedNodes(run);
-  const { candidates } = world;
-  const live = candidates.filter((id) => world.node(id).up);
+  const live = world.candidates.filter((id) => world.node(id).up);
   const node = findLastCrashedNode(run, getDownCandidates(run));
   if (live.length === 0 && node !== null) {
     return { phrase: describeAllCandidates(run, 'endAllDown'), remedy: 'restart', node };
   }
-  const running = live.filter((id) => !world.node(id).paused);
-  const pausedNode = live.find((id) => world.node(id).paused);
-  if (running.length === 0 && pausedNode !== undefined) {
-    return {
-      phrase: describeAllCandidates(run, 'endAllPaused'),
-      remedy: 'resume',
-      node: pausedNode,
-    };
-  }
-  return diagnoseMissingQuorum(run) ?? findEndlessElection(run);
+  if (live[0] !== undefined && live.every((id) => world.node(id).paused))
+    return { phrase: describeAllCandidates(run, 'endAllPaused'), remedy: 'resume', node: live[0] };
+  return diagnoseMissingQuorum(run);
 }
 
 /** Returns true if the link between any two candidates is down. */
@@ -181,7 +158,7 @@ function hasCutLink({ candidates, linked }: RunView['world']): boolean {
 function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   const { world } = run;
   const { stranded, explainSplitBrain } = run.algorithm.presentation;
-  const leaders = world.candidates.filter((id) => world.node(id).belief.leader === id);
+  const leaders = listClaimants(run);
   const [leader, other] = leaders;
   const isQuiet = (): boolean =>
     run.flights().every(({ message }) => isRoutineMessage(run, message));
@@ -191,7 +168,8 @@ function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   const { event, us } = run.playhead;
   const isAtCommand = run.trace.kind(event - 1) === 'command' && run.trace.timeUs(event - 1) === us;
   if (hasRounds(run) || isAtCommand || scenarioHighlightHooks.getPhrase?.(run, event)) return null;
-  return explainSplitBrain && isHealedUnder(run, leaders) && isQuiet()
+  const isSplit = getStatus(run).conflicting.length > 0;
+  return explainSplitBrain && isSplit && isHealedUnder(run, leaders) && isQuiet()
     ? explainSplitBrain(world, leaders)
     : null;
 }
@@ -223,69 +201,4 @@ function hasPendingRepair(run: RunView): boolean {
     const isPaused = outcome.targets.some((id) => run.world.node(id).paused);
     return isPaused && outcome.us + Math.round(command.forMs * 1000) >= us;
   });
-}
-
-/**
- * Detects an election with too many failed attempts, and finds the cause. Unless the attempts show
- * a split vote, faults are considered before randomness, because a new seed cannot fix a fault.
- */
-function findEndlessElection(run: RunView): StuckClusterDiagnosis | null {
-  const { world } = run;
-  const { event } = run.playhead;
-  const open = run.elections.findLast(({ startEvent }) => startEvent < event);
-  if (open === undefined || (open.endEvent !== null && open.endEvent < event)) return null;
-  // Count only the attempts made since the last repair.
-  const lastRepair = run.commands.findLast(
-    ({ command, outcome }) =>
-      REPAIR_COMMANDS.has(command.do) &&
-      outcome?.effect !== 'missed' &&
-      (outcome?.event ?? event) < event,
-  );
-  const from = Math.max(open.startEvent, lastRepair?.outcome?.event ?? 0);
-  const { most, rounds, contested } = countAttempts(run, from, event);
-  const byMajority = run.algorithm.leadershipRule === 'majority';
-  // Without majority voting, many nodes normally start attempts at once, so count attempts per
-  // node.
-  const count = byMajority ? rounds : most;
-  if (count < MAX_FAILED_ATTEMPTS_BEFORE_STUCK) return null;
-  if (hasCutLink(world))
-    return { phrase: createNarrationPhrase('endTriesCut', { count }), remedy: 'heal' };
-  const { blocked } = getRunHistory(run).rules.after(event);
-  if (blocked.length > 0)
-    return { phrase: createNarrationPhrase('endTriesBlocked', { count }), remedy: 'unblock' };
-  const disk = findStalledDisk(run);
-  if (disk !== null) return disk;
-  // Every round had several candidates, so report a split vote even if some nodes are down.
-  if (byMajority && contested === rounds) {
-    return { phrase: createNarrationPhrase('endSplitVotes', { count }), remedy: 'newSeed' };
-  }
-  const down = getDownCandidates(run);
-  const node = findLastCrashedNode(run, down);
-  if (node === null)
-    return { phrase: createNarrationPhrase('endTries', { count }), remedy: 'newSeed' };
-  const sentence = createNarrationPhrase('endTriesDown', { count, missing: formatNameList(down) });
-  return { phrase: sentence, remedy: 'restart', node };
-}
-
-/**
- * Counts the election attempts in events [from, to). Returns the highest count for one node, the
- * number of distinct rounds, and the number of rounds with several candidates.
- */
-function countAttempts(
-  run: RunView,
-  from: number,
-  to: number,
-): { readonly most: number; readonly rounds: number; readonly contested: number } {
-  const byNode = new Map<NodeId, number>();
-  const byKey = new Map<number, number>();
-  let most = 0;
-  for (const fact of getRunHistory(run).factsIn(from, to)) {
-    if (fact.fact !== 'attempt') continue;
-    const count = (byNode.get(fact.node) ?? 0) + 1;
-    byNode.set(fact.node, count);
-    most = Math.max(most, count);
-    byKey.set(fact.key, (byKey.get(fact.key) ?? 0) + 1);
-  }
-  const contested = [...byKey.values()].filter((nodes) => nodes > 1).length;
-  return { most, rounds: byKey.size, contested };
 }

@@ -1,83 +1,49 @@
 /** English caption templates for a cluster that is stuck, and for the end of a run. */
 
+/** Votes that were cast before the fault can still elect a node, but it cannot work as the leader. */
+const NO_LEADER = 'there can be no working leader.';
+const NO_PROGRESS = '{{leader}} believes it is still the leader but cannot make progress.';
+const NO_SIDE = 'side of the partition has a majority ({{needed}} of {{total}} {{group}})';
+
+function createQuorumTemplates(key: string, missing: string, able: string): Record<string, string> {
+  const all: Record<string, string> = {};
+  for (const [form, verb] of Object.entries({ one: 'is', other: 'are' })) {
+    const few = `{{count}} of {{total}} {{group}} ${verb} ${able}`;
+    all[`endMajority${key}_${form}`] =
+      `With {{missing}} ${missing}, only ${few}. A majority is {{needed}}, so ${NO_LEADER}`;
+    all[`endMajority${key}Led_${form}`] = `Only ${few}, but {{needed}} are needed. ${NO_PROGRESS}`;
+  }
+  return all;
+}
+
 /** Templates that explain why a run is stuck. A button next to the text offers a fix. */
 const deadEndTemplates = {
   endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
   endAllDownEligible: 'All eligible nodes are down, so there can be no leader until one restarts.',
-  endAllPaused: 'All live nodes are paused, so nothing will happen until one resumes.',
+  endAllPaused: 'All live nodes are paused, so there can be no working leader until one resumes.',
   endAllPausedEligible:
-    'All live eligible nodes are paused, so no leader can be elected until one resumes.',
-  endNodesDown: 'All {{total}} eligible nodes are down, so no leader can be elected.',
-  endMajorityDown_one:
-    'With {{missing}} down, only {{count}} of {{total}} nodes is up. A majority is {{needed}}, so no leader can be elected.',
-  endMajorityDown_other:
-    'With {{missing}} down, only {{count}} of {{total}} nodes are up. A majority is {{needed}}, so no leader can be elected.',
-  endMajorityDownLed_one:
-    'Only {{count}} of {{total}} nodes is up, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
-  endMajorityDownLed_other:
-    'Only {{count}} of {{total}} nodes are up, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
-  endMajorityPaused_one:
-    'With {{missing}} unavailable, only {{count}} of {{total}} nodes is running. A majority is {{needed}}, so no leader can be elected.',
-  endMajorityPaused_other:
-    'With {{missing}} unavailable, only {{count}} of {{total}} nodes are running. A majority is {{needed}}, so no leader can be elected.',
-  endMajorityPausedLed_one:
-    'Only {{count}} of {{total}} nodes is running, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
-  endMajorityPausedLed_other:
-    'Only {{count}} of {{total}} nodes are running, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
-  endMajorityCut:
-    'No side of the partition has a majority ({{needed}} of {{total}} nodes), so no leader can be elected.',
-  endMajorityCutDown:
-    'With {{missing}} down, no side of the partition has a majority ({{needed}} of {{total}} nodes), so no leader can be elected.',
-  endMajorityCutLed:
-    'No side of the partition has a majority ({{needed}} of {{total}} nodes). {{leader}} believes it is still the leader but cannot make progress.',
-  endVotersDown: 'With {{missing}} down, too few voters are up to form a quorum.',
-  endVotersPaused: 'With {{missing}} paused, too few voters are running to form a quorum.',
-  endVotersCut: 'A network partition prevents the voters from forming a quorum.',
-  endServerDown: 'No leader can be elected while {{node}} is down.',
-  endServerDownLed:
-    'No leader can be elected while {{node}} is down, although {{leader}} believes it is still the leader.',
-  endServersGone: 'All {{total}} servers are down, so no leader can be elected.',
-  endServersGoneLed:
-    'All {{total}} servers are down, so no leader can be elected. {{leader}} believes it is still the leader.',
-  endServersDown_one:
-    'With {{missing}} down, only {{count}} of {{total}} servers is up. A majority is {{needed}}, so no leader can be elected.',
-  endServersDown_other:
-    'With {{missing}} down, only {{count}} of {{total}} servers are up. A majority is {{needed}}, so no leader can be elected.',
-  endServersDownLed_one:
-    'Only {{count}} of {{total}} servers is up, but {{needed}} are needed. {{leader}} believes it is still the leader.',
-  endServersDownLed_other:
-    'Only {{count}} of {{total}} servers are up, but {{needed}} are needed. {{leader}} believes it is still the leader.',
-  endServerPaused: 'No leader can be elected while {{node}} is paused.',
-  endServerPausedLed:
-    'No leader can be elected while {{node}} is paused, although {{leader}} believes it is still the leader.',
-  endServersPartitioned: 'A network partition separates the servers, so no leader can be elected.',
-  endServersPartitionedLed:
-    'A network partition separates the servers, but {{leader}} believes it is still the leader.',
-  endServersCut: 'No live client can reach a server, so no leader can be elected.',
-  endServersCutLed:
-    'No live client can reach a server, but {{leader}} believes it is still the leader.',
-  endSplitVotes:
-    'No leader has been elected after {{count}} attempts. Each had several candidates, as in a split vote.',
-  endTries: 'No leader has been elected after {{count}} attempts.',
-  endTriesCut:
-    'No leader has been elected after {{count}} attempts, and some network links are down.',
-  endTriesBlocked:
-    'No leader has been elected after {{count}} attempts, and some message types are blocked.',
-  endTriesDown: 'No leader has been elected after {{count}} attempts, with {{missing}} down.',
+    'All live eligible nodes are paused, so there can be no working leader until one resumes.',
+  endGroupDown: `With {{missing}} down, ${NO_LEADER}`,
+  endGroupPaused: `With {{missing}} unavailable, ${NO_LEADER}`,
+  ...createQuorumTemplates('Down', 'down', 'up'),
+  ...createQuorumTemplates('Paused', 'unavailable', 'running'),
+  endMajorityStalled:
+    'Only {{count}} of {{total}} {{group}} can respond, but {{needed}} are needed. The disk of {{node}} is stalled.',
+  endMajorityCut: `No ${NO_SIDE}, so ${NO_LEADER}`,
+  endMajorityCutDown: `With {{missing}} down, no ${NO_SIDE}, so ${NO_LEADER}`,
+  endMajorityCutLed: `No ${NO_SIDE}. ${NO_PROGRESS}`,
+  endServersCut: `No live client can reach a server, so ${NO_LEADER}`,
   endUntil: 'The scenario has ended.',
   endRingBroken:
     'The ring is broken at {{node}}, so no election can finish until that node restarts.',
-  endAnswerLost: '{{node}} is down, and the other nodes do not retry, so there is no leader.',
+  endAnswerLost: 'There is no leader. {{node}} is down, and the other nodes do not retry.',
   endNoRetry: 'There is no leader. {{node}} is down, and this algorithm does not tolerate crashes.',
-  endDisk: 'No leader has been elected, and {{node}} cannot respond because its disk is stalled.',
   endLinkLost:
     'There is no leader, and a link is down. No node will retry, even after the network heals.',
   endMessageLost:
     'There is no leader. A message was lost, and no node resends it: this algorithm assumes reliable channels.',
   endQuiet: 'There is no leader, and no events remain that could change that.',
-  endQuietLed: 'No events remain. {{node}} is the leader because {{why}}.',
-  endQuietLedIn:
-    'No events remain. {{node}} is the leader for {{word}} {{attempt}} because {{why}}.',
+  endQuietLed: 'No events remain. {{node}} is the leader{for} because {{why}}.',
   endQuietLeader: 'No events remain. {{node}} is the leader.',
   endQuietBelieved: 'No events remain. {{node}} believes it is the leader.',
   endQuietTwo: 'No events remain. {{node}} and {{other}} both believe they are the leader.',

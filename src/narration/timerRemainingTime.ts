@@ -12,7 +12,6 @@ import type {
   WorldView,
 } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { SELECTABLE_PLAYBACK_SPEEDS } from './autoPlaybackSpeed';
 
 const MILLION = 1_000_000;
 
@@ -37,28 +36,27 @@ export function getRemainingUs(world: WorldView, us: Micros, until: Deadline): M
   return left - (us - world.us);
 }
 
-/**
- * Formats a countdown, rounded up so that it stays readable. A step lasts a fifth of a second at the idle
- * playback speed, unless that would add more than 10%.
- */
-export function formatRemainingTime({ algorithm, params }: RunView, us: Micros): string {
-  const { routineUs } = algorithm.presentation.periods(params);
-  const step = Math.min(
-    SELECTABLE_PLAYBACK_SPEEDS.find((one) => one >= routineUs / 5000) ?? 1,
-    SELECTABLE_PLAYBACK_SPEEDS.findLast((one) => one <= us / 10_000) ?? 1,
-  );
-  const ms = Math.ceil(us / 1000 / step) * step;
-  return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} s`;
+/** Formats a duration with two significant digits, because a caption's times are approximate. */
+export function formatRoughDuration(us: Micros, round = Math.ceil): string {
+  const stepUs = 10 ** Math.max(3, String(Math.floor(us)).length - 2);
+  const ms = (round(us / stepUs) * stepUs) / 1000;
+  return ms < 1000 ? `${ms} ms` : `${ms / 1000} s`;
 }
 
-/**
- * Formats the time from the playhead to a deadline. Returns null if there is no deadline or it has
- * passed.
- */
-export function formatTimeUntil(run: RunView, until: Deadline | null): string | null {
-  const us = until === null ? null : getRemainingUs(run.world, run.playhead.us, until);
-  return us === null || us <= 0 ? null : formatRemainingTime(run, us);
+/** The values of a caption that counts down. `untilMs` identifies the countdown while `left` changes. */
+interface Countdown {
+  readonly left: string;
+  readonly untilMs: number;
 }
+
+function createCountdown({ playhead }: RunView, us: Micros | null): Countdown | null {
+  if (us === null || us <= 0) return null;
+  return { left: formatRoughDuration(us), untilMs: Math.floor((playhead.us + us) / 1000) };
+}
+
+/** Counts from the playhead to a deadline. Returns null if there is no deadline or it has passed. */
+export const getCountdown = (run: RunView, until: Deadline | null): Countdown | null =>
+  createCountdown(run, until && getRemainingUs(run.world, run.playhead.us, until));
 
 /**
  * Finds the node whose timer fires first, with the formatted time left. Returns null if no matching
@@ -68,7 +66,7 @@ export function findFirstDueTimer(
   run: RunView,
   ids: readonly NodeId[],
   shouldInclude: (wait: Presentation['waits'][string]) => boolean,
-): { readonly node: NodeId; readonly left: string } | null {
+): { readonly node: NodeId; readonly left: string; readonly untilMs: number } | null {
   const { world, algorithm, playhead } = run;
   const [first] = ids
     .flatMap((node) => world.node(node).timers.map(({ name, dueUs }) => ({ node, name, dueUs })))
@@ -78,8 +76,6 @@ export function findFirstDueTimer(
       return algorithm.program !== undefined || (wait?.arc === true && shouldInclude(wait));
     })
     .sort((a, b) => a.dueUs - b.dueUs);
-  const us = (first?.dueUs ?? 0) - playhead.us;
-  return first === undefined || us <= 0
-    ? null
-    : { node: first.node, left: formatRemainingTime(run, us) };
+  const countdown = first && createCountdown(run, first.dueUs - playhead.us);
+  return countdown ? { node: first.node, ...countdown } : null;
 }

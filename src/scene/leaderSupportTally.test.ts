@@ -145,7 +145,7 @@ describe('a winner that is not yet established', () => {
     });
     expect(listCrownsAndCaptions(session)).toEqual([
       'elected narration:stateElected',
-      'claims narration:stateUnheard',
+      'claims narration:stateAllButOne',
     ]);
   });
 });

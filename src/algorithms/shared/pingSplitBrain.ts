@@ -6,14 +6,12 @@ const UNNOTICED = 'They are connected, but each follower pings only its own lead
 
 export const splitBrainTexts: Texts = {
   'splitBrain.established': `Split brain: {{leaders}} are both leaders. ${UNNOTICED}`,
-  'splitBrain.two': `{{leaders}} both believe they are the leader. ${UNNOTICED}`,
   'splitBrain.many': `{{leaders}} all believe they are the leader. ${UNNOTICED}`,
 };
 
 /** The remedy is an election at the highest leader, whose result reaches every node. */
 export function explainSplitBrain(world: WorldView, leaders: readonly NodeId[]): StrandedNodes {
-  const pair = world.leaderships.length === 2 ? 'established' : 'two';
-  const key = `splitBrain.${leaders.length === 2 ? pair : 'many'}`;
+  const key = `splitBrain.${leaders.length === 2 ? 'established' : 'many'}`;
   return {
     phrase: { key, values: { leaders: formatNameList(leaders) } },
     remedy: 'timeout',

@@ -1,58 +1,101 @@
 /**
- * A test helper that checks captions that predict that no other node can lead for some time. A
- * prediction is not checked if a later command changes the run.
+ * A test helper that checks forecasts, by their keys and values, against the rest of the run. A
+ * forecast holds only until the next command.
  */
-import type { Micros, NodeId } from '../../engine/protocol';
-import type { IndependentRunRecord } from './independentRunRecord';
+import type { Fact, TranslatablePhrase } from '../../engine/protocol';
+import type { StatusChange } from '../../measure/statusHistory';
+import { countChanges } from '../../measure/statusHistory';
+import type { RunView } from '../../session/types';
 
-interface Prediction {
-  readonly text: string;
-  /** Number of events processed when the prediction was made. */
+/** What happened between a forecast and the next command. `statuses` begins with the forecast's own. */
+interface Future {
+  readonly facts: readonly Fact[];
+  readonly statuses: readonly StatusChange[];
   readonly events: number;
-  readonly untilUs: Micros;
-  /** The one node that may still become the leader, or an empty string if none may. */
-  readonly exemptNode: NodeId;
 }
 
-const SPAN = String.raw`for about (\d+(?:\.\d+)?) (ms|s)`;
-const BLOCKS_OTHERS_PATTERN = new RegExp(
-  String.raw`(?:(n\d+)'s|(n\d+) is down, and its) \w+ blocks all other candidates ${SPAN}`,
-);
-const BLOCKS_ALL_PATTERN = new RegExp(
-  String.raw`(?:old \w+ blocks all candidates|the \w+ is unavailable|After a restart, .* cannot vote)()() ${SPAN}`,
-);
+type Values = NonNullable<TranslatablePhrase['values']>;
+type Forecast = (future: Future, values: Values) => boolean;
+
+const hasNoWorkingLeader: Forecast = ({ statuses }) =>
+  statuses.every(({ working }) => working === null);
+
+const isBefore = ({ us }: Fact, ms: unknown): boolean => us < Number(ms) * 1000;
+
+const listEarlyLeaders = ({ facts }: Future, { untilMs }: Values): readonly string[] =>
+  facts.flatMap((one) => (one.fact === 'seated' && isBefore(one, untilMs) ? one.node : []));
+
+const blocksAll: Forecast = (future, values) => listEarlyLeaders(future, values).length === 0;
+
+const blocksOthers: Forecast = (future, values) =>
+  listEarlyLeaders(future, values).every((node) => node === values['node']);
+
+const isAbout = (fact: Fact, { others }: Values): boolean =>
+  'node' in fact && String(others).split(', ').includes(fact.node);
+
+/** Another node's election may still reach the stranded nodes. */
+const isNotRetried: Forecast = ({ facts }, values) => {
+  const first = facts.find(({ fact }) => fact === 'attempt');
+  return first === undefined || !isAbout(first, values);
+};
+
+const completesNoElection: Forecast = ({ facts }, values) =>
+  !facts.some((one) => one.fact === 'belief' && one.leader === one.node && isAbout(one, values));
+
+/** By the beginning of the key, without its namespace. The first match counts. */
+const FORECASTS: { readonly [prefix: string]: Forecast } = {
+  endAll: hasNoWorkingLeader,
+  endGroup: hasNoWorkingLeader,
+  endMajority: hasNoWorkingLeader,
+  endServersCut: hasNoWorkingLeader,
+  // Every other ending says that nothing more happens.
+  end: ({ events }) => events === 0,
+  heldOld: blocksAll,
+  heldBack: blocksAll,
+  held: blocksOthers,
+  serverStarts: ({ facts }, { untilMs }) =>
+    !facts.some(
+      (one) => one.fact === 'role' && one.role === 'storeLeader' && isBefore(one, untilMs),
+    ),
+  'awaits.promises': blocksAll,
+  'awaits.down': hasNoWorkingLeader,
+  'state.bound': blocksOthers,
+  'stranded.gap': completesNoElection,
+  'stranded.partitioned': completesNoElection,
+  'stranded.chosen': ({ facts }, { leader }) =>
+    facts.every((one) => one.fact !== 'belief' || [null, leader].includes(one.leader)),
+  'stranded.': isNotRetried,
+  // A lost ping can still start an election.
+  'splitBrain.': ({ statuses, facts }) =>
+    facts.some(({ fact }) => fact === 'attempt') ||
+    statuses.every(({ conflicting }) => conflicting.length > 1),
+};
 
 export class CaptionPredictionChecker {
-  private readonly predictions: Prediction[] = [];
+  private readonly predictions: { phrase: TranslatablePhrase; events: number; holds: Forecast }[] =
+    [];
 
-  /** `slackUs` is how much a caption's duration may have been rounded up. */
-  constructor(private readonly slackUs: Micros) {}
-
-  /** Records the prediction in a caption shown at time `us`, if it makes one. */
-  recordPrediction(text: string, us: Micros, events: number): void {
-    const [, up = '', down = '', span, unit] =
-      BLOCKS_OTHERS_PATTERN.exec(text) ?? BLOCKS_ALL_PATTERN.exec(text) ?? [];
-    if (span === undefined) return;
-    const leftUs = Number(span) * (unit === 's' ? 1_000_000 : 1000) - this.slackUs;
-    this.predictions.push({ text, events, untilUs: us + leftUs, exemptNode: up || down });
+  /** Records a caption that is shown after `events` events. Returns false if it makes no known forecast. */
+  recordPrediction(phrase: TranslatablePhrase, events: number): boolean {
+    const key = phrase.key.replace('narration:', '');
+    const [, holds] = Object.entries(FORECASTS).find(([prefix]) => key.startsWith(prefix)) ?? [];
+    if (holds !== undefined) this.predictions.push({ phrase, events, holds });
+    return holds !== undefined;
   }
 
-  /**
-   * Returns an error for each prediction that turned out false. `isCommand` identifies the events
-   * of commands.
-   */
-  findFailures(
-    { after }: IndependentRunRecord,
-    isCommand: (event: number) => boolean,
-  ): readonly string[] {
-    return this.predictions.flatMap(({ text, events, untilUs, exemptNode }) => {
-      for (let at = events + 1; at < after.length; at++) {
-        const snapshot = after[at];
-        if (snapshot === undefined || snapshot.us >= untilUs || isCommand(at - 1)) return [];
-        const other = snapshot.leaderships.find(({ node }) => node !== exemptNode);
-        if (other !== undefined) return [`${other.node} leads at ${snapshot.us}, but: ${text}`];
-      }
-      return [];
+  /** Returns an error for each forecast that the run contradicts. */
+  findFailures({ trace, facts, statusChanges }: RunView): readonly string[] {
+    return this.predictions.flatMap(({ phrase, events, holds }) => {
+      let end = events;
+      while (end < trace.length && trace.kind(end) !== 'command') end++;
+      const current = Math.max(0, countChanges(statusChanges, events) - 1);
+      const future = {
+        facts: facts.slice(countChanges(facts, events), countChanges(facts, end)),
+        statuses: statusChanges.slice(current, countChanges(statusChanges, end)),
+        events: end - events,
+      };
+      if (holds(future, phrase.values ?? {})) return [];
+      return `the forecast at event ${events} is wrong: ${JSON.stringify(phrase)}`;
     });
   }
 }

@@ -19,7 +19,7 @@ import { formatPhrase } from '../phraseFormat';
 import type { CaptionCheckContext } from './captionClaimHelpers';
 import { verifyCaptionClaims } from './captionClaimHelpers';
 import { createGenericStepCaptionChecks } from './genericStepCaptionClaims';
-import { sharedCaptionChecks } from './generalCaptionClaims';
+import { verifySharedCaption } from './generalCaptionClaims';
 import { getAlgorithmCaptionClaims, getAlgorithmPhraseChecks } from './loadCaptionClaims';
 import { CaptionPredictionChecker } from './captionPredictionChecker';
 import { RecordedRun } from './recordedRun';
@@ -100,13 +100,10 @@ export function verifyTrialCaptions(
     // Use the general checks for captions about the cluster's state, even if the algorithm supplied
     // the wording.
     const isOwn = step === null || sentence.key.startsWith('narration:');
-    const general =
-      step === null || step.event.kind === 'command' ? sharedCaptionChecks : stepChecks;
-    const { found, wrong: errors } = verifyCaptionClaims(
-      isOwn || step === null ? general : algorithmChecks,
-      text,
-      context,
-    );
+    const isShared = isOwn && (step === null || step.event.kind === 'command');
+    const { found, wrong: errors } = isShared
+      ? verifySharedCaption(sentence, context, run)
+      : verifyCaptionClaims(isOwn ? stepChecks : algorithmChecks, text, context);
     keys.add(sentence.key);
     sentences++;
     claims += found;
@@ -139,11 +136,9 @@ export function verifyTrialCaptions(
     const blocker = describeLeadershipObstacle(run);
     if (blocker === null) return;
     verify(blocker, number, number + 1, null);
-    predictions.recordPrediction(formatPhrase(blocker, translate), us, number + 1);
+    predictions.recordPrediction(blocker, number + 1);
   });
-  const predictions = new CaptionPredictionChecker(
-    run.algorithm.presentation.periods(run.params).routineUs / 2 + 1000,
-  );
+  const predictions = new CaptionPredictionChecker();
   for (let events = 0; events < MAX_EVENTS && run.kernel.step(); events++);
   for (const keyEvent of getKeyEvents(run).all) {
     // A single node that joins an election or changes its leader can get its step's caption, which was
@@ -155,7 +150,6 @@ export function verifyTrialCaptions(
       verify(keyEvent.phrase, keyEvent.event, keyEvent.until, null);
     }
   }
-  const isCommand = (event: number): boolean => run.trace.kind(event) === 'command';
-  wrong.push(...predictions.findFailures(record, isCommand).map((error) => `${seed}: ${error}`));
+  wrong.push(...predictions.findFailures(run).map((error) => `${seed}: ${error}`));
   return { wrong, unchecked, sentences, claims, keys };
 }

@@ -36,7 +36,7 @@ it('without a COORDINATOR timeout, a coordinator exists and one node waits', asy
   const run = await restartMiddleNode('no-coordinator-timeout');
   expect(listLeaders(run)).toEqual(['n3', null, 'n3']);
   expect(run.algorithm.bug?.consequence).toBe('A node waits forever for a coordinator');
-  expect(describeStatus(run)).toBe('n3 believes it is the leader, and 2 of 3 nodes agree.');
+  expect(describeStatus(run)).toBe('n3 is the leader, but n2 is not following it.');
 });
 
 it('without an election on restart, a lower node can become a second coordinator', async () => {

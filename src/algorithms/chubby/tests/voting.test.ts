@@ -62,9 +62,7 @@ describe('the voting scenarios', () => {
       const master = view.leaderships[0]?.node;
       return (master ? underLeader!(view, master) : explainNoLeader!(view))?.key.slice(6);
     });
-    expect([...new Set(keys)].join(' ')).toBe(
-      'free asking voted announcing announced renewing renewed',
-    );
+    expect([...new Set(keys)].join(' ')).toBe('free asking voted announced renewing renewed');
   });
 
   it('master crash: n5 is still promised to n1, and n2 wins without it', () => {

@@ -12,15 +12,18 @@ import type { Params, State } from '../protocol/types';
 export const needsIntactRing = ({ candidates, node }: WorldView): boolean =>
   candidates.every((id) => (node(id).params as Params).ackWaitUs === null);
 
-/** A message that awaits its ACK may be resent across the healed ring, and end the split brain. */
+/** A message that awaits its ACK is resent, and one that waits at a node is still to be passed on. */
+const hasPendingMessage = ({ candidates, node }: WorldView): boolean =>
+  candidates
+    .map(node)
+    .some(({ up, inbox, state }) => up && (inbox > 0 || (state as State).unacked.length > 0));
+
 export function explainLastingSplitBrain(
   world: WorldView,
   leaders: readonly NodeId[],
 ): StrandedNodes | null {
-  const mayResend = world.candidates
-    .map(world.node)
-    .some(({ up, state }) => up && (state as State).unacked.length > 0);
-  return mayResend || needsIntactRing(world) ? null : explainSplitBrain(world, leaders);
+  const mayEnd = hasPendingMessage(world) || needsIntactRing(world);
+  return mayEnd ? null : explainSplitBrain(world, leaders);
 }
 
 interface Options {
@@ -38,7 +41,8 @@ export function createStrandedNodeDetector({ isBidirectional, canReelect }: Opti
       const { paused, writingUntilUs, inbox, timers } = node(id);
       return !paused && writingUntilUs === null && inbox === 0 && timers.length === 0;
     };
-    if (leaderless.length === 0 || !leaderless.every(isIdle)) return null;
+    if (leaderless.length === 0 || !leaderless.every(isIdle) || hasPendingMessage(world))
+      return null;
     const values = { leader, others: leaderless.join(', ') };
     const crashedNode = candidates.find((id) => !node(id).up);
     if (crashedNode !== undefined && needsIntactRing(world)) {

@@ -66,13 +66,13 @@ export const texts: Texts = {
   'why.seated': 'the scenario starts with a coordinator in place',
 
   'stranded.gap':
-    '{{leader}} is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
+    '{{leader}} believes it is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
   'stranded.partitioned':
-    '{{leader}} is the leader, but the ring is partitioned. Until it heals and a new election starts, {{others}} will have no leader.',
+    '{{leader}} believes it is the leader, but the ring is partitioned. Until it heals, {{others}} cannot complete an election.',
   'stranded.one':
-    '{{leader}} is the leader, but {{others}} does not know that. Its election has stalled and will not be retried.',
+    '{{leader}} believes it is the leader, but {{others}} does not follow it. Its election has stalled, and it has no timer to retry.',
   'stranded.many':
-    '{{leader}} is the leader, but {{others}} do not know that. Their election has stalled and will not be retried.',
+    '{{leader}} believes it is the leader, but {{others}} do not follow it. Their election has stalled, and they have no timer to retry.',
 
   'variant.chang-roberts': 'Chang-Roberts',
   'variant.passive': 'Chang-Roberts (passive)',

@@ -26,7 +26,6 @@ export const stateTexts = {
   'state.votedExcept':
     '{{nodes}} voted for {{node}}. {{other}} cannot, because it is still promised to {{to}}.',
   'state.competing': `{{nodes}} compete for votes. ${ONE_VOTE}`,
-  'state.announcing': '{{node}} holds the master lease, and announces this with its first RENEW.',
   'state.announced':
     'A majority knows that {{node}} is the master. Its lease is running down, and only a majority can renew it.',
   'state.renewing':
@@ -95,10 +94,7 @@ export function describeLease(world: WorldView, node: NodeId): TranslatablePhras
   const { needed, total } = getQuorumValues(world);
   if (master === undefined || total === 1) return null;
   const { round, rounds } = master;
-  if (round === ANNOUNCEMENT_ROUND) {
-    const isKnown = live.filter(({ state }) => state.master === node).length >= needed;
-    return { key: isKnown ? 'state.announced' : 'state.announcing', values: { node } };
-  }
+  if (round === ANNOUNCEMENT_ROUND) return { key: 'state.announced', values: { node } };
   const open = rounds.length - 1 - rounds.findLastIndex(({ acks }) => acks.length >= needed);
   if (open > 1) return { key: 'state.unrenewed', values: { node, rounds: open } };
   const holdout = live.find(({ promisedTo }) => (promisedTo ?? node) !== node);

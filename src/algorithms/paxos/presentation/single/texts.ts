@@ -21,7 +21,7 @@ export const texts: Texts = {
   'awaits.accepted_other':
     'There is no leader yet, but {{askers}} are proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes}} accepted it so far.',
   'stranded.chosen':
-    'The network is partitioned, but {{leader}} remains the leader. Although {{others}} cannot reach it, the decision is final.',
+    'The network is partitioned, and {{others}} cannot reach {{leader}}. No other leader is elected, because the decision is final.',
 
   'why.start': 'it started',
   'why.restart': 'it restarted',
