@@ -1,6 +1,10 @@
 /** Decides which captions playback waits for, and for how long. */
+import type { TranslatablePhrase } from '../engine/protocol';
+import type { RunView } from '../session/types';
 import type { KeyEvent } from './keyEvent';
 import { KEY_EVENT_KINDS } from './keyEvent';
+import { narrationTexts } from './narrationTexts';
+import { NARRATION_NAMESPACE } from './phraseFormat';
 
 /** A typical rate for reading aloud. */
 const WORDS_PER_MINUTE = 150;
@@ -9,12 +13,14 @@ export function getReadingTimeMs(text: string): number {
   return ((text.match(/\S+/g)?.length ?? 0) * 60_000) / WORDS_PER_MINUTE;
 }
 
-/** Even a short caption needs the time to find its nodes in the picture. */
-const MIN_SKIMMING_MS = 2500;
-
-/** Silent reading is about twice as fast. */
-export const getSkimmingTimeMs = (text: string): number =>
-  Math.max(MIN_SKIMMING_MS, getReadingTimeMs(text) / 2);
+/** Silent reading is about twice as fast. A placeholder counts as one word. */
+export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhrase): number {
+  const [, shared] = key.split(`${NARRATION_NAMESPACE}:`);
+  const texts = shared === undefined ? run.algorithm.presentation.texts.en : narrationTexts;
+  const template = texts[shared ?? key] ?? texts[`${shared ?? key}_other`];
+  // A violation's or a highlight's whole sentence is a value.
+  return getReadingTimeMs(`${template} ${values?.['why'] ?? values?.['say'] ?? ''}`) / 2;
+}
 
 /**
  * Returns true if playback should pause so that this event's caption can be read. `previous` is the

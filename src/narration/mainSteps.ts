@@ -9,9 +9,11 @@ import { PLAYBACK_SECONDS_PER_HEARTBEAT } from './autoPlaybackSpeed';
 import { KEY_EVENT_KINDS } from './keyEvent';
 import { getKeyEvents } from './keyEventList';
 import { CAPTION_DISPLAY_SECONDS } from './playbackCaption';
+import { isNotableEvent } from './notableEvents';
 import { hasRounds } from './rounds';
 import { getRunHistory } from './runHistoryIndex';
 import { describeEvent } from './stepCaptions';
+import { findWorkingLeader } from './workingLeader';
 
 export interface MainStep {
   readonly revision: number;
@@ -20,19 +22,24 @@ export interface MainStep {
   readonly phrase: TranslatablePhrase;
 }
 
-/** Each event must be replayed for its caption, so the search ends after this many. */
+/**
+ * Each event must be replayed for its caption. After this many, only the notable events of an outage
+ * are searched, because a lease can outlast thousands of heartbeats.
+ */
 const MAX_SEARCHED_EVENTS = 2000;
 
 interface Search {
   readonly revision: number;
   readonly start: number;
+  /** The first event that was searched. */
+  readonly first: number;
   next: number;
   readonly found: Map<string, MainStep>;
 }
 
 const searches = new WeakMap<RunView, Search>();
 
-export const hasMainSteps = (run: RunView): boolean =>
+const hasMainSteps = (run: RunView): boolean =>
   run.algorithm.presentation.mainSteps !== undefined && !hasRounds(run);
 
 export const stopsAtMainSteps = (run: RunView): boolean =>
@@ -54,15 +61,19 @@ export function isStopCaption(run: RunView, phrase: TranslatablePhrase): boolean
 /** Returns the first main step among the simulated events [from, to), or null if there is none. */
 export function findMainStep(run: RunView, from: number, to: number): MainStep | null {
   const { mainSteps = [], routineSteps = [] } = run.algorithm.presentation;
-  if (from >= to) return null;
+  if (from >= to || !hasMainSteps(run)) return null;
   const start = findStart(run, to);
   let search = searches.get(run);
-  if (search?.revision !== run.revision || search.start !== start) {
-    search = { revision: run.revision, start, next: start, found: new Map() };
-    searches.set(run, search);
-  }
-  const end = Math.min(to, start + MAX_SEARCHED_EVENTS);
-  for (; from < end && search.next < end; search.next++) {
+  const end = start + MAX_SEARCHED_EVENTS;
+  if (search?.revision !== run.revision || search.start !== start || from < search.first)
+    search = { revision: run.revision, start, first: 0, next: start, found: new Map() };
+  // After a long seek, the events that were passed over are not searched.
+  if (from >= end && from > search.next) search = { ...search, first: from, next: from };
+  searches.set(run, search);
+  for (; search.next < to; search.next++) {
+    const isLate = search.next >= end;
+    if (isLate && (findWorkingLeader(run, search.next) || !isNotableEvent(run, search.next)))
+      continue;
     const phrase = describeEvent(run, search.next);
     const us = run.trace.timeUs(search.next);
     const names = isAfterElection(run, start, us) ? [...mainSteps, ...routineSteps] : mainSteps;

@@ -4,6 +4,7 @@ import { runScenarioDocument } from '../session/testing/runScenarioDocument';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command } from '../scenario/types';
+import { computeAutoPlaybackSpeed } from './autoPlaybackSpeed';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeClusterState } from './clusterStateCaptions';
 import { describeNodeForScreenReader } from './describeNode';
@@ -154,7 +155,7 @@ describe('describeClusterState', () => {
   it('describes a paused leader, a single node, and all nodes down', () => {
     const paused = createRun([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 60 }]);
     expect(formatStateAt(paused, 1e6)).toBe(
-      `${paused.leadershipPeriods[0]?.leader} is the leader for term 1, but it is paused.`,
+      `There is no working leader because ${paused.leadershipPeriods[0]?.leader} is paused.`,
     );
     const all: Command = { atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3', 'n4', 'n5'] };
     expect(formatStateAt(createRun([all]), 1e6)).toBe('All nodes are down.');
@@ -190,6 +191,42 @@ describe('describeClusterState', () => {
     }).runUntil(4e6);
     expect(leaderships).toBeGreaterThan(100);
   });
+});
+
+describe('a Bully leader that is established but not working', () => {
+  const open = (...commands: readonly Command[]): RecordedRun =>
+    new RecordedRun(createTestScenario(bully, { commands }), bully).runUntil(2e6);
+
+  it('is not called the leader while it is cut off', () => {
+    const run = open({ atMs: 1000, do: 'partition', groups: [['n4', 'n5'], ['rest']] });
+    expect(formatStateAt(run, 1e6)).toBe(
+      'n5 believes it is the leader, but it can reach only 2 of 5 live nodes.',
+    );
+  });
+
+  it('slows Auto playback like any other outage', () => {
+    const run = open({ atMs: 1000, do: 'pause', node: 'n5' });
+    expect(computeAutoPlaybackSpeed(run, 1_000_001).why).toBe('paceElection');
+    expect(computeAutoPlaybackSpeed(run, 1.9e6).why).toBe('default');
+  });
+
+  it('is no part of a split brain while it is paused', () => {
+    const run = open(
+      { atMs: 500, do: 'partition', groups: [['n5'], ['rest']] },
+      { atMs: 1500, do: 'pause', node: 'n5' },
+    );
+    expect(formatStateAt(run, 1.4e6)).toMatch(/^Split brain/);
+    expect(formatStateAt(run, 1.5e6)).toMatch(/^n4 is the leader, but n5 believes it is still/);
+    expect(getPlaybackCaption(run, 1.6e6, 1000).keyEvent?.kind).toBe('pause');
+  });
+});
+
+it('speaks of both the master and the primary of a lock service', async () => {
+  const commands = [{ atMs: 20_000, do: 'crash', node: ['c1', 'c2'] }];
+  const document = { algorithm: 'chubby', nodes: 3, params: { clients: 2 }, commands };
+  const run = await runScenarioDocument({ ...document, untilMs: 21_000 });
+  expect(describeClusterState(run, 19e6).key).toBe('narration:stateAgreed');
+  expect(describeClusterState(run, 20.5e6).key).toBe('narration:stateNoPrimary');
 });
 
 describe('describeNode', () => {

@@ -3,6 +3,7 @@
  * of the cluster. While paused or stepping, `describeEvent` provides the caption instead.
  */
 import type { TranslatablePhrase, Micros } from '../engine/protocol';
+import { getStatusAfter } from '../measure/statusHistory';
 import type { RunView } from '../session/types';
 import type { KeyEvent } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from './keyEventList';
@@ -23,7 +24,7 @@ export interface PlaybackCaption {
    * the reason.
    */
   readonly more: TranslatablePhrase | null;
-  /** Time of the key event, or null if the caption describes the state of the cluster. */
+  /** Time of the key event or the countdown, or null if the caption describes the present state. */
   readonly us: Micros | null;
   readonly keyEvent: KeyEvent | null;
 }
@@ -52,23 +53,17 @@ export function getPlaybackCaption(
   if (keyEvent !== null && previous?.keyEvent === keyEvent) return previous;
   const caption: PlaybackCaption =
     keyEvent === null
-      ? { phrase: describeCurrentState(run, us), more: null, us: null, keyEvent: null }
+      ? describeCurrentState(run, us, pace)
       : { ...getKeyEventCaption(run, keyEvent), us: keyEvent.us, keyEvent };
-  if (
-    previous !== undefined &&
-    keyEvent === null &&
-    previous.keyEvent === null &&
-    hasSamePhrase(previous, caption)
-  ) {
+  if (previous?.keyEvent === null && JSON.stringify(previous) === JSON.stringify(caption))
     return previous;
-  }
   lastCaptions.set(run, caption);
   return caption;
 }
 
 /**
  * Returns true if a caption is no longer true at time `us`, because its leader has stepped down or
- * its follower count has changed.
+ * stopped working, its split brain has ended, or its follower count has changed.
  */
 function isOutdated(
   run: RunView,
@@ -84,6 +79,11 @@ function isOutdated(
     phrase.key === HIGHLIGHT_PHRASE_KEY
   )
     return false;
+  const was = getStatusAfter(run.statusChanges, until);
+  const now = getStatusAfter(run.statusChanges, run.trace.countAt(us));
+  const namesLeader = kind === 'accepted' || kind === 'twoLeaders';
+  if (namesLeader && was.working !== null && was.working !== now.working) return true;
+  if (namesLeader && was.conflicting.length > now.conflicting.length) return true;
   const { believers } = getRunHistory(run);
   const current = believers.at(us).map((believer) => believer.node);
   if (believers.after(until).some((believer) => !current.includes(believer.node))) return true;
@@ -94,20 +94,25 @@ function isOutdated(
   );
 }
 
+type ShownCountdown = PlaybackCaption & { readonly us: Micros; readonly id: string };
+
+/** The latest countdown with each key, as it first appeared. */
+const countdowns = new WeakMap<RunView, Map<string, ShownCountdown>>();
+
 /**
  * Describes the state of the cluster at `us`. At the playhead, anything that blocks an election or
- * the leader takes precedence.
+ * the leader takes precedence. A sentence that keeps changing cannot be read, so at Auto speed a
+ * countdown keeps its first value, and shows the time at which that value was true.
  */
-function describeCurrentState(run: RunView, us: Micros): TranslatablePhrase {
-  return (
-    (us === run.playhead.us ? describeLeadershipObstacle(run) : null) ??
-    describeClusterState(run, us)
-  );
-}
-
-function hasSamePhrase(a: PlaybackCaption, b: PlaybackCaption): boolean {
-  return (
-    a.phrase.key === b.phrase.key &&
-    JSON.stringify(a.phrase.values) === JSON.stringify(b.phrase.values)
-  );
+function describeCurrentState(run: RunView, us: Micros, pace: number | 'auto'): PlaybackCaption {
+  const obstacle = us === run.playhead.us ? describeLeadershipObstacle(run) : null;
+  const phrase = obstacle ?? describeClusterState(run, us);
+  const caption = { phrase, more: null, us: null, keyEvent: null };
+  if (pace !== 'auto' || phrase.values?.['untilMs'] === undefined) return caption;
+  const id = JSON.stringify([run.revision, { ...phrase.values, left: '' }]);
+  const shown = countdowns.get(run) ?? new Map<string, ShownCountdown>();
+  const first = shown.get(phrase.key);
+  const countdown = first?.id === id && first.us <= us ? first : { ...caption, us, id };
+  countdowns.set(run, shown.set(phrase.key, countdown));
+  return countdown;
 }

@@ -188,6 +188,7 @@ export const presentation: PresentationOptions = {
   attemptWord: 'badge.ballot',
   leadsBy: 'why.votes',
   heldBy: findBlockingLease,
+  mainSteps: ['PR1', 'EL1', 'VR2', 'VO3', 'CS6', 'CS7', 'CL2'],
   explainNoLeader: findRestartWait,
   badge: (s: ReplicaState) => ({ word: 'badge.epoch', value: s.stable.database.epoch }),
   getCaptionValues,

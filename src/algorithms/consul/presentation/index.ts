@@ -194,6 +194,7 @@ export const presentation: PresentationOptions = {
   attemptWord: 'attempt.lock',
   leadsBy: 'why.locked',
   heldBy: findLockBlocker,
+  mainSteps: ['SE4', 'LK5', 'LD1', 'LK1'],
   variables: getClientVariables,
   keyVariables: ['session', 'holder', 'lockIndex'],
   summaryVariables: ['session', 'holder', 'raft.currentTerm', 'raft.votedFor'],

@@ -222,6 +222,7 @@ export const presentation: PresentationOptions = {
   attemptWord: 'badge.revision',
   leadsBy: 'why.first',
   heldBy: findLingeringLease,
+  mainSteps: ['LE1', 'EL6'],
   explainNoLeader: describePausedSuccessor,
   underLeader: describeDroppedCandidate,
   variables: getClientVariables,

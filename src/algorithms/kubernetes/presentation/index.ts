@@ -190,6 +190,7 @@ export const presentation: PresentationOptions = {
   attemptWord: 'attempt.transition',
   leadsBy: 'why.acquired',
   heldBy: findHeldLease,
+  mainSteps: ['TR6', 'LE1'],
   variables: getCandidateVariables,
   keyVariables: ['observedVersion', 'holder', 'resourceVersion'],
   decorations: (state, world, node) =>

@@ -225,6 +225,7 @@ export const presentation: PresentationOptions = {
   periods: (params: Params) => ({ routineUs: params.pingEveryUs, detectionUs: params.syncLimitUs }),
   electedBy: ({ began }) => (began ? null : 'why.bestVote'),
   explainNoLeader: getAwaitedQuorum,
+  mainSteps: ['CL3', 'NO2', 'NO5', 'FW3.self', 'AK2'],
   badge: ({ stable }: State) => ({ word: 'badge.epoch', value: stable.acceptedEpoch }),
   roundClauses,
   getCaptionValues,

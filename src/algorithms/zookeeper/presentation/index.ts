@@ -220,6 +220,7 @@ export const presentation: PresentationOptions = {
   attemptWord: 'attempt.transaction',
   leadsBy: 'why.smallest',
   heldBy: findBlockingSession,
+  mainSteps: ['EX1', 'EL4', 'EL1'],
   variables: getClientVariables,
   keyVariables: ['node', 'watching', 'zxid'],
   decorations: getDecorations,

@@ -1,6 +1,8 @@
 /** Plays runs frame by frame, and checks which steps the caption shows and for how long. */
 import { expect, it } from 'vitest';
 import { getCurrentCaption } from '../../../narration/currentCaption';
+import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
+import type { TranslatablePhrase } from '../../../engine/protocol';
 import { getEntryById } from '../../../scenario/algorithmEntries';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { createFrameLoop } from '../../lib/frameLoop';
@@ -36,10 +38,15 @@ async function startPlayback(document: object) {
   };
   /** The captions that the page shows, which it updates on ticks. */
   const shown: { readonly key: string; readonly fromMs: number }[] = [];
+  /** The same, with an entry for every change of a value. */
+  const sentences: { readonly phrase: TranslatablePhrase; readonly fromMs: number }[] = [];
   let lastTick = -1;
-  const recordCaption = (key: string): void => {
+  const recordCaption = (phrase: TranslatablePhrase): void => {
+    const { key } = phrase;
     const { tick } = stores.player.getState();
     if (tick !== lastTick && key !== shown.at(-1)?.key) shown.push({ key, fromMs: wallMs });
+    if (tick !== lastTick && JSON.stringify(phrase) !== JSON.stringify(sentences.at(-1)?.phrase))
+      sentences.push({ phrase, fromMs: wallMs });
     lastTick = tick;
   };
   const listFlashes = () =>
@@ -50,7 +57,7 @@ async function startPlayback(document: object) {
     for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
       paint((wallMs += FRAME_MS));
       const { phrase, us } = getCaption();
-      recordCaption(phrase.key);
+      recordCaption(phrase);
       const id = `${phrase.key}.${us}`;
       shownMs.set(id, (shownMs.get(id) ?? 0) + FRAME_MS);
     }
@@ -59,7 +66,7 @@ async function startPlayback(document: object) {
       .map(([id]) => id.split('.')[1])
       .join(' ');
   };
-  return { session, player: stores.player, play, getCaption, shown, listFlashes };
+  return { session, player: stores.player, play, getCaption, shown, listFlashes, sentences };
 }
 
 it.each([
@@ -81,9 +88,46 @@ it.each([
   expect(session.world.leaderships).toHaveLength(1);
 });
 
+it.each([
+  [{ algorithm: 'zookeeper' }, 'EX1 EL4 EL1'],
+  [{ algorithm: 'etcd' }, 'LE1 EL6'],
+  [{ algorithm: 'consul' }, 'SE4 LK5 LD1 LK1'],
+  [{ algorithm: 'kubernetes' }, 'TR6 LE1'],
+  [{ algorithm: 'chubby' }, 'PR1 EL1 VR2 VO3'],
+])('keeps a countdown still, then tells how %j hands over', async (document, rules) => {
+  const { session, play, listFlashes, sentences } = await startPlayback(document);
+  session.seekUs(20e6);
+  session.act(CRASH);
+  expect(play(40)).toBe(rules);
+  expect(listFlashes()).toEqual([]);
+  expect(sentences.filter(({ phrase }) => phrase.key === 'narration:heldDown')).toHaveLength(1);
+});
+
+it('tells a handover that comes after thousands of heartbeats', { tags: ['full'] }, async () => {
+  const { session, play } = await startPlayback({ algorithm: 'etcd', params: { replicas: 3 } });
+  session.seekUs(20e6);
+  session.act(CRASH);
+  const { event } = session.playhead;
+  expect(play(60)).toBe('LE1 EL6');
+  expect(session.leadershipPeriods.at(-1)!.fromEvent - event).toBeGreaterThan(2000);
+});
+
+it('leaves time to read each caption after a partition of Bully', async () => {
+  const { session, play, sentences } = await startPlayback({ algorithm: 'bully' });
+  session.seekUs(20e6);
+  session.act({ do: 'partition', groups: [['n1', 'n5'], ['rest']] });
+  play(60);
+  expect(sentences.filter(({ phrase }) => phrase.key.endsWith('brokenLesson'))).toHaveLength(2);
+  const rushed = sentences.filter(
+    ({ phrase, fromMs }, at) =>
+      (sentences[at + 1]?.fromMs ?? Infinity) - fromMs < 0.9 * getSkimmingTimeMs(session, phrase),
+  );
+  expect(rushed).toEqual([]);
+});
+
 it('shows the cluster at the step while it waits, and reacts to a fault at once', async () => {
   const { session, player, play, getCaption } = await startPlayback({ algorithm: 'raft' });
-  play(5);
+  play(6);
   expect(player.getState().mainStep?.event).toBe(session.playhead.event - 1);
   session.act({ do: 'crash', node: 'n1' });
   expect(getCaption().keyEvent?.kind).toBe('crash');

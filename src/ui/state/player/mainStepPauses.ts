@@ -1,11 +1,7 @@
 /** Makes automatic playback wait at the main steps of an election, and keeps their captions up. */
 import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
-import {
-  findMainStep,
-  hasMainSteps,
-  isMainStepInRun,
-  isMainStepSuperseded,
-} from '../../../narration/mainSteps';
+import { findMainStep, isMainStepInRun, isMainStepSuperseded } from '../../../narration/mainSteps';
+import { hasRounds } from '../../../narration/rounds';
 import type { Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
 import { pageStore } from '../stores/globalUiStore';
@@ -13,6 +9,9 @@ import { createShortCaptionGuard } from './shortCaptionGuard';
 
 /** How long a caption stays after the wait, so that no other flashes up before the next step. */
 const LINGER_MS = 5000;
+
+/** Even a short caption needs the time to find its nodes in the picture. */
+const MIN_STEP_MS = 2500;
 
 export interface MainStepPauses {
   /** Call on each frame in which playback does not wait. Removes a caption that is out of date. */
@@ -32,7 +31,7 @@ export function createMainStepPauses(
     const { playing, pace } = player.getState();
     return (
       playing &&
-      hasMainSteps(session) &&
+      !hasRounds(session) &&
       pace === 'auto' &&
       lesson.getState().active === null &&
       !pageStore.getState().present
@@ -54,9 +53,8 @@ export function createMainStepPauses(
       if (mainStep === null) return false;
       session.seekEvent(mainStep.event + 1);
       remainingMs = LINGER_MS;
-      const { en } = session.algorithm.presentation.texts;
-      const { key } = mainStep.phrase;
-      const readingPause = { ms: getSkimmingTimeMs(en[key] ?? en[`${key}_other`] ?? '') };
+      const ms = Math.max(MIN_STEP_MS, getSkimmingTimeMs(session, mainStep.phrase));
+      const readingPause = { ms };
       player.setState(({ tick }) => ({ mainStep, readingPause, tick: tick + 1 }));
       return true;
     },

@@ -1,9 +1,19 @@
 /** Makes playback wait before it replaces a caption that has only just appeared. */
+import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
+import { KEY_EVENT_KINDS } from '../../../narration/keyEvent';
+import type { PlaybackCaption } from '../../../narration/playbackCaption';
 import { getPlaybackCaption } from '../../../narration/playbackCaption';
+import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
 import type { Session } from '../../../session/types';
 import type { PlayerStore } from '../stores/playerStore';
 
 const MIN_CAPTION_MS = 1500;
+
+/** A count, or the node that makes one of many attempts, may change within one caption. */
+const identify = ({ phrase, keyEvent }: PlaybackCaption): string =>
+  keyEvent === null || KEY_EVENT_KINDS[keyEvent.kind].isFrequent
+    ? phrase.key
+    : `${phrase.key} ${keyEvent.event}`;
 
 export interface ShortCaptionGuard {
   /** Call before playback advances. `isActive` is false while the caption needs no guard. */
@@ -17,8 +27,11 @@ export function createShortCaptionGuard(session: Session, player: PlayerStore): 
   let remainingMs = 0;
   let lastUpdate = '';
   let before = { ...session.playhead };
-  // A countdown or a count may change within one caption.
-  const getKey = (): string => getPlaybackCaption(session, session.playhead.us, 'auto').phrase.key;
+  /** The captions that have had their reading time. A node may retry forever, so each gets it once. */
+  const read = new Set<string>();
+  let revision = session.revision;
+  const getCaption = (): PlaybackCaption =>
+    getPlaybackCaption(session, session.playhead.us, 'auto');
   return {
     observe(elapsedMs, isActive) {
       before = { ...session.playhead };
@@ -28,12 +41,22 @@ export function createShortCaptionGuard(session: Session, player: PlayerStore): 
         isActive && before.event > 0 ? `${player.getState().tick} ${session.revision}` : '';
       if (update === lastUpdate) return;
       lastUpdate = update;
-      const key = update === '' ? null : getKey();
-      if (key !== shownKey) remainingMs = key === null ? 0 : MIN_CAPTION_MS;
+      if (revision !== session.revision) read.clear();
+      revision = session.revision;
+      // The explanation of a stuck run hides every other caption.
+      const caption = update === '' || findWhyRunIsStuck(session) ? null : getCaption();
+      const key = caption && identify(caption);
+      if (key === shownKey) return;
       shownKey = key;
+      remainingMs = 0;
+      if (caption === null || key === null) return;
+      const readingMs = read.has(key) ? 0 : getSkimmingTimeMs(session, caption.phrase);
+      remainingMs = Math.max(MIN_CAPTION_MS, readingMs);
+      read.add(key);
     },
     waitIfCutShort(isMainStepNext) {
-      if (remainingMs <= 0 || (!isMainStepNext && getKey() === shownKey)) return false;
+      if (remainingMs <= 0 || (!isMainStepNext && identify(getCaption()) === shownKey))
+        return false;
       session.seekUs(before.us);
       if (session.playhead.event !== before.event) session.seekEvent(before.event);
       player.setState({ readingPause: { ms: remainingMs } });
