@@ -6,8 +6,14 @@ import { expect, it } from 'vitest';
 import type { AlgorithmRegistryEntry } from '../../algorithms/registry';
 import { electsOnlyOnce } from '../../lib/electsOnlyOnce';
 import { isRequiredToHaveAllDocsAndTests } from '../../algorithms/testing/completeAlgorithms';
+import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
 import type { Algorithm } from '../../engine/protocol';
-import { countProtocolVariants, doCaptionClaimsCoverEmbeddedLayers } from './loadCaptionClaims';
+import { listPhraseChecks, selectsCaption } from './captionClaimHelpers';
+import {
+  countProtocolVariants,
+  doCaptionClaimsCoverEmbeddedLayers,
+  getAlgorithmPhraseChecks,
+} from './loadCaptionClaims';
 import type { CaptionTransform } from './verifyTrialCaptions';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
 import { isDeepTestRun, listSeeds } from '../../lib/testing/testDepth';
@@ -70,6 +76,32 @@ function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
   return { ...algorithm, presentation: { ...presentation, sentences: Object.fromEntries(own) } };
 }
 
+/** Random runs miss rare captions, so this compares the keys of the checks with the templates. */
+function defineCaptionKeyTest(algorithm: Algorithm): void {
+  const { id, variantNames, specialCase } = algorithm;
+  const listKeys = ({ presentation }: Algorithm): readonly string[] =>
+    Object.keys(presentation.texts.en).map((key) => key.replace(/_(?:one|other)$/, ''));
+  it(`${id} has a check for each step caption, and a caption for each check`, () => {
+    const variants = (variantNames.length > 0 ? variantNames : [undefined]).map((name) => ({
+      checks: getAlgorithmPhraseChecks(id, name),
+      keys: [
+        ...listKeys(applyAlgorithmVariant(algorithm, name)),
+        ...(specialCase ? listKeys({ ...algorithm, ...specialCase.overrides }) : []),
+      ],
+    }));
+    const allKeys = variants.flatMap(({ keys }) => keys);
+    for (const { checks, keys } of variants) {
+      const stepKeys = keys.filter((key) => /^(?:say|quiet)\./.test(key));
+      expect({
+        unchecked: stepKeys.filter((key) => listPhraseChecks(checks, key).length === 0),
+        unused: Object.keys(checks).filter(
+          (name) => !allKeys.some((key) => selectsCaption(name, key)),
+        ),
+      }).toEqual({ unchecked: [], unused: [] });
+    }
+  });
+}
+
 /** Defines a caption accuracy test for each of these registry entries. */
 export async function defineCaptionAccuracyTests(
   entries: readonly AlgorithmRegistryEntry[],
@@ -84,6 +116,7 @@ export async function defineCaptionAccuracyTests(
       });
       continue;
     }
+    defineCaptionKeyTest(algorithm);
     const hasLayers = algorithm.rules.some((rule) => rule.id.includes(':'));
     const runs = hasLayers ? RUNS_WITH_LAYERS : RUNS * countProtocolVariants(id);
     const verified = doCaptionClaimsCoverEmbeddedLayers(id)

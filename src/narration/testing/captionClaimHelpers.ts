@@ -32,13 +32,48 @@ export interface CaptionStatementCheck {
   readonly holds: (context: CaptionCheckContext, ...groups: readonly string[]) => boolean;
 }
 
-/** Checks of whole captions by their text key. They get the caption's values, so rewording does not affect them. */
+/**
+ * Checks of whole captions by their text key, in which `*` matches any text. They get the caption's
+ * values, so rewording does not affect them.
+ */
 export interface PhraseChecks {
   readonly [key: string]: (
     values: NonNullable<TranslatablePhrase['values']>,
     world: WorldView,
     step: Step | null,
+    context?: CaptionCheckContext,
   ) => boolean;
+}
+
+/** Joins tables of checks. A key that is in several tables must pass the check of each. */
+export function mergePhraseChecks(...tables: readonly PhraseChecks[]): PhraseChecks {
+  const merged: Record<string, PhraseChecks[string]> = {};
+  for (const [key, check] of tables.flatMap((table) => Object.entries(table))) {
+    const earlier = merged[key];
+    merged[key] = earlier === undefined ? check : (...args) => earlier(...args) && check(...args);
+  }
+  return merged;
+}
+
+/** True if `name`, a key in a table of checks, selects the caption with this key. */
+export function selectsCaption(name: string, key: string): boolean {
+  if (!name.includes('*')) return name === key;
+  return new RegExp(`^${name.replaceAll('.', '\\.').replaceAll('*', '.*')}$`).test(key);
+}
+
+const checksByKey = new WeakMap<PhraseChecks, Map<string, readonly PhraseChecks[string][]>>();
+
+export function listPhraseChecks(
+  table: PhraseChecks,
+  key: string,
+): readonly PhraseChecks[string][] {
+  const known = checksByKey.get(table) ?? new Map<string, readonly PhraseChecks[string][]>();
+  checksByKey.set(table, known);
+  const checks =
+    known.get(key) ??
+    Object.entries(table).flatMap(([name, check]) => (selectsCaption(name, key) ? [check] : []));
+  known.set(key, checks);
+  return checks;
 }
 
 /** Regular expression source for a list of node IDs in a caption. */

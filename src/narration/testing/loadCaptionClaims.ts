@@ -17,13 +17,14 @@ const files = import.meta.glob<ClaimsModule>('../../algorithms/*/tests/captions/
 
 const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
 
+const findFile = (id: string, variant?: string): ClaimsModule | undefined =>
+  files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
+
 export function getAlgorithmCaptionClaims(
   id: string,
   variant: string,
 ): readonly CaptionStatementCheck[] {
-  const file =
-    files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
-  return file?.claims ?? [];
+  return findFile(id, variant)?.claims ?? [];
 }
 
 /**
@@ -38,6 +39,6 @@ export function doCaptionClaimsCoverEmbeddedLayers(id: string): boolean {
   return files[`${getFolder(id)}/claims.ts`]?.ofParts === true;
 }
 
-export function getAlgorithmPhraseChecks(id: string): PhraseChecks {
-  return files[`${getFolder(id)}/claims.ts`]?.phraseChecks ?? {};
+export function getAlgorithmPhraseChecks(id: string, variant?: string): PhraseChecks {
+  return findFile(id, variant)?.phraseChecks ?? {};
 }

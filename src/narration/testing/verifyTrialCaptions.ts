@@ -17,8 +17,8 @@ import { describeStep } from '../stepCaptions';
 import { createTestTranslator } from './testTranslator';
 import { formatPhrase } from '../phraseFormat';
 import type { CaptionCheckContext } from './captionClaimHelpers';
-import { verifyCaptionClaims } from './captionClaimHelpers';
-import { createGenericStepCaptionChecks } from './genericStepCaptionClaims';
+import { listPhraseChecks, mergePhraseChecks, verifyCaptionClaims } from './captionClaimHelpers';
+import { createGenericStepPhraseChecks } from './genericStepCaptionClaims';
 import { verifySharedCaption } from './generalCaptionClaims';
 import { getAlgorithmCaptionClaims, getAlgorithmPhraseChecks } from './loadCaptionClaims';
 import { CaptionPredictionChecker } from './captionPredictionChecker';
@@ -79,13 +79,12 @@ export function verifyTrialCaptions(
   const keys = new Set<string>();
   let sentences = 0;
   let claims = 0;
-  const getMessageFate = ({ step }: CaptionCheckContext): string =>
-    step === null ? '' : run.trace.sent(step.event.message ?? 0).fate;
-  const algorithmChecks = getAlgorithmCaptionClaims(
-    algorithm.id,
-    String(scenario.params?.['variant']),
+  const variant = String(scenario.params?.['variant'] ?? algorithm.variantNames[0]);
+  const algorithmChecks = getAlgorithmCaptionClaims(algorithm.id, variant);
+  const phraseChecks = mergePhraseChecks(
+    createGenericStepPhraseChecks((message) => run.trace.sent(message).fate),
+    getAlgorithmPhraseChecks(algorithm.id, variant),
   );
-  const stepChecks = createGenericStepCaptionChecks(getMessageFate);
   const verify = (
     sentence: TranslatablePhrase,
     from: number,
@@ -103,17 +102,16 @@ export function verifyTrialCaptions(
     const isShared = isOwn && (step === null || step.event.kind === 'command');
     const { found, wrong: errors } = isShared
       ? verifySharedCaption(sentence, context, run)
-      : verifyCaptionClaims(isOwn ? stepChecks : algorithmChecks, text, context);
+      : verifyCaptionClaims(isOwn ? [] : algorithmChecks, text, context);
     keys.add(sentence.key);
     sentences++;
     claims += found;
     wrong.push(...errors.map((error) => `${seed} event ${from}: ${error}`));
-    const check = getAlgorithmPhraseChecks(algorithm.id)[sentence.key];
-    if (check !== undefined) {
-      claims++;
-      if (!check(sentence.values ?? {}, run.world, step))
-        wrong.push(`${seed} event ${from}: ${text}`);
-    } else if (found === 0) unchecked.push(`${sentence.key}: ${text}`);
+    const checks = listPhraseChecks(phraseChecks, sentence.key);
+    claims += checks.length;
+    if (!checks.every((check) => check(sentence.values ?? {}, run.world, step, context)))
+      wrong.push(`${seed} event ${from}: ${sentence.key}: ${text}`);
+    if (found + checks.length === 0) unchecked.push(`${sentence.key}: ${text}`);
   };
   let lastUs = 0;
   const run: RecordedRun = new RecordedRun(scenario, algorithm, (step) => {

@@ -1,266 +1,131 @@
-/**
- * Checks that each statement in a Bully caption matches the run's actual messages, node IDs and
- * timeouts.
- */
-import type { State } from '../../protocol/types';
-import type {
-  CaptionStatementCheck,
-  CaptionCheckContext,
-} from '../../../../narration/testing/captionClaimHelpers';
+/** Checks the captions of both variants by their keys and values, against messages, IDs and timeouts. */
 import {
-  NODE_LIST_PATTERN,
   believesItIsLeader,
   doesCaptionListMatchNodes,
-  getNodeSnapshot,
-  getMessageRecipients,
+  mergePhraseChecks,
 } from '../../../../narration/testing/captionClaimHelpers';
-import { garciaMolinaCaptionClaims } from './garciaMolinaClaims';
+import type { StepEvidence } from '../../../shared/testing/createStepClaims';
+import { createStepPhraseChecks, toUs } from '../../../shared/testing/createStepClaims';
+import { pingChecks } from '../../../shared/testing/pingCaptionChecks';
+import type { State as OriginalState } from '../../protocol/garcia-molina/types';
+import type { State } from '../../protocol/types';
 
-const N = String.raw`(n\d+)`;
-const L = `(${NODE_LIST_PATTERN})`;
-const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
+const listHigherNodes = ({ context: { ids, rank }, ownId }: StepEvidence<unknown>): string[] =>
+  ids.filter((id) => rank(id) > ownId);
+const hasHighestId = (at: StepEvidence<unknown>): boolean => listHigherNodes(at).length === 0;
+const hasLowestId = (at: StepEvidence<unknown>): boolean =>
+  listHigherNodes(at).length === at.size - 1;
 
-const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
-const before = ({ step }: CaptionCheckContext): State => step?.before as State;
-const after = ({ step }: CaptionCheckContext): State => step?.after as State;
-const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
-const getHigherNodes = ({ ids, rank }: CaptionCheckContext, id: string): readonly string[] =>
-  ids.filter((other) => rank(other) > rank(id));
+/** How much longer than `ms` the expired timer ran on the node's own clock. 0 if that is unknown. */
+const getExtraWaitUs = ({ context: { record } }: StepEvidence<State>, ms: unknown): number =>
+  record.clockWasSet || record.waitedUs === null ? 0 : record.waitedUs - toUs(ms);
 
-/** Returns true if the expired timer ran for at least `ms` on the node's own clock. */
-function waitedAtLeast({ record }: CaptionCheckContext, ms: number): boolean {
-  if (record.clockWasSet || record.waitedUs === null) return true;
-  return record.waitedUs >= ms * 1000 - 1;
-}
+const extendsDeadline = ({ kind, step }: StepEvidence<unknown>): boolean =>
+  kind === 'timer' && step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0);
 
-/** Returns true if the expired timer ran for the stated `ms` on the node's own clock. */
-function waitedExactly({ record }: CaptionCheckContext, ms: number): boolean {
-  if (record.clockWasSet || record.waitedUs === null) return true;
-  return Math.abs(record.waitedUs / 1000 - ms) <= 0.051;
-}
+const textbookChecks = createStepPhraseChecks<State>({
+  ...pingChecks,
+  DL1: extendsDeadline,
+  'ST2.* SU1.*asks SU1.early ER1.asks CW1.* CO2.asks': (at, { higher }) =>
+    doesCaptionListMatchNodes(String(higher), listHigherNodes(at)) &&
+    doesCaptionListMatchNodes(String(higher), at.getRecipients('ELECTION')),
+  'ST2.* SU1.suspects.asks SU1.leaderless.asks': ({ getTimerUs }, { okMs }) =>
+    getTimerUs('okWait') === toUs(okMs),
+  'ST2.*': ({ now }) => now.leader === null,
+  'ST1.* ST3.true SU1.*wins* SU2.* ER1.wins ER2 ER3.true OK2.late* WN1.* CO2.wins': ({
+    isLeader,
+  }) => isLeader,
+  'ST1.start ST1.restart SU1.*wins SU2.wins ER1.wins WN1.expired WN1.forced CO2.wins': (
+    { getRecipients },
+    { told },
+  ) => doesCaptionListMatchNodes(String(told), getRecipients('COORDINATOR')),
+  'ST1.* SU1.*wins ER1.wins CO2.wins': hasHighestId,
+  'ST1.*Alone SU1.*Alone': ({ size }) => size === 1,
+  'ST3.false ER3.false': ({ now }, { leader }) => now.leader === leader,
+  'SU1.silent.* SU1.suspects.* SU1.early': ({ was }, { leader }) => was.leader === leader,
+  'SU1.silent.*': (at, { pingMs }) => getExtraWaitUs(at, pingMs) >= -1,
+  'SU1.leaderless.asks SU1.leaderless.wins': ({ was }) => was.leader === null,
+  'SU1.self.* CO1.stepsDown': ({ wasLeader }) => wasLeader,
+  'SU1.busy ER1.busy CO2.busy': ({ before }) => ['electing', 'waiting'].includes(before.status),
+  'SU2.*': (at, { leader }) => listHigherNodes(at).join() === leader,
+  'ER1.* ER3.*': ({ sendsTo, from }) => sendsTo(from, 'OK'),
+  ER2: ({ sendsTo, from }) => sendsTo(from, 'COORDINATOR'),
+  'ER3.*': ({ countRecipients }) => countRecipients('ELECTION') === 0,
+  OK1: ({ message, after, getTimerUs }, { coordMs }) =>
+    message['type'] === 'OK' &&
+    after.status === 'waiting' &&
+    getTimerUs('coordWait') === toUs(coordMs),
+  'OK1 CO1.accepts CO1.switches CO1.stepsDown': ({ context, from, ownId }) =>
+    context.rank(from) > ownId,
+  'OK2.again CW1.expired': ({ before }) => before.status === 'waiting',
+  'OK2.lateBoth': ({ context, from }) => believesItIsLeader(context.now, from),
+  'OK2.follower': ({ now }) => now.leader !== null,
+  'WN1.expired*': (at, { okMs }) =>
+    at.before.status === 'electing' && Math.abs(getExtraWaitUs(at, okMs)) <= 51,
+  'WN1.*Alone': hasLowestId,
+  'WN1.forced* CW1.forced': ({ step }) => step.byHand,
+  'CW1.expired': (at, { coordMs }) => Math.abs(getExtraWaitUs(at, coordMs)) <= 51,
+  'CO1.*': ({ now, from }) => now.leader === from,
+  'CO1.switches': ({ was }, { old }) => was.leader === old,
+  'CO2.*': ({ context, from, ownId }) => context.rank(from) < ownId,
+});
 
-const electionClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} reaches its deadline`),
-    holds: ({ step }, node) =>
-      step?.event.kind === 'timer' &&
-      step.node === node &&
-      step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0),
-  },
-  {
-    words: globalRegex(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
-    holds: (context, list = '') =>
-      doesCaptionListMatchNodes(list, getHigherNodes(context, self(context))) &&
-      doesCaptionListMatchNodes(list, getMessageRecipients(context, 'ELECTION')),
-  },
-  {
-    words: globalRegex(`sends ELECTION to ${L}`),
-    holds: (context, list = '') =>
-      doesCaptionListMatchNodes(list, getMessageRecipients(context, 'ELECTION')),
-  },
-  {
-    words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
-    holds: ({ step }, ms) =>
-      (step?.effects ?? []).some(
-        (effect) =>
-          effect.do === 'setTimer' &&
-          effect.name === 'okWait' &&
-          Math.abs(effect.us - Number(ms) * 1000) < 1,
-      ),
-  },
-  {
-    words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for a COORDINATOR message'),
-    holds: ({ step }, ms) =>
-      (step?.effects ?? []).some(
-        (effect) =>
-          effect.do === 'setTimer' &&
-          effect.name === 'coordWait' &&
-          Math.abs(effect.us - Number(ms) * 1000) < 1,
-      ),
-  },
-  {
-    words: globalRegex(`^${N} (?:starts up|restarts) and sends ELECTION`),
-    holds: (context, node = '') => getNodeSnapshot(context.now, node).leader === null,
-  },
-  {
-    words: globalRegex('is already holding (?:an election|one)'),
-    holds: (context) => ['electing', 'waiting'].includes(before(context).status),
-  },
-  {
-    words: globalRegex(`^${N} receives OK from ${N}, which has a higher ID`),
-    holds: (context, low = '', high = '') =>
-      context.rank(high) > context.rank(low) &&
-      from(context) === high &&
-      context.step?.message?.type === 'OK' &&
-      after(context).status === 'waiting',
-  },
-  {
-    words: globalRegex(`^${N} receives another OK, from ${N}, and keeps waiting`),
-    holds: (context, _node, high) => from(context) === high && before(context).status === 'waiting',
-  },
-  {
-    words: globalRegex(`^${N} replies OK to ${N}`),
-    holds: (context, node, whom = '') =>
-      self(context) === node && getMessageRecipients(context, 'OK').includes(whom),
-  },
-  {
-    words: globalRegex(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
-    holds: (context, node = '', whom = '') =>
-      believesItIsLeader(context.now, node) &&
-      getMessageRecipients(context, 'COORDINATOR').includes(whom),
-  },
-  {
-    words: globalRegex('does not start an election'),
-    holds: (context) => getMessageRecipients(context, 'ELECTION').length === 0,
-  },
-];
+const hasCallTimedOut = ({ timer, before }: StepEvidence<OriginalState>, to: unknown): boolean =>
+  (timer === 'callWait' || timer === 'pingWait') && before.calling[0] === to;
 
-const coordinatorClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(
-      'declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR',
-    ),
-    holds: (context) => believesItIsLeader(context.now, self(context)),
-  },
-  {
-    words: globalRegex(`sends COORDINATOR to ${L}\\.`),
-    holds: (context, list = '') =>
-      doesCaptionListMatchNodes(list, getMessageRecipients(context, 'COORDINATOR')),
-  },
-  {
-    words: globalRegex('has the highest ID'),
-    holds: (context) => getHigherNodes(context, self(context)).length === 0,
-  },
-  {
-    words: globalRegex('There is no node with a lower ID to notify'),
-    holds: (context) => getHigherNodes(context, self(context)).length === context.ids.length - 1,
-  },
-  { words: globalRegex('is the only node'), holds: ({ ids }) => ids.length === 1 },
-  {
-    words: globalRegex('receives no OK within (\\d+(?:\\.\\d+)?) ms'),
-    holds: (context, ms) =>
-      before(context).status === 'electing' && waitedExactly(context, Number(ms)),
-  },
-  {
-    words: globalRegex(`received an OK but no COORDINATOR message within (\\d+(?:\\.\\d+)?) ms`),
-    holds: (context, ms) =>
-      before(context).status === 'waiting' && waitedExactly(context, Number(ms)),
-  },
-  {
-    words: globalRegex(`^${N} times out early while waiting`),
-    holds: ({ step }) => step?.byHand === true,
-  },
-  {
-    words: globalRegex(`^${N} suspects ${N}, the only node with a higher ID`),
-    holds: (context, low = '', high = '') =>
-      doesCaptionListMatchNodes(high, getHigherNodes(context, low)),
-  },
-  {
-    words: globalRegex(
-      `The OK from ${N} arrives (\\d+(?:\\.\\d+)?) ms (?:after|too late\\. Both) ${N}`,
-    ),
-    holds: (context, sender, _late, node = '') =>
-      from(context) === sender && believesItIsLeader(context.now, node),
-  },
-  {
-    words: globalRegex(`Both ${N} and ${N} have declared themselves`),
-    holds: ({ now }, a = '', b = '') => believesItIsLeader(now, a) && believesItIsLeader(now, b),
-  },
-  {
-    words: globalRegex(`^${N} ignores the OK from ${N}, because it already has a coordinator`),
-    holds: (context, node = '', sender) =>
-      from(context) === sender && getNodeSnapshot(context.now, node).leader !== null,
-  },
-  {
-    words: globalRegex(`^${N} rejects ${N} as coordinator`),
-    holds: (context, high = '', low = '') =>
-      from(context) === low && context.rank(high) > context.rank(low),
-  },
-];
+const garciaMolinaChecks = createStepPhraseChecks<OriginalState>({
+  DL2: extendsDeadline,
+  'RC2.true NC1.* NC2 NO1.*': ({ isLeader, after, node }) => isLeader && after.c === node,
+  'RC2.false': ({ now }, { c }) => now.leader === c,
+  'AS1.first AS1.again HA1.first HA1.again NO1.first NO1.again': ({ kind, now }) =>
+    (kind === 'start' || kind === 'restart') && now.up,
+  '*1.made': ({ kind }) => kind === 'timer',
+  '*1.silentCoordinator': (at, { c }) =>
+    at.before.c === c && at.before.stage === 'asking' && hasCallTimedOut(at, c),
+  '*1.doubts TO1': ({ was }, { c }) => was.leader === c,
+  '*1.notNormal': ({ message }) => message['type'] === 'AreYouNormalReply' && !message['normal'],
+  '*1.lostOne': ({ before }, { down }) => before.up.includes(String(down)),
+  '*1.lostOne AS3 HA3 NC1.false CK4.*': (at, { down }) => hasCallTimedOut(at, down),
+  'AS1.standstill': ({ before }) => before.stage === null && before.s !== 'NORMAL',
+  'AS1.*': ({ context, ownId }, { to }) => context.rank(String(to)) > ownId,
+  'AS1.* AS3': ({ sendsTo }, { to }) => sendsTo(to, 'AreYouThere'),
+  AS2: ({ context, from, ownId, after }) => context.rank(from) > ownId && after.stage === null,
+  'AS2 TO2': ({ message }) => message['type'] === 'AreYouThereReply',
+  'HA1.*': ({ context, ownId }, { to }) => context.rank(String(to)) < ownId,
+  'HA1.first HA1.again HA1.made HA1.silentCoordinator HA1.doubts HA1.notNormal HA1.lostOne':
+    hasHighestId,
+  'HA1.* HA2 HA3': ({ sendsTo }, { to }) => sendsTo(to, 'Halt'),
+  'HA1.silence NO1.silence': (at) => !hasHighestId(at),
+  '*1.silence NC1.true RD1 NO1.lowerSilent NO1.allReady CK2.true CK4.true': ({ before }) =>
+    before.calling.length === 1,
+  HA2: ({ message, after, from }) => message['type'] === 'HaltReply' && after.up.includes(from),
+  'NC1.*': ({ after }, { to }) => after.up[0] === to,
+  'NC1.* NC2': ({ sendsTo }, { to }) => sendsTo(to, 'NewCoordinator'),
+  NC2: ({ message }) => message['type'] === 'NewCoordinatorReply',
+  'RD1 RD2': ({ sendsTo }, { to }) => sendsTo(to, 'Ready'),
+  'NO1.first NO1.again NO1.made': ({ size, after }) => size === 1 && after.up.length === 0,
+  'NO1.silence NO1.lowerSilent': ({ size, after }) => size > 1 && after.up.length === 0,
+  'NO1.silence': hasLowestId,
+  'NO1.allReady AN2.NORMAL RD3': ({ after }) => after.s === 'NORMAL',
+  AN1: ({ sendsTo, from }) => sendsTo(from, 'AreYouThereReply'),
+  'AN2.*': ({ sendsTo, from }) => sendsTo(from, 'AreYouNormalReply'),
+  'AN2.other': ({ after }, { s }) => after.s === s && s !== 'NORMAL',
+  'HL1.*': ({ after, now, from }) =>
+    after.h === from && after.s === 'ELECTION' && now.leader === null,
+  'HL1.leader': ({ wasLeader }) => wasLeader,
+  'HL1.candidate': ({ before }) => before.stage !== null,
+  NC4: ({ before, from }) => before.h === from,
+  'NC4 TO2': ({ now, from }) => now.leader === from,
+  'NC5.*': ({ before, from }) => before.s !== 'ELECTION' || before.h !== from,
+  'NC5.false': ({ before }) => before.h === null,
+  'NC5.* RD4': ({ before, after }) => after.s === before.s,
+  RD3: ({ after, from }) => after.c === from,
+  RD4: ({ before, from }) => before.c !== from || before.s !== 'REORGANIZATION',
+  LA1: ({ before, after }) => after.stage === before.stage,
+  'CK1 CK2.false CK4.false': ({ sendsTo }, { to }) => sendsTo(to, 'AreYouNormal'),
+  'CK2.*': ({ message }) => message['type'] === 'AreYouNormalReply' && message['normal'] === true,
+  'CK2.true CK4.true': ({ after }) => after.stage === null,
+  TO1: ({ sendsTo }, { c }) => sendsTo(c, 'AreYouThere'),
+});
 
-const followerClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(
-      `^${N} (?:accepts ${N} as coordinator|receives COORDINATOR from ${N}, which it already follows|switches from n\\d+ to ${N})`,
-    ),
-    holds: (context, node = '', a = '', b = '', c = '') =>
-      getNodeSnapshot(context.now, node).leader === (a || b || c),
-  },
-  {
-    words: globalRegex(`^${N} switches from ${N} to`),
-    holds: (context, node = '', old) => getNodeSnapshot(context.was, node).leader === old,
-  },
-  {
-    words: globalRegex(`because ${N} (?:sent COORDINATOR and )?has a higher ID than ${N}`),
-    holds: (context, high = '', low = '') => context.rank(high) > context.rank(low),
-  },
-  {
-    words: globalRegex(
-      `^${N} receives COORDINATOR from ${N}, which has a higher ID, and steps down`,
-    ),
-    holds: (context, node = '', whom = '') =>
-      believesItIsLeader(context.was, node) && getNodeSnapshot(context.now, node).leader === whom,
-  },
-  {
-    words: globalRegex(`^${N} is already (?:the coordinator|following ${N}) when`),
-    holds: (context, node = '', leader = '') =>
-      getNodeSnapshot(context.now, node).leader === (leader === '' ? node : leader),
-  },
-  {
-    words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
-    holds: (context, node = '', leader = '') =>
-      getNodeSnapshot(context.now, node).leader === leader &&
-      getMessageRecipients(context, 'PING').includes(leader),
-  },
-  {
-    words: globalRegex(`^${N} replies to ${N} with PONG`),
-    holds: (context, _node, whom = '') => getMessageRecipients(context, 'PONG').includes(whom),
-  },
-  {
-    words: globalRegex(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
-    holds: (context, node = '', whom, leader) =>
-      from(context) === whom &&
-      getNodeSnapshot(context.now, node).leader === leader &&
-      getMessageRecipients(context, 'PONG').length === 0,
-  },
-  {
-    words: globalRegex(`^${N} receives PONG from its coordinator, ${N}`),
-    holds: (context, node = '', leader) => getNodeSnapshot(context.now, node).leader === leader,
-  },
-  {
-    words: globalRegex(`^${N} ignores a late PONG from ${N}`),
-    holds: (context, _node, whom) => from(context) === whom,
-  },
-  {
-    words: globalRegex(`^${N} gets no PONG from ${N} within (\\d+(?:\\.\\d+)?) ms`),
-    holds: (context, node = '', leader, ms) =>
-      getNodeSnapshot(context.was, node).leader === leader && waitedAtLeast(context, Number(ms)),
-  },
-  {
-    words: globalRegex(`^${N} knows no coordinator`),
-    holds: (context, node = '') => getNodeSnapshot(context.was, node).leader === null,
-  },
-  {
-    words: globalRegex(`^${N} suspects that ${N} has crashed`),
-    holds: (context, node = '', leader) => getNodeSnapshot(context.was, node).leader === leader,
-  },
-  {
-    words: globalRegex(`^${N} (?:gives up its role as|.* and remains the) coordinator`),
-    holds: (context, node = '') => believesItIsLeader(context.was, node),
-  },
-  {
-    words: globalRegex(`because ${N} has just been announced`),
-    holds: (context, leader) => getNodeSnapshot(context.now, self(context)).leader === leader,
-  },
-  {
-    words: globalRegex('it has just announced itself'),
-    holds: (context) => believesItIsLeader(context.now, self(context)),
-  },
-];
-
-export const claims: readonly CaptionStatementCheck[] = [
-  ...electionClaims,
-  ...coordinatorClaims,
-  ...followerClaims,
-  ...garciaMolinaCaptionClaims,
-];
+export const phraseChecks = mergePhraseChecks(textbookChecks, garciaMolinaChecks);

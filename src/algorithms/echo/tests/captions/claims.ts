@@ -1,27 +1,28 @@
-/** Checks each statement in the captions of the echo algorithm against the step that it describes. */
-import { createStepClaims } from '../../../shared/testing/createStepClaims';
+/** Checks the captions of the echo algorithm by their keys and values. */
+import {
+  createStepPhraseChecks,
+  holdsForListedNodes,
+} from '../../../shared/testing/createStepClaims';
 import type { State } from '../../protocol/types';
 
-export const claims = createStepClaims<State>({
-  '(?:^|neighbors of )<n>': ({ node }, name) => name === node,
-  '(?:from|from its child) <n>': ({ from }, name) => name === from,
-  'starts wave <#>': ({ ownId, after }, wave) => +wave === ownId && after.wave === ownId,
-  'cannot start one': ({ before, after }) => before.wave !== null && after.wave === before.wave,
-  'joins wave <#>': ({ before, after }, wave) => before.wave === null && after.wave === +wave,
-  'abandons wave <#> for the higher wave <#>': ({ before, after }, old, wave) =>
-    before.wave === +old && after.wave === +wave && +wave > +old,
-  '(?:<n> as its parent|its parent, <n>)': ({ after }, a, b) => after.parent === (a || b),
-  'passes the wave on': ({ getRecipients }) => getRecipients('WAVE').length > 0,
-  'sends (?:its|an) ECHO': ({ after, getRecipients }) =>
-    getRecipients('ECHO').join() === after.parent,
-  'in the higher wave <#>.* Wave <#> can never': ({ after, message }, wave, lower) =>
-    after.wave === +wave && message['wave'] === +lower && +lower < +wave,
-  '(?:already in|ECHO of|answered in) wave <#>': ({ after, message }, wave) =>
-    after.wave === +wave && message['wave'] === +wave,
-  'still waits for <n>': ({ after }, name) => after.waitingFor.includes(name),
-  'have answered': ({ after }) => after.waitingFor.length === 0,
-  'becomes the leader': ({ node, after }) => after.leader === node,
-  'learns that <n> is the leader': ({ after }, name) => after.leader === name,
-  'down the tree': ({ getRecipients }) => getRecipients('LEADER').length > 0,
-  'no children to tell': ({ getRecipients }) => getRecipients('LEADER').length === 0,
+export const phraseChecks = createStepPhraseChecks<State>({
+  EE1: ({ ownId }, { wave }) => wave === ownId,
+  'EE1 EE2.* EE4.* EE5': ({ after }, { wave }) => after.wave === wave,
+  'EE2.joins*': ({ before }) => before.wave === null,
+  'EE2.switches*': ({ before }, { current, wave }) =>
+    before.wave === current && Number(wave) > current,
+  'EE2.*': ({ after, from }) => after.parent === from,
+  'EE2.joins EE2.switches': ({ countRecipients }) => countRecipients('WAVE') > 0,
+  'EE2.*AndEchoes EE5': ({ after, getRecipients }) => getRecipients('ECHO').join() === after.parent,
+  EE3: ({ after }, { current, wave }) => after.wave === current && Number(wave) < current,
+  'EE3 EE4.* EE5': ({ message }, { wave }) => message['wave'] === wave,
+  'EE4.*': ({ after }, { missing }) =>
+    holdsForListedNodes(missing, (id) => after.waitingFor.includes(id)),
+  EE5: ({ after }, { parent }) => after.parent === parent,
+  'EE5 EE6': ({ after }) => after.waitingFor.length === 0,
+  EE6: ({ after, node }) => after.leader === node,
+  'EE7.*': ({ after }, { leader }) => after.leader === leader,
+  'EE7.inner': ({ countRecipients }) => countRecipients('LEADER') > 0,
+  'EE7.leaf': ({ countRecipients }) => countRecipients('LEADER') === 0,
+  'quiet.wait.initiate': ({ before, after }) => before.wave !== null && after.wave === before.wave,
 });

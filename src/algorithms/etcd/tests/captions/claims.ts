@@ -1,370 +1,118 @@
 /**
- * Test checks that verify etcd's captions against leases, keys and messages. Captions of the
- * embedded Raft layer are verified with Raft.
+ * Checks etcd's captions by their keys and values, against leases, keys and messages. Captions of
+ * the embedded Raft layer are verified with Raft.
  */
-import type {
-  ClientState,
-  Params,
-  LeaseExpiry,
-  KeyValueEntry,
-  ServerState,
-} from '../../protocol/types';
-import type { AnyMessage } from '../../../../engine/protocol';
-import type {
-  CaptionStatementCheck,
-  CaptionCheckContext,
-} from '../../../../narration/testing/captionClaimHelpers';
+import { mergePhraseChecks } from '../../../../narration/testing/captionClaimHelpers';
+import type { StepEvidence } from '../../../shared/testing/createStepClaims';
 import {
-  believesItIsLeader,
-  getNodeSnapshot,
-  getMessageRecipients,
-} from '../../../../narration/testing/captionClaimHelpers';
+  createStepPhraseChecks,
+  holdsForListedNodes,
+  toUs,
+} from '../../../shared/testing/createStepClaims';
+import type { ClientState, Params, ServerState } from '../../protocol/types';
 
-const N = String.raw`(n\d+)`;
-const S = String.raw`(s\d+)`;
-const COUNT = String.raw`(\d+)`;
-const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
+type ServerEvidence = StepEvidence<ServerState, Params>;
 
-const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: CaptionCheckContext): ClientState => step?.after as ClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ClientState => step?.before as ClientState;
-const storeAfter = ({ step }: CaptionCheckContext): ServerState =>
-  step?.after as unknown as ServerState;
-const storeBefore = ({ step }: CaptionCheckContext): ServerState =>
-  step?.before as unknown as ServerState;
-/** Returns the current time on the local clock of the node that ran this step. */
-const now = ({ step }: CaptionCheckContext): number => {
-  if (step === null) return 0;
-  const { kind, clock } = step.world.node(step.node ?? '');
-  const { wallClock } = step.params as Params;
-  return kind === 'replica' && wallClock ? clock.wallUs : clock.localUs;
-};
-const field = (context: CaptionCheckContext, name: string): unknown =>
-  receivedMessage(context)?.[name];
-const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
-  step?.node === node && (from === undefined || step.from === from);
-const keys = (context: CaptionCheckContext): readonly KeyValueEntry[] =>
-  storeAfter(context).database.keys;
-const hasKey = (context: CaptionCheckContext, rev: unknown): boolean =>
-  keys(context).some(({ createRev }) => createRev === rev);
-const isExpired = (context: CaptionCheckContext, { endUs, revoking }: LeaseExpiry): boolean =>
-  revoking || now(context) >= endUs;
-const sendsOneWith = (
-  context: CaptionCheckContext,
-  type: string,
-  name: string,
-  value: unknown,
-): boolean =>
-  getMessageRecipients(context, type, (message) => message[name] === value).length === 1;
-const asksForLease = (context: CaptionCheckContext): boolean =>
-  getMessageRecipients(context, 'LeaseGrant').length === 1 && clientAfter(context).lease === null;
-const notifiesAllObservers = (context: CaptionCheckContext, rev: number): boolean =>
-  storeAfter(context).observers.every((id) =>
-    getMessageRecipients(context, 'Leader', (m) => m['rev'] === rev).includes(id),
-  );
-/** Returns true if the node has dropped its lease, requests a new one, and knows no leader. */
-const endsLease = (context: CaptionCheckContext, node: string): boolean =>
-  isStepOf(context, node) &&
-  asksForLease(context) &&
-  getNodeSnapshot(context.now, node).leader === null;
+const getLeaseClockUs = ({ params, step, node, nowUs }: ServerEvidence): number =>
+  params.wallClock ? step.world.node(node).clock.wallUs : nowUs;
+const hasKey = ({ database }: ServerState, rev: unknown): boolean =>
+  database.keys.some(({ createRev }) => createRev === rev);
 
-/**
- * Returns true if the store no longer knows the client's lease, or no reply arrived for a full
- * lease duration.
- */
-const hasSessionEnded = (context: CaptionCheckContext): boolean =>
-  receivedMessage(context)?.type === 'LeaseKeepAliveReply'
-    ? field(context, 'ttl') === 0
-    : now(context) > (clientBefore(context).leaseEnd ?? Infinity);
-
-const replicaClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${S} is now the Raft leader and resets every lease to its full TTL`),
-    holds: (context, node = '') => {
-      const { role, database, expiries } = storeAfter(context);
-      const haveFullTtl = expiries.every(({ fromUs, endUs, lease }) =>
-        database.leases.some((known) => known.lease === lease && endUs === fromUs + known.ttlUs),
-      );
-      const coversAllLeases = database.leases.length === expiries.length;
-      return isStepOf(context, node) && role === 'leader' && haveFullTtl && coversAllLeases;
+const serverChecks = createStepPhraseChecks<ServerState, Params>({
+  SV2: ({
+    after: {
+      role,
+      database: { leases },
+      expiries,
     },
-  },
-  {
-    words: globalRegex(`^${N} gets no result from ${S}, so it retries`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) &&
-      (context.step?.effects ?? []).some((effect) => effect.do === 'send' && effect.to === to),
-  },
-  {
-    words: globalRegex(
-      `^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`,
+  }) =>
+    role === 'leader' &&
+    leases.length === expiries.length &&
+    expiries.every(({ fromUs, endUs, lease }) =>
+      leases.some((one) => one.lease === lease && endUs === fromUs + one.ttlUs),
     ),
-    holds: (context, node = '', from = '', why = '') =>
-      isStepOf(context, node, from) &&
-      context.step?.message?.type === 'NotLeader' &&
-      (why === 'the Raft leader' || !context.now.nodes.has('s2')),
-  },
-  {
-    words: globalRegex(`^${S} will notify ${N} when the key ahead of it in the queue is deleted`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && context.step?.message?.type === 'Watch',
-  },
-  {
-    words: globalRegex(`^${S} checks for newly expired leases and finds none`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      !(context.step?.effects ?? []).some((effect) => effect.do === 'send'),
-  },
-  {
-    words: globalRegex(`^${S} is no longer the Raft leader`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      storeBefore(context).role === 'leader' &&
-      storeAfter(context).role !== 'leader' &&
-      storeAfter(context).expiries.length === 0,
-  },
-  {
-    words: globalRegex(
-      `^${S} is not the Raft leader(?: and does not know|, so it redirects ${N} to ${S})`,
+  SV3: ({ after }) => after.expiries.length === 0,
+  'SV3 SV5': ({ before }) => before.role === 'leader',
+  'SV3 SV4.*': ({ after }) => after.role !== 'leader',
+  'SV4.null': ({ countRecipients }) => countRecipients('NotLeader', { leader: null }) === 1,
+  'SV4.other': ({ countRecipients }, { leader }) => countRecipients('NotLeader', { leader }) === 1,
+  LK1: ({ before, message, sendsTo, from }) =>
+    before.expiries.every(({ lease }) => lease !== message['lease']) &&
+    sendsTo(from, 'LeaseKeepAliveReply', { ttl: 0 }),
+  LK2: (at) =>
+    at.before.expiries.some(
+      ({ lease, revoking, endUs }) =>
+        lease === at.message['lease'] && (revoking || getLeaseClockUs(at) >= endUs),
+    ) &&
+    at.after.parked.some(({ lease, from }) => lease === at.message['lease'] && from === at.from),
+  LK3: (at) =>
+    at.after.expiries.some(
+      ({ lease, revoking, fromUs }) =>
+        lease === at.message['lease'] && !revoking && fromUs === getLeaseClockUs(at),
+    ) && at.sendsTo(at.from, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0),
+  'LE1.*': (at, { count }) =>
+    at.before.expiries.filter(({ revoking, endUs }) => !revoking && getLeaseClockUs(at) >= endUs)
+      .length === count,
+  WA1: ({ after, message, sendsTo, from }) =>
+    !hasKey(after, message['rev'] ?? message['waits']) && sendsTo(from, 'Deleted'),
+  WA2: ({ before, after }, { woken }) =>
+    holdsForListedNodes(woken, (id) =>
+      before.watchers.some(({ client, rev }) => client === id && !hasKey(after, rev)),
     ),
-    holds: (context, node = '', _from = '', leader = '') =>
-      isStepOf(context, node) &&
-      storeAfter(context).role !== 'leader' &&
-      sendsOneWith(context, 'NotLeader', 'leader', leader === '' ? null : leader),
-  },
-  {
-    words: globalRegex(`^${S} appends ${N}’s request to its Raft log`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && storeBefore(context).role === 'leader',
-  },
-  {
-    words: globalRegex(`^${S} renews ${N}’s lease`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) &&
-      storeAfter(context).expiries.some(
-        (one) =>
-          one.lease === field(context, 'lease') && one.fromUs === now(context) && !one.revoking,
-      ) &&
-      getMessageRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(
-        from,
-      ),
-  },
-  {
-    words: globalRegex(`^${S} cannot renew ${N}’s lease because it has no record of it`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) &&
-      !storeBefore(context).expiries.some((one) => one.lease === field(context, 'lease')) &&
-      getMessageRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => ttl === 0).includes(from),
-  },
-  {
-    words: globalRegex(`^${N}’s lease has already expired, so ${S} will not reply until`),
-    holds: (context, from = '', node = '') =>
-      isStepOf(context, node, from) &&
-      storeBefore(context).expiries.some(
-        (one) => one.lease === field(context, 'lease') && isExpired(context, one),
-      ) &&
-      storeAfter(context).parked.some(
-        (one) => one.lease === field(context, 'lease') && one.from === from,
-      ),
-  },
-  {
-    words: globalRegex(`^${S} finds (?:(an)|${COUNT}) expired leases? and starts revoking`),
-    holds: (context, node = '', one = '', count = '') =>
-      isStepOf(context, node) &&
-      storeBefore(context).expiries.filter((known) => !known.revoking && isExpired(context, known))
-        .length === (one === '' ? Number(count) : 1),
-  },
-  {
-    words: globalRegex(`^The key that ${N} wants to watch is not in ${S}’s database`),
-    holds: (context, from = '') => {
-      const rev = field(context, 'rev') ?? field(context, 'waits');
-      return !hasKey(context, rev) && getMessageRecipients(context, 'Deleted').includes(from);
-    },
-  },
-  {
-    words: globalRegex(`^A watched key has been deleted, so ${S} notifies (.*)\\.$`),
-    holds: (context, node = '', list = '') =>
-      isStepOf(context, node) &&
-      list.split(', ').every((id) => {
-        const awaited = storeBefore(context).watchers.find((one) => one.client === id);
-        return awaited !== undefined && !hasKey(context, awaited.rev);
-      }),
-  },
-  {
-    words: globalRegex(`^${S} notifies its subscribers that ${N} is first in the queue`),
-    holds: (context, node = '', owner = '') =>
-      isStepOf(context, node) &&
-      keys(context)[0]?.owner === owner &&
-      notifiesAllObservers(context, keys(context)[0]?.createRev ?? 0),
-  },
-  {
-    words: globalRegex(`^The queue is empty, so ${S} notifies its subscribers`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) && keys(context).length === 0 && notifiesAllObservers(context, 0),
-  },
-];
+  'OB1.*': ({ after: { observers, database }, sendsTo }) =>
+    observers.every((id) => sendsTo(id, 'Leader', { rev: database.keys[0]?.createRev ?? 0 })),
+  'OB1.null': ({ after }) => after.database.keys.length === 0,
+  'OB1.other': ({ after }, { owner }) => after.database.keys[0]?.owner === String(owner),
+  'quiet.word.Watch': ({ message }) => message['type'] === 'Watch',
+  'quiet.wait.expiry': ({ sendsNothing }) => sendsNothing,
+});
 
-const sessionClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} (starts|restarts without a session) and sends LeaseGrant`),
-    holds: (context, node = '', how = '') =>
-      isStepOf(context, node) &&
-      asksForLease(context) &&
-      context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
-  },
-  {
-    words: globalRegex(`^${N} is granted a lease with a TTL of ${MS} and sends Campaign`),
-    holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).lease !== null &&
-      clientAfter(context).leaseLengthUs === Math.round(Number(ms) * 1000) &&
-      sendsOneWith(context, 'Campaign', 'lease', clientAfter(context).lease),
-  },
-  {
-    words: globalRegex(`^${N} sends LeaseKeepAlive to ${S} to renew its lease`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) &&
-      getMessageRecipients(
-        context,
-        'LeaseKeepAlive',
-        (one) => one['lease'] === clientAfter(context).lease,
-      ).join() === to,
-  },
-  {
-    words: globalRegex(`^${N} receives confirmation that its lease was renewed`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).lease !== null &&
-      Number(field(context, 'ttl')) > 0,
-  },
-  {
-    words: globalRegex(
-      `^${N} notices that its session has ended(\\. It steps down)? and requests a new lease`,
-    ),
-    holds: (context, node = '', stops = '') =>
-      endsLease(context, node) &&
-      hasSessionEnded(context) &&
-      (clientBefore(context).role === 'leader') === (stops !== ''),
-  },
-  {
-    words: globalRegex(
-      `^${N}’s session has ended, but the application does not check(?:\\. It| and) (still believes it is the leader|keeps running)`,
-    ),
-    holds: (context, node = '', how = '') =>
-      isStepOf(context, node) &&
-      hasSessionEnded(context) &&
-      clientAfter(context).isDone &&
-      clientAfter(context).lease === clientBefore(context).lease &&
-      believesItIsLeader(context.now, node) === how.startsWith('still'),
-  },
-  {
-    words: globalRegex(`^${N} no longer has a session, so it requests a new lease`),
-    holds: (context, node = '') => endsLease(context, node) && clientBefore(context).lease !== null,
-  },
-  {
-    words: globalRegex(
-      `^${N} loses its connection to ${S} and (?:switches to ${S}|has no other server)`,
-    ),
-    holds: (context, node = '', from = '', to = '') =>
-      isStepOf(context, node, from) &&
-      receivedMessage(context)?.type === 'Closed' &&
-      clientBefore(context).store === from &&
-      clientAfter(context).store === (to === '' ? from : to),
-  },
-  {
-    words: globalRegex(`^${N} gets no result from ${S}, so it switches to ${S}`),
-    holds: (context, node = '', old = '', to = '') =>
-      isStepOf(context, node) &&
-      clientBefore(context).store === old &&
-      clientAfter(context).store === to &&
-      (clientBefore(context).awaited !== null || clientBefore(context).isRenewing),
-  },
-  {
-    words: globalRegex(`^${S} is not the Raft leader, so ${N} switches to ${S}`),
-    holds: (context, from = '', node = '', to = '') =>
-      isStepOf(context, node, from) &&
-      field(context, 'leader') === to &&
-      clientAfter(context).store === to,
-  },
-];
+const clientChecks = createStepPhraseChecks<ClientState>({
+  'SE1.restart': ({ kind }) => kind === 'restart',
+  'SE1.other': ({ kind }) => kind === 'start',
+  'SE1.* DO1.* DO3 EL5 PR3': ({ after, now, countRecipients }) =>
+    countRecipients('LeaseGrant') === 1 && after.lease === null && now.leader === null,
+  'SE2 SE5': ({ after }) => after.lease !== null,
+  SE2: ({ after, countRecipients }, { ttlMs }) =>
+    after.leaseLengthUs === toUs(ttlMs) &&
+    countRecipients('Campaign', { lease: after.lease }) === 1,
+  SE3: ({ after, getRecipients }, { store }) =>
+    getRecipients('LeaseKeepAlive', { lease: after.lease }).join() === store,
+  SE5: ({ message }) => Number(message['ttl']) > 0,
+  // The store no longer knows the lease, or no reply arrived for a full lease duration.
+  'DO1.* DO2.*': ({ message, before, nowUs }) =>
+    message['type'] === 'LeaseKeepAliveReply'
+      ? message['ttl'] === 0
+      : nowUs > (before.leaseEnd ?? Infinity),
+  'DO1.leader': ({ before }) => before.role === 'leader',
+  'DO1.other': ({ before }) => before.role !== 'leader',
+  'DO2.*': ({ before, after }) => after.isDone && after.lease === before.lease,
+  'DO2.leader EL6.*': ({ isLeader }) => isLeader,
+  'DO2.other EL4 RE1.*': ({ isLeader }) => !isLeader,
+  DO3: ({ before }) => before.lease !== null,
+  'CN1.true': ({ before }, { old }) =>
+    before.store === old && (before.awaited !== null || before.isRenewing),
+  'CN1.false': ({ step }, { store }) =>
+    step.effects.some((effect) => effect.do === 'send' && effect.to === store),
+  'CN1.true CN2 CN3.true': ({ after }, { store }) => after.store === store,
+  CN2: ({ message }, { store }) => message['leader'] === store,
+  'CN3.*': ({ message, before, from }) => message['type'] === 'Closed' && before.store === from,
+  'CN3.false': ({ after, from }) => after.store === from,
+  EL2: ({ after, message }) => after.rev !== null && message['rev'] === after.rev,
+  'EL4 OB2.true': ({ message }, { owner }) => message['owner'] === String(owner),
+  EL4: ({ message, countRecipients }) => countRecipients('Watch', { rev: message['before'] }) === 1,
+  'EL5 EL6.false': ({ message }) => message['mine'] === false,
+  'EL6.true': ({ message }) => message['mine'] === true,
+  'EL6.*': ({ message }) => message['before'] === 0,
+  PR1: ({ countRecipients }, { value }) => countRecipients('Proclaim', { value }) === 1,
+  PR2: ({ message, before }, { value }) => message['done'] === true && before.wanted === value,
+  PR3: ({ message, before }) => message['done'] === false && before.rev !== null,
+  'RE1.*': ({ countRecipients }) =>
+    countRecipients('Resign') + countRecipients('LeaseRevoke') === 1,
+  'RE1.leader': ({ wasLeader }) => wasLeader,
+  'RE1.queued': ({ wasLeader }) => !wasLeader,
+  'quiet.word.NotLeader*': ({ message }) => message['type'] === 'NotLeader',
+  'quiet.word.NotLeader.alone': ({ context }) => !context.now.nodes.has('s2'),
+});
 
-const campaignClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} now has a key in the queue`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).rev !== null &&
-      field(context, 'rev') === clientAfter(context).rev,
-  },
-  {
-    words: globalRegex(`^${N} is behind ${N} in the queue, so it watches \\2’s key`),
-    holds: (context, node = '', owner = '') =>
-      isStepOf(context, node) &&
-      field(context, 'owner') === owner &&
-      sendsOneWith(context, 'Watch', 'rev', field(context, 'before')) &&
-      !believesItIsLeader(context.now, node),
-  },
-  {
-    words: globalRegex(`^${N}’s key has the lowest create revision, so \\1 becomes the leader`),
-    holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) &&
-      field(context, 'before') === 0 &&
-      field(context, 'mine') === true,
-  },
-  {
-    words: globalRegex(
-      `^${N} finds that its own key was deleted, so it requests a new lease instead`,
-    ),
-    holds: (context, node = '') => endsLease(context, node) && field(context, 'mine') === false,
-  },
-  {
-    words: globalRegex(
-      `^${N} finds no older key and believes it is the leader\\. It has not noticed`,
-    ),
-    holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) &&
-      field(context, 'before') === 0 &&
-      field(context, 'mine') === false,
-  },
-  {
-    words: globalRegex(`^${N} sends Proclaim to set the value of its key to "([^"]*)"`),
-    holds: (context, node = '', value = '') =>
-      isStepOf(context, node) && sendsOneWith(context, 'Proclaim', 'value', value),
-  },
-  {
-    words: globalRegex(`^${N}’s key now has the value "([^"]*)"`),
-    holds: (context, node = '', value = '') =>
-      isStepOf(context, node) &&
-      field(context, 'done') === true &&
-      clientBefore(context).wanted === value,
-  },
-  {
-    words: globalRegex(`^${N}’s Proclaim is rejected because its key no longer exists`),
-    holds: (context, node = '') =>
-      endsLease(context, node) &&
-      clientBefore(context).rev !== null &&
-      field(context, 'done') === false,
-  },
-  {
-    words: globalRegex(`^${N} (steps down as leader|stops waiting) and asks etcd to remove it`),
-    holds: (context, node = '', how = '') =>
-      believesItIsLeader(context.was, node) === how.startsWith('steps down') &&
-      isStepOf(context, node) &&
-      !believesItIsLeader(context.now, node) &&
-      getMessageRecipients(context, 'Resign').length +
-        getMessageRecipients(context, 'LeaseRevoke').length ===
-        1,
-  },
-  {
-    words: globalRegex(`^${N} learns that ${N} is first in the queue`),
-    holds: (context, node = '', owner = '') =>
-      isStepOf(context, node) && field(context, 'owner') === owner,
-  },
-];
-
-export const claims: readonly CaptionStatementCheck[] = [
-  ...replicaClaims,
-  ...sessionClaims,
-  ...campaignClaims,
-];
+export const phraseChecks = mergePhraseChecks(serverChecks, clientChecks);

@@ -1,24 +1,22 @@
-/** Checks each statement in the captions of FloodMax against the step that it describes. */
-import { createStepClaims } from '../../../shared/testing/createStepClaims';
+/** Checks the captions of FloodMax by their keys and values. */
+import { createStepPhraseChecks } from '../../../shared/testing/createStepClaims';
 import type { State } from '../../protocol/types';
 
-export const claims = createStepClaims<State>({
-  '^<n>': ({ node }, name) => name === node,
-  'only its own ID, <#>': ({ ownId, after }, id) => +id === ownId && after.maxId === ownId,
-  'ID <#> from <n>': ({ message, from }, id, name) => message['id'] === +id && from === name,
-  'already completed round <#>': ({ before }, round) => before.rounds >= +round,
-  'second message from <n> for round <#>': ({ before }, name, round) =>
-    before.inbox.some((one) => one.from === name && one.round === +round),
-  '(?:still in|stays in|when|accepts messages for) round <#>': ({ after }, round) =>
-    after.rounds + 1 === +round,
-  'completes round <#>': ({ before, after }, round) =>
-    after.rounds === +round && before.rounds < +round,
-  'new maximum, ID <#>': ({ before, after }, id) => after.maxId === +id && before.maxId < +id,
-  'without seeing a higher ID': ({ before, after }) => after.maxId === before.maxId,
-  'sends (?:it|ID)': ({ getRecipients }) => getRecipients('MAX').length > 0,
-  'nothing new to send': ({ getRecipients }) => getRecipients('MAX').length === 0,
-  'no ID above its own': ({ node, ownId, after }) => after.maxId === ownId && after.leader === node,
-  'has seen is <#>\\. It follows <n>': ({ after }, id, name) =>
-    after.maxId === +id && after.leader === name,
-  'no round timer running': ({ before }) => before.roundEndsUs === null,
+export const phraseChecks = createStepPhraseChecks<State>({
+  'FM1.* FM7': ({ ownId, after }) => after.maxId === ownId,
+  'FM1.* FM6.learns FM6.repeats FM8': ({ after }, { maxId }) => after.maxId === maxId,
+  'FM3.late FM4.*': ({ message }, { id }) => message['id'] === id,
+  'FM3.late': ({ before }, { round }) => before.rounds >= Number(round),
+  'FM3.duplicate': ({ before, from }, { round }) =>
+    before.inbox.some((one) => one.from === from && one.round === round),
+  'FM4.early': ({ after }, { current }) => after.rounds + 1 === current,
+  'FM4.neighbors FM5': ({ after }, { round }) => after.rounds + 1 === round,
+  'FM6.*': ({ before, after }, { round }) => after.rounds === round && before.rounds < round,
+  'FM6.learns': ({ before, after }) => before.maxId < after.maxId,
+  'FM6.repeats FM6.silent': ({ before, after }) => after.maxId === before.maxId,
+  'FM1.true FM6.learns FM6.repeats': ({ countRecipients }) => countRecipients('MAX') > 0,
+  'FM6.silent': ({ countRecipients }) => countRecipients('MAX') === 0,
+  FM7: ({ after, node }) => after.leader === node,
+  FM8: ({ after }, { leader }) => after.leader === leader,
+  'quiet.wait.round': ({ before }) => before.roundEndsUs === null,
 });

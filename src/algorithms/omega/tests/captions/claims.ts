@@ -1,5 +1,8 @@
-/** Checks each statement in the captions of Ω against the step that it describes. */
-import { createStepClaims } from '../../../shared/testing/createStepClaims';
+/** Checks the captions of Ω by their keys and values. */
+import {
+  createStepPhraseChecks,
+  holdsForListedNodes,
+} from '../../../shared/testing/createStepClaims';
 
 interface State {
   readonly leader: string;
@@ -8,28 +11,22 @@ interface State {
   readonly timeoutUs: number;
 }
 
-const LIST = String.raw`((?:n\d+(?:, | and )?)+(?:\d+ others)?)`;
-
 /** True if the list's nodes are suspected in one state but not in the other. */
-const areSuspectedOnlyIn = (list: string, state: State, other: State): boolean =>
-  (list.match(/n\d+/g) ?? []).every(
-    (id) => state.suspected.includes(id) && !other.suspected.includes(id),
-  );
+const areSuspectedOnlyIn = (list: unknown, state: State, other: State): boolean =>
+  holdsForListedNodes(list, (id) => state.suspected.includes(id) && !other.suspected.includes(id));
 
-export const claims = createStepClaims<State>({
-  '^<n>': ({ node }, name) => name === node,
-  'suspects no node yet': ({ after }) => after.suspected.length === 0,
-  '(?:now trusts|trusts the highest ID,) <n>': ({ after }, name) => after.leader === name,
-  'suspects every node with a higher ID, so it trusts itself': ({ node, after }) =>
-    after.leader === node,
-  '<n>, which it suspected, and now trusts it': ({ after }, name) => after.leader === name,
-  [`(?<!no longer )suspects ${LIST}`]: ({ before, after }, list) =>
-    areSuspectedOnlyIn(list, after, before),
-  [`(?:no longer suspects|heard from) ${LIST}`]: ({ before, after }, list) =>
-    areSuspectedOnlyIn(list, before, after),
-  '(?:It also |it )increases its timeout to ([\\d.]+) ms': ({ before, after }, ms) =>
-    after.timeoutUs / 1000 === +ms && after.timeoutUs > before.timeoutUs,
-  'starts a new heartbeat period': ({ after }) => after.alive.length === 0,
-  'tells <n>': ({ getRecipients }, name) => getRecipients('REPLY').includes(name),
-  'notes that <n> is alive': ({ after, from }, name) => from === name && after.alive.includes(name),
+export const phraseChecks = createStepPhraseChecks<State>({
+  OM1: ({ after }, { leader }) => after.suspected.length === 0 && after.leader === leader,
+  'OM2 OM4': ({ before, after }, { nodes }) => areSuspectedOnlyIn(nodes, before, after),
+  'OM2 OM5.longer': ({ before, after }, { timeoutMs }) =>
+    after.timeoutUs / 1000 === timeoutMs && after.timeoutUs > before.timeoutUs,
+  OM3: ({ before, after }, { nodes }) => areSuspectedOnlyIn(nodes, after, before),
+  'OM5.self': ({ after, node }) => after.leader === node,
+  'OM5.lower': ({ before, after }, { leader }) => areSuspectedOnlyIn(leader, after, before),
+  'OM5.longer OM5.higher': ({ before, after }, { highest }) =>
+    areSuspectedOnlyIn(highest, before, after),
+  'OM5.lower OM5.longer OM5.higher': ({ after }, { highest }) => after.leader === highest,
+  OM6: ({ after }) => after.alive.length === 0,
+  OM7: ({ sendsTo, from }) => sendsTo(from, 'REPLY'),
+  OM8: ({ after, from }) => after.alive.includes(from),
 });

@@ -1,409 +1,280 @@
-/**
- * Checks that each statement in a Raft caption matches the run's actual messages, votes and logs.
- */
-import type { RaftState } from '../../protocol/types';
-import type {
-  CaptionStatementCheck,
-  CaptionCheckContext,
-} from '../../../../narration/testing/captionClaimHelpers';
+/** Checks Raft's captions by their keys and values, against messages, votes and logs. */
 import {
-  believesItIsLeader,
-  getNodeSnapshot,
+  doesCaptionListMatchNodes,
   haveSameMembers,
-  getMessageRecipients,
-  hasPendingDiskWrite,
+  mergePhraseChecks,
 } from '../../../../narration/testing/captionClaimHelpers';
+import type { CaptionValues, StepEvidence } from '../../../shared/testing/createStepClaims';
 import {
-  getOtherVoters,
-  getVoterMajoritySize as majority,
-  membershipCaptionClaims,
-  snapshotCaptionClaims,
-  getVotersBeforeStep,
-} from './membershipCaptionClaims';
-import { optionalFeatureCaptionClaims } from './optionalFeatureClaims';
+  createStepPhraseChecks,
+  resolveNode,
+  toUs,
+} from '../../../shared/testing/createStepClaims';
+import type { Configuration, LogEntry, RaftState } from '../../protocol/types';
 
-const N = String.raw`(n\d+)`;
-const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
-
-const after = ({ step }: CaptionCheckContext): RaftState => step?.after as RaftState;
-const before = ({ step }: CaptionCheckContext): RaftState => step?.before as RaftState;
-const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
-const message = ({ step }: CaptionCheckContext): { readonly [field: string]: unknown } =>
-  step?.message ?? {};
-const term = (context: CaptionCheckContext): number => after(context).stable.currentTerm;
-
-function countVotes(context: CaptionCheckContext, granted: boolean): number {
-  const ballot = context.record.ballots.get(
-    `${self(context)} ${before(context).stable.currentTerm}`,
-  );
-  return getVotersBeforeStep(context).filter((id) => ballot?.get(id) === granted).length;
-}
-
-/** Returns true if the timer that just fired ran for the stated `ms` on the node's own clock. */
-function waited(context: CaptionCheckContext, ms: number): boolean {
-  const { waitedUs } = context.record;
-  return waitedUs !== null && Math.abs(waitedUs / 1000 - ms) <= (ms < 20 ? 0.002 : 0.5);
-}
+type Evidence = StepEvidence<RaftState>;
 
 /** Roles that are neither leader nor candidate. Nodes without a vote have their own role names. */
 const PASSIVE_ROLES: readonly string[] = ['follower', 'learner', 'outside'];
 
-const electionStartClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} has (?:waited|not won a majority after) ([\\d.]+) ms`),
-    holds: (context, node, ms) => self(context) === node && waited(context, Number(ms)),
-  },
-  {
-    words: globalRegex('timer expires early, after ([\\d.]+) ms'),
-    holds: (context, ms) => waited(context, Number(ms)) && context.step?.byHand === true,
-  },
-  {
-    words: globalRegex('starts an? (?:new )?election for term (\\d+)'),
-    holds: (context, inTerm) =>
-      term(context) === Number(inTerm) &&
-      after(context).role !== 'follower' &&
-      haveSameMembers(
-        getMessageRecipients(context, 'RequestVote', (m) => m['term'] === Number(inTerm)),
-        getOtherVoters(context),
-      ),
-  },
-  {
-    words: globalRegex('(?:ms|clock) to hear from a leader'),
-    holds: ({ was, step }) => PASSIVE_ROLES.includes(getNodeSnapshot(was, step?.node ?? '').role),
-  },
-  {
-    words: globalRegex('for a leader, so it votes for itself'),
-    holds: (context) =>
-      PASSIVE_ROLES.includes(getNodeSnapshot(context.was, self(context)).role) &&
-      after(context).stable.votedFor === self(context),
-  },
-  {
-    words: globalRegex('has not won a majority'),
-    holds: (context) =>
-      before(context).role === 'candidate' &&
-      // A sole voter has a majority already, but waits for its own vote to reach the disk.
-      (countVotes(context, true) < majority(context) || getVotersBeforeStep(context).length === 1),
-  },
-  {
-    words: globalRegex('times out and starts an election'),
-    holds: (context) => before(context).role !== 'leader',
-  },
-  {
-    words: globalRegex('it is (?:still )?the leader of term (\\d+)'),
-    holds: (context, leaderTerm) => believesItIsLeader(context.now, self(context), leaderTerm),
-  },
-];
+/** Reads the latest configuration from the node's log or snapshot, or else from the scenario. */
+function readMembers(at: Evidence, when: 'before' | 'after'): Configuration {
+  const { log, snapshot } = at[when].stable;
+  const entries = log.chunks.flat() as readonly (LogEntry | null)[];
+  const last = entries.findLast((entry) => entry?.command?.startsWith('{"members"') === true);
+  if (last) return (JSON.parse(last.command ?? '') as { members: Configuration }).members;
+  if (snapshot !== null) return snapshot.members;
+  const { members } = at.params as { members?: number | null };
+  return { voters: at.context.ids.slice(0, members ?? at.size), old: null, learners: [] };
+}
 
-const votingClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} (?:.* )?votes for ${N}(?: in term (\\d+) and|\\.)`),
-    holds: (context, node, whom = '', inTerm = '') => {
-      const { votedFor, currentTerm } = after(context).stable;
-      const isGranted = getMessageRecipients(
-        context,
-        'RequestVoteReply',
-        (m) => m['granted'] === true,
-      );
-      return (
-        self(context) === node &&
-        votedFor === whom &&
-        (inTerm === '' || currentTerm === Number(inTerm)) &&
-        (hasPendingDiskWrite(context) || isGranted.includes(whom))
-      );
-    },
-  },
-  {
-    words: globalRegex('has not voted in term (\\d+) yet'),
-    holds: (context, inTerm) => {
-      const { votedFor, currentTerm } = before(context).stable;
-      return term(context) === Number(inTerm) && (votedFor === null || currentTerm < term(context));
-    },
-  },
-  {
-    words: globalRegex(`has already voted for ${N} in term (\\d+), so it grants`),
-    holds: (context, whom, inTerm) =>
-      before(context).stable.votedFor === whom &&
-      before(context).stable.currentTerm === Number(inTerm),
-  },
-  {
-    words: globalRegex(
-      `^${N} (?:.*It )?rejects (?:AppendEntries from |(?=n\\d+'s vote request))${N}`,
-    ),
-    holds: (context, node, whom = '') => {
-      const no = getMessageRecipients(context, 'RequestVoteReply', (m) => m['granted'] === false);
-      const late = getMessageRecipients(
-        context,
-        'AppendEntriesReply',
-        (m) => m['success'] === false,
-      );
-      return (
-        self(context) === node &&
-        (hasPendingDiskWrite(context) || no.includes(whom) || late.includes(whom))
-      );
-    },
-  },
-  {
-    words: globalRegex('vote request for term (\\d+) because it is already in term (\\d+)'),
-    holds: (context, requestTerm, own) =>
-      message(context)['term'] === Number(requestTerm) &&
-      before(context).stable.currentTerm === Number(own) &&
-      Number(requestTerm) < Number(own),
-  },
-  {
-    words: globalRegex('the stale leader of term (\\d+), because it is already in term (\\d+)'),
-    holds: (context, requestTerm, own) =>
-      message(context)['term'] === Number(requestTerm) && term(context) === Number(own),
-  },
-  {
-    words: globalRegex(
-      'more up-to-date \\(term (\\d+), index (\\d+) vs\\. term (\\d+), index (\\d+)\\)',
-    ),
-    holds: (context, ownTerm, ownIndex, requestTerm, index) => {
-      const { log } = before(context).stable;
-      const last = log.chunks.at(-1)?.at(-1);
-      const isOwn = log.length === Number(ownIndex) && (last?.term ?? 0) === Number(ownTerm);
-      return (
-        isOwn &&
-        message(context)['lastLogTerm'] === Number(requestTerm) &&
-        message(context)['lastLogIndex'] === Number(index)
-      );
-    },
-  },
-  {
-    words: globalRegex('its own log is more up-to-date'),
-    holds: (context) => {
-      const { log } = before(context).stable;
-      const termsAhead =
-        (log.chunks.at(-1)?.at(-1)?.term ?? 0) - Number(message(context)['lastLogTerm']);
-      return termsAhead === 0
-        ? log.length > Number(message(context)['lastLogIndex'])
-        : termsAhead > 0;
-    },
-  },
-  {
-    words: globalRegex('it has already voted for (n\\d+|itself) in term (\\d+)'),
-    holds: (context, whom = '', inTerm) =>
-      before(context).stable.votedFor === (whom === 'itself' ? self(context) : whom) &&
-      term(context) === Number(inTerm),
-  },
-  {
-    words: globalRegex(
-      `${N} receives ${N}'s vote, but it needs (\\d+) votes and has only (\\d+) so far`,
-    ),
-    holds: (context, node, voter, needed, yes) =>
-      context.step?.from === voter &&
-      self(context) === node &&
-      countVotes(context, true) === Number(yes) &&
-      majority(context) === Number(needed),
-  },
-  {
-    words: globalRegex('vote request\\. \\w+ needs (\\d+) votes and has only (\\d+) so far'),
-    holds: (context, needed, yes) =>
-      countVotes(context, true) === Number(yes) && majority(context) === Number(needed),
-  },
-  {
-    words: globalRegex(`${N} is elected leader for term (\\d+) with (\\d+) of (\\d+) votes`),
-    holds: (context, node = '', leaderTerm, yes, total) =>
-      countVotes(context, true) === Number(yes) &&
-      Number(yes) >= majority(context) &&
-      getVotersBeforeStep(context).length === Number(total) &&
-      believesItIsLeader(context.now, node, leaderTerm),
-  },
-  {
-    words: globalRegex(
-      `(\\d+) of (\\d+) voters have rejected ${N}, so it cannot win term (\\d+) and reverts to follower`,
-    ),
-    holds: (context, no, total, node = '', lost) =>
-      countVotes(context, false) === Number(no) &&
-      Number(no) > Number(total) - majority(context) &&
-      self(context) === node &&
-      after(context).role === 'follower' &&
-      term(context) === Number(lost),
-  },
-  {
-    words: globalRegex('ignores the reply from (n\\d+)'),
-    holds: ({ step, was, now }, whom = '') =>
-      step?.from === whom &&
-      getNodeSnapshot(was, step.node ?? '').role === getNodeSnapshot(now, step.node ?? '').role,
-  },
-];
+/** The voters before the step. For a joint configuration, these are the new voters. */
+const listVoters = (at: Evidence): readonly string[] => readMembers(at, 'before').voters;
+const getMajority = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
+const getQuorum = (at: Evidence): number => getMajority(listVoters(at));
 
-const learnsTerm = (context: CaptionCheckContext, newTerm = '', from = ''): boolean =>
-  context.step?.from === from &&
-  term(context) === Number(newTerm) &&
-  before(context).stable.currentTerm < Number(newTerm);
+function listOtherVoters(at: Evidence): readonly string[] {
+  const { voters, old } = readMembers(at, 'after');
+  return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== at.node);
+}
 
-const termClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex('learns of term (\\d+) from (n\\d+)'),
-    holds: (context, newTerm, whom) => learnsTerm(context, newTerm, whom),
-  },
-  {
-    words: globalRegex('from (n\\d+) with a higher term \\((\\d+)\\)'),
-    holds: (context, whom, newTerm) => learnsTerm(context, newTerm, whom),
-  },
-  {
-    words: globalRegex('steps down'),
-    holds: (context) =>
-      believesItIsLeader(context.was, self(context)) &&
-      !believesItIsLeader(context.now, self(context)),
-  },
-  {
-    words: globalRegex('abandons its election'),
-    holds: ({ was, now, step }) =>
-      getNodeSnapshot(was, step?.node ?? '').role === 'candidate' &&
-      PASSIVE_ROLES.includes(getNodeSnapshot(now, step?.node ?? '').role),
-  },
-  {
-    words: globalRegex(`learns that ${N} is the leader of term \\d+, so it abandons its election`),
-    holds: (context, leader) =>
-      getNodeSnapshot(context.was, self(context)).role === 'candidate' &&
-      getNodeSnapshot(context.now, self(context)).leader === leader,
-  },
-  {
-    words: globalRegex(
-      `(?:recognizes ${N} as the leader of term (\\d+)|hears from the leader, ${N})`,
-    ),
-    holds: (context, a = '', inTerm = '', b = '') =>
-      getNodeSnapshot(context.now, self(context)).leader === (a || b) &&
-      (inTerm === '' || term(context) === Number(inTerm)),
-  },
-  {
-    words: globalRegex('the leader of term (\\d+), sends heartbeats'),
-    holds: (context, leaderTerm) => believesItIsLeader(context.now, self(context), leaderTerm),
-  },
-  {
-    words: globalRegex('starts as (?:the leader of term (\\d+)|a follower of (n\\d+))'),
-    holds: (context, leaderTerm, leader) =>
-      leader === ''
-        ? believesItIsLeader(context.now, self(context), leaderTerm)
-        : getNodeSnapshot(context.now, self(context)).leader === leader,
-  },
-  {
-    words: globalRegex('starts as a follower'),
-    holds: (context) => getNodeSnapshot(context.now, self(context)).role === 'follower',
-  },
-  {
-    words: globalRegex(
-      'restarts and recovers term (\\d+)(?:, its vote for (n\\d+|itself))? and (\\d+) log (entry|entries)',
-    ),
-    holds: (context, kept, votedFor, entries, form) =>
-      term(context) === Number(kept) &&
-      (votedFor === '' ||
-        after(context).stable.votedFor === (votedFor === 'itself' ? self(context) : votedFor)) &&
-      after(context).stable.log.length === Number(entries) &&
-      (form === 'entry') === (Number(entries) === 1),
-  },
-  {
-    words: globalRegex(
-      'restarts with an empty disk\\. It starts in term (\\d+), with no vote and an empty log',
-    ),
-    holds: (context, kept) =>
-      term(context) === Number(kept) &&
-      after(context).stable.votedFor === null &&
-      after(context).stable.log.length === 0,
-  },
-  {
-    words: globalRegex('It does not know the leader yet'),
-    holds: (context) => getNodeSnapshot(context.now, self(context)).leader === null,
-  },
-];
+function getStatus(at: Evidence, when: 'before' | 'after', who: unknown): string {
+  const { voters, learners } = readMembers(at, when);
+  if (voters.includes(String(who))) return 'voter';
+  return learners.includes(String(who)) ? 'learner' : 'outside';
+}
 
-const logClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex('has no entry at index (\\d+), so (n\\d+) must send'),
-    holds: (context, index, whom) =>
-      before(context).stable.log.length < Number(index) && context.step?.from === whom,
-  },
-  {
-    words: globalRegex('its entry (\\d+) is from term (\\d+), not term (\\d+)'),
-    holds: (context, index, has, wanted) =>
-      message(context)['prevIndex'] === Number(index) &&
-      message(context)['prevTerm'] === Number(wanted) &&
-      has !== wanted,
-  },
-  {
-    words: globalRegex(
-      "stores (?:the entries from the leader, n\\d+,|n\\d+'s entries) up to index (\\d+)",
-    ),
-    holds: (context, last) => after(context).stable.log.length >= Number(last),
-  },
-  {
-    words: globalRegex('learns that the entries up to index (\\d+) are committed'),
-    holds: (context, index) =>
-      after(context).commitIndex === Number(index) &&
-      // A caption shown after a disk write belongs to a step without a message, so there is no
-      // message to compare.
-      (context.step?.message === null || Number(message(context)['leaderCommit']) >= Number(index)),
-  },
-  {
-    words: globalRegex(`^${N} has acknowledged (?:n\\d+'s|the) entries up to index (\\d+)`),
-    holds: (context, whom = '', index) =>
-      (context.record.maxLogLength.get(whom) ?? 0) >= Number(index) &&
-      Number(index) >= (after(context).matchIndex[whom] ?? 0),
-  },
-  {
-    words: globalRegex(`^${N} receives an acknowledgment from its follower ${N}`),
-    holds: (context, node = '', whom) =>
-      believesItIsLeader(context.now, node) &&
-      context.step?.from === whom &&
-      message(context)['success'] === true,
-  },
-  {
-    words: globalRegex('is the leader of a single-node cluster'),
-    holds: (context) =>
-      getOtherVoters(context).length === 0 && believesItIsLeader(context.now, self(context)),
-  },
-  {
-    words: globalRegex('Despite the rejection from n\\d+, n\\d+ does not lower nextIndex'),
-    holds: ({ step }) => step?.message?.type === 'AppendEntriesReply',
-  },
-  {
-    words: globalRegex('backs up and retries from index (\\d+)|sends the ones that follow'),
-    holds: (context, next) =>
-      getMessageRecipients(context, 'AppendEntries').length > 0 &&
-      (next === '' || after(context).nextIndex[context.step?.from ?? ''] !== undefined),
-  },
-  {
-    words: globalRegex(
-      '[Ee]ntry (\\d+) is (?:stored on at least (\\d+) of (\\d+) voters|committed as soon as it is on disk)',
-    ),
-    holds: (context, index, needed) => {
-      const holders = getVotersBeforeStep(context).filter(
-        (id) => (context.record.maxLogLength.get(id) ?? 0) >= Number(index),
-      );
-      return (
-        holders.length >= majority(context) &&
-        (needed === '' || Number(needed) === majority(context)) &&
-        after(context).commitIndex === Number(index)
-      );
-    },
-  },
-  {
-    words: globalRegex('Entries from earlier terms have reached (\\d+) nodes'),
-    holds: (context, needed) => Number(needed) === majority(context),
-  },
-  {
-    words: globalRegex('appends the request to its log at index (\\d+) in term (\\d+)'),
-    holds: (context, index, inTerm) =>
-      after(context).stable.log.length === Number(index) && term(context) === Number(inTerm),
-  },
-  {
-    words: globalRegex(
-      'rejects the request because it is not the leader\\. It (?:does not know|redirects the client to (n\\d+))',
-    ),
-    holds: (context, named = '') =>
-      !believesItIsLeader(context.now, self(context)) &&
-      getNodeSnapshot(context.now, self(context)).leader === (named === '' ? null : named),
-  },
-];
+/** Counts the node's own tally in `group`, including the reply just received. */
+function countReplies(
+  { before, from, message }: Evidence,
+  group: readonly string[],
+  granted: boolean,
+): number {
+  const votes = { [from]: message['granted'], ...before.votes };
+  return group.filter((id) => votes[id] === granted).length;
+}
 
-export const claims: readonly CaptionStatementCheck[] = [
-  ...electionStartClaims,
-  ...votingClaims,
-  ...termClaims,
-  ...logClaims,
-  ...optionalFeatureCaptionClaims,
-  ...membershipCaptionClaims,
-  ...snapshotCaptionClaims,
-];
+/** Counts votes from the independent record. It has no pre-votes, so those come from the node's tally. */
+function countVotes(at: Evidence, granted: boolean): number {
+  if (at.message['type'] === 'PreVoteReply') return countReplies(at, listVoters(at), granted);
+  const ballot = at.context.record.ballots.get(`${at.node} ${at.before.stable.currentTerm}`);
+  return listVoters(at).filter((id) => ballot?.get(id) === granted).length;
+}
+
+const getLastTerm = ({ stable }: RaftState): number => stable.log.chunks.at(-1)?.at(-1)?.term ?? 0;
+const hasStored = ({ context }: Evidence, id: string, index: unknown): boolean =>
+  (context.record.maxLogLength.get(id) ?? 0) >= Number(index);
+const repliesTo = (at: Evidence, type: string, fields: Evidence['message']): boolean =>
+  at.waitsForDisk || at.sendsTo(at.from, type, fields);
+const sendsNoRequest = ({ countRecipients }: Evidence): boolean =>
+  ['RequestVote', 'PreVote', 'AppendEntries'].every((type) => countRecipients(type) === 0);
+
+function hasServedRead({ after }: Evidence, key: unknown, value: unknown): boolean {
+  const answer = after.answered.at(-1);
+  return (
+    answer?.index === after.lastApplied && answer.key === key && (answer.value ?? null) === value
+  );
+}
+
+function hasWaited({ context: { record } }: Evidence, { waitedMs }: CaptionValues): boolean {
+  const ms = Number(waitedMs);
+  return Math.abs((record.waitedUs ?? NaN) / 1000 - ms) <= (ms < 20 ? 0.002 : 0.5);
+}
+
+const termChecks = createStepPhraseChecks<RaftState>({
+  'ST2.* RS1.* T1.* E1.* RV1 RV3.* RV4.* RVR4.* AE1 AE2.* AE3.true CR1 PV5 PVR3.* PVR4.* TN2': (
+    { after },
+    { term },
+  ) => after.stable.currentTerm === term,
+  'ST2.self E3 RVR3.other L3.other PV4.leader CQ3.leader MC4': ({ isLeader, now }, { term }) =>
+    isLeader && now.attempt === term,
+  'L3.true AER2.nothing CQ1.* TL1.nobody TL4': ({ isLeader }) => isLeader,
+  'CR2.* TL1.follows': ({ isLeader }) => !isLeader,
+  'ST1 ST2.null ST2.other': ({ now }) => now.role === 'follower',
+  'ST2.other CR2.other': ({ now }, { leader }) => now.leader === leader,
+  'RS1.* CR2.null': ({ now }) => now.leader === null,
+  'RS1.nothing': ({ after: { stable } }) => stable.votedFor === null && stable.log.length === 0,
+  'RS1.term RS1.vote': ({ after }, { count }) => after.stable.log.length === count,
+  'RS1.vote': ({ after, node }, { votedFor }) =>
+    after.stable.votedFor === resolveNode(votedFor, node),
+  'RS1.snapshot': ({ after }, { first }) => after.stable.snapshot?.index === Number(first),
+  'T1.*': ({ before }, { term }) => before.stable.currentTerm < Number(term),
+  'T1.leader* RV2.leader RV4.leader CQ2.* LL2.* MC7': ({ wasLeader, isLeader }) =>
+    wasLeader && !isLeader,
+  'T1.candidate* RV2.candidate RV4.candidate AE2.other': ({ was, now }) =>
+    was.role === 'candidate' && PASSIVE_ROLES.includes(now.role),
+  'T1.precandidate* AE2.precandidate': ({ was, now }) =>
+    was.role === 'precandidate' && now.role === 'follower',
+  'AE2.* AE3.*': ({ now, from }) => now.leader === from,
+});
+
+const electionChecks = createStepPhraseChecks<RaftState>({
+  'E1.* PVR3.* TN2': (at, { term }) =>
+    at.after.role !== 'follower' &&
+    haveSameMembers(at.getRecipients('RequestVote', { term }), listOtherVoters(at)),
+  'E1.first* E1.random E1.again* E1.early': hasWaited,
+  'E1.first* E1.random': ({ was }) => PASSIVE_ROLES.includes(was.role),
+  'E1.random': ({ after, node }) => after.stable.votedFor === node,
+  // A sole voter has a majority already, but waits for its own vote to reach the disk.
+  'E1.again*': (at) =>
+    at.before.role === 'candidate' &&
+    (countVotes(at, true) < getQuorum(at) || listVoters(at).length === 1),
+  'E1.early': ({ step }) => step.byHand,
+  'E1.by*': ({ before }) => before.role !== 'leader',
+  'RV1 RV2.* RV3.*': (at) => repliesTo(at, 'RequestVoteReply', { granted: false }),
+  'RV1 AE1 PV2 PV4.* PV5 PV6.* PV7': ({ message }, { asked }) => message['term'] === asked,
+  'RV1 PV2 PV7': ({ before }, { asked, term }) =>
+    before.stable.currentTerm === term && Number(asked) < term,
+  'RV2.* PV3': ({ before, message }) =>
+    (getLastTerm(before) - Number(message['lastLogTerm']) ||
+      before.stable.log.length - Number(message['lastLogIndex'])) > 0,
+  'RV2.other PV3': ({ before, message }, { ownTerm, ownIndex, askedTerm, askedIndex }) =>
+    getLastTerm(before) === ownTerm &&
+    before.stable.log.length === ownIndex &&
+    message['lastLogTerm'] === askedTerm &&
+    message['lastLogIndex'] === askedIndex,
+  'RV3.self': ({ before, node }) => before.stable.votedFor === node,
+  'RV3.other PV6.other': ({ before }, { votedFor }) => before.stable.votedFor === votedFor,
+  'RV4.*': (at) =>
+    at.after.stable.votedFor === at.from && repliesTo(at, 'RequestVoteReply', { granted: true }),
+  'RV4.first': ({ before: { stable } }, { term }) =>
+    stable.votedFor === null || stable.currentTerm < Number(term),
+  'RV4.again': ({ before: { stable }, from }, { term }) =>
+    stable.votedFor === from && stable.currentTerm === term,
+  'RVR1.* AER1.* PVR1': ({ was, now }) => was.role === now.role,
+  'RVR2.*': ({ message }) => message['type'] === 'RequestVoteReply',
+  'PVR2.*': ({ message }) => message['type'] === 'PreVoteReply',
+  '*VR2.true': ({ message }) => message['granted'] === true,
+  '*VR2.false': ({ message }) => message['granted'] === false,
+  '*VR2.true *VR2.false': (at, { yes, majority }) =>
+    countVotes(at, true) === yes && getQuorum(at) === majority,
+  '*VR2.joint': (at, { oldYes, oldVoters, newYes, newVoters }) => {
+    const { voters, old } = readMembers(at, 'before');
+    return (
+      old?.length === Number(oldVoters) &&
+      countReplies(at, old, true) === oldYes &&
+      voters.length === newVoters &&
+      countReplies(at, voters, true) === newYes
+    );
+  },
+  '*VR3.other': (at, { yes }) => countVotes(at, true) === yes && yes >= getQuorum(at),
+  '*VR3.other *VR4.other C1.other CQ1.other CQ2.other': (at, { voters }) =>
+    listVoters(at).length === voters,
+  '*VR4.other': (at, { no, voters }) =>
+    countVotes(at, false) === no &&
+    no > Number(voters) - getQuorum(at) &&
+    at.after.role === 'follower',
+  '*VR3.true *VR4.true C1.joint C2.true CQ1.joint CQ2.true': (at) =>
+    readMembers(at, 'before').old !== null,
+  PV1: (at, { next }) =>
+    at.after.stable.currentTerm + 1 === next &&
+    haveSameMembers(at.getRecipients('PreVote', { term: next }), listOtherVoters(at)),
+  'PV2 PV3 PV4.* PV5 PV6.*': ({ message }) => message['type'] === 'PreVote',
+  'PV2 PV3 PV4.* PV6.*': ({ sendsTo, from }) => sendsTo(from, 'PreVoteReply', { granted: false }),
+  'PV4.other CQ3.other': ({ before, nowUs }, { leader }) =>
+    before.leaderHint === leader && (before.heardLeaderUs ?? Infinity) <= nowUs,
+  PV5: ({ before, step, sendsTo, from }, { term }) =>
+    sendsTo(from, 'PreVoteReply', { granted: true }) &&
+    before.stable.currentTerm === term &&
+    step.effects.every((effect) => effect.do !== 'persist'),
+  'PV6.*': ({ before }, { asked }) => before.stable.currentTerm === asked,
+  'PV6.null': ({ before }, { leader }) => before.leaderHint === leader,
+});
+
+const logChecks = createStepPhraseChecks<RaftState>({
+  'L3.true': (at) => listOtherVoters(at).length === 0,
+  AE1: (at) => repliesTo(at, 'AppendEntriesReply', { success: false }),
+  'AE4.-1': ({ before }, { prevIndex }) => before.stable.log.length < Number(prevIndex),
+  'AE4.other': ({ message }, { prevIndex, prevTerm, found }) =>
+    message['prevIndex'] === prevIndex && message['prevTerm'] === prevTerm && found !== prevTerm,
+  'AE5 AE6': ({ after }, { last }) => after.stable.log.length >= Number(last),
+  'AE7 C1.alone C1.other': ({ after }, { index }) => after.commitIndex === index,
+  // After a disk write, the caption belongs to a step without a message.
+  AE7: ({ step, message }, { index }) =>
+    step.message === null || Number(message['leaderCommit']) >= Number(index),
+  'AER2.rest AER2.news': (at, { index }) =>
+    hasStored(at, at.from, index) && Number(index) >= (at.after.matchIndex[at.from] ?? 0),
+  'AER2.nothing': ({ message }) => message['success'] === true,
+  'AER2.rest AER3.false': ({ countRecipients }) => countRecipients('AppendEntries') > 0,
+  'AER3.true': ({ message }) => message['type'] === 'AppendEntriesReply',
+  'AER3.false': ({ after, from }) => after.nextIndex[from] !== undefined,
+  'C1.alone C1.other': (at, { index }) =>
+    listVoters(at).filter((id) => hasStored(at, id, index)).length >= getQuorum(at),
+  'C1.other C2.other': (at, { majority }) => getQuorum(at) === majority,
+  CR1: ({ after }, { index }) => after.stable.log.length === index,
+  SN2: ({ getRecipients, from }, { index }) =>
+    getRecipients('InstallSnapshot', { lastIndex: index }).join() === from,
+  SN3: ({ before, after }, { index }) =>
+    after.stable.snapshot?.index === Number(index) && before.commitIndex < Number(index),
+});
+
+const optionalFeatureChecks = createStepPhraseChecks<RaftState>({
+  'CQ1.other CQ2.other': (at, { active }) =>
+    listVoters(at).filter((id) => id === at.node || at.before.active[id]).length === active,
+  'CQ3.* PV7': ({ message }) => ['PreVote', 'RequestVote'].includes(String(message['type'])),
+  'CQ3.* PV7 TN1.*': ({ sendsNothing }) => sendsNothing,
+  LL1: ({ after, nowUs }, { leftMs }) => {
+    const leftUs = Math.max(0, after.leaseUntilUs - nowUs);
+    return (
+      toUs(leftMs) === (leftUs < 20_000 ? Math.round(leftUs) : 1000 * Math.round(leftUs / 1000))
+    );
+  },
+  'LL2.*': ({ timer }) => timer === 'lease',
+  'RD1.null RD2.null RD4.nothing': (at, { key }) => hasServedRead(at, key, null),
+  'RD1.other RD2.other RD4.value': (at, { key, value }) => hasServedRead(at, key, value),
+  'RD2.*': ({ before, nowUs }) => before.leaseUntilUs > nowUs,
+  RD3: ({ after, countRecipients, size }, { key }) =>
+    after.reading.at(-1)?.key === key && countRecipients('AppendEntries') === size - 1,
+  'RD4.many': ({ after }, { count }) => after.answered.length === count,
+  'CR3 TL4': ({ before }, { target }) => before.transferee === target,
+  'MC2.other TL1.same': ({ after }, { transferee }) => after.transferee === transferee,
+  'CR3 MC2.other': ({ before, after }) => after.stable.log.length === before.stable.log.length,
+  'TL1.nobody TL4': ({ after }) => after.transferee === null,
+  'TL2.*': ({ after }, { target }) => after.transferee === target,
+  'TL2.true': ({ sendsTo }, { target }) => sendsTo(target, 'TimeoutNow'),
+  TL3: ({ after, sendsTo, from }) => after.transferee === from && sendsTo(from, 'TimeoutNow'),
+  'TN1.other': ({ message }, { term }) => Number(message['term']) < Number(term),
+  TN2: ({ message }) => message['type'] === 'TimeoutNow',
+});
+
+const membershipChecks = createStepPhraseChecks<RaftState>({
+  'MC1.*': (at) => at.after.members === at.before.members && sendsNoRequest(at),
+  'MC1.notLeader': ({ after }) => after.role !== 'leader',
+  'MC1.noVotersLeft MC1.noChange': ({ after }) => after.role === 'leader',
+  'MC2.null': ({ before: { members, commitIndex, pendingConfig } }) =>
+    members.index > commitIndex || members.old !== null || pendingConfig !== null,
+  MC3: (at, { behind }) =>
+    getStatus(at, 'before', behind) === 'learner' &&
+    (at.before.matchIndex[String(behind)] ?? 0) < at.before.commitIndex,
+  MC4: ({ before: { stable, commitIndex } }, { term }) =>
+    (stable.log.chunks.flat()[commitIndex - 1]?.term ?? 0) < Number(term),
+  'MC5.added MC5.learner': (at, { who }) => getStatus(at, 'before', who) !== 'voter',
+  'MC5.promoted MC5.dropped': (at, { who }) => getStatus(at, 'before', who) === 'learner',
+  'MC5.demoted MC5.removed': (at, { who }) => getStatus(at, 'before', who) === 'voter',
+  'MC5.added MC5.promoted': (at, { who }) => getStatus(at, 'after', who) === 'voter',
+  'MC5.learner MC5.demoted': (at, { who }) => getStatus(at, 'after', who) === 'learner',
+  'MC5.removed MC5.dropped': (at, { who }) => getStatus(at, 'after', who) === 'outside',
+  'MC5.*': (at, { majority, count }) => {
+    const { voters } = readMembers(at, 'after');
+    return voters.length === count && getMajority(voters) === majority;
+  },
+  'MC5.* MC6 MC8.cut MC8.other': (at, { members }) =>
+    doesCaptionListMatchNodes(String(members), readMembers(at, 'after').voters),
+  'MC5.added MC5.promoted MC5.removed MC5.demoted MC6': (at) =>
+    readMembers(at, 'after').old === null,
+  'MC5.joint': (at, { oldMajority, oldCount }) => {
+    const old = readMembers(at, 'after').old ?? [];
+    return old.length === oldCount && getMajority(old) === oldMajority;
+  },
+  'MC7 MC9 TN1.nonVoter': (at) => !listVoters(at).includes(at.node),
+  'MC8.joint': (at) => readMembers(at, 'after').old !== null,
+  MC9: sendsNoRequest,
+});
+
+export const phraseChecks = mergePhraseChecks(
+  termChecks,
+  electionChecks,
+  logChecks,
+  optionalFeatureChecks,
+  membershipChecks,
+);

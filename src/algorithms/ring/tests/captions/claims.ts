@@ -1,396 +1,133 @@
-/**
- * Checks that each statement in a ring election caption matches the run's actual IDs, messages and
- * timeouts.
- */
-import type { Params, State } from '../../protocol/types';
-import type { AnyMessage } from '../../../../engine/protocol';
-import type {
-  CaptionStatementCheck,
-  CaptionCheckContext,
-} from '../../../../narration/testing/captionClaimHelpers';
+/** Checks the captions of every ring election by their keys and values. The variants share some keys. */
+import type { PhraseChecks } from '../../../../narration/testing/captionClaimHelpers';
 import {
-  believesItIsLeader,
+  doesCaptionListMatchNodes,
   getNodeSnapshot,
-  getMessageRecipients,
 } from '../../../../narration/testing/captionClaimHelpers';
+import type { StepEvidence } from '../../../shared/testing/createStepClaims';
+import { createStepPhraseChecks, toUs } from '../../../shared/testing/createStepClaims';
+import { pingChecks } from '../../../shared/testing/pingCaptionChecks';
+import type { Params, State } from '../../protocol/types';
 
-const N = String.raw`(n\d+)`;
-const ID = String.raw`(\d+)`;
-const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const BETTER = '(higher|lower)';
-const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
+type Evidence = StepEvidence<State, Params>;
 
 const TOKENS = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
-const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
-const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
-const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
-const before = ({ step }: CaptionCheckContext): State => step?.before as State;
-const after = ({ step }: CaptionCheckContext): State => step?.after as State;
-const ownId = (context: CaptionCheckContext): number => context.rank(self(context));
-const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const outranks = ({ params }: Evidence, a: unknown, b: unknown): boolean =>
+  params.winner === 'max' ? Number(a) > Number(b) : Number(a) < Number(b);
+const isParticipant = ({ status }: State): boolean => status === 'running' || status === 'outbid';
+const getList = ({ list }: Evidence['message']) => (list ?? []) as readonly string[];
 
-function carriesId(context: CaptionCheckContext, id: string): boolean {
-  return receivedMessage(context)?.['id'] === Number(id);
-}
+const stepChecks = createStepPhraseChecks<State, Params>({
+  ...pingChecks,
+  'ST1 ST2': ({ kind }) => kind === 'start',
+  ST3: ({ kind }) => kind === 'restart',
+  'ST1 ST3 SU1.* SU3 HI7': ({ step, after, isLeader }) =>
+    step.message === null && after.status === 'running' && !isLeader,
+  'ST1 ST3 SU1.* SU3 HI7 PD8.true': (
+    { ownId, node, size, sendsTo, countRecipients },
+    { own, next },
+  ) =>
+    own === ownId &&
+    (sendsTo(next, 'ELECTION', ({ id, list }) => id === own || String(list) === node) ||
+      (sendsTo(next, 'PROBE', { id: own }) &&
+        countRecipients('PROBE', { hopsLeft: 1 }) === Math.min(2, Math.max(1, size - 1)))),
+  'ST2 PD8.false HS8': ({ countRecipients }) => TOKENS.every((type) => countRecipients(type) === 0),
+  'ST4.true PA5 CR5 CR9 HS7 LI5.true HI5.true': ({ isLeader }) => isLeader,
+  'ST4.false LI3 LI5.other': ({ now }, { leader }) => now.leader === leader,
+  'SU1.silent SU1.suspects': ({ was }, { leader }) => was.leader === leader,
+  'SU1.silent': ({ timer }) => timer === 'pingWait',
+  SU2: ({ before }) => isParticipant(before),
+  'SU3 HI7': ({ was }) => was.leader === null,
 
-function outranks(context: CaptionCheckContext, a: string | number, b: string | number): boolean {
-  const difference = Number(a) - Number(b);
-  return params(context).winner === 'max' ? difference > 0 : difference < 0;
-}
+  'PA2 PA4': ({ message }) => message['type'] === 'ACK',
+  PA2: ({ before, after, from }, { what }) => {
+    const left = after.unacked.map(({ token }) => JSON.stringify(token));
+    const acked = before.unacked.find(({ token }) => !left.includes(JSON.stringify(token)));
+    if (acked?.to !== from) return false;
+    const { token } = acked;
+    const named = /n?\d+/.exec(String(what))?.[0];
+    if (token.type !== 'ELECTION') return named === undefined;
+    return named === String('id' in token ? token.id : token.initiator);
+  },
+  PA3: ({ before, params, sendsTo }, { silent, next, ackMs }) =>
+    before.unacked.some(({ to, token }) => to === silent && sendsTo(next, token.type)) &&
+    toUs(ackMs) === params.ackWaitUs,
+  PA4: ({ before, after }) => after.unacked.length === before.unacked.length,
+  PA6: ({ before, message: { attempt, number }, countRecipients }, { type, origin }) =>
+    before.seen.includes(
+      (attempt === undefined ? [origin, number] : [type, origin, attempt]).join('/'),
+    ) && countRecipients(String(type)) === 0,
 
-/**
- * True if ID `a` beats ID `b`, and the caption's comparison `word` matches whether the highest or
- * the lowest ID wins.
- */
-function isBetter(context: CaptionCheckContext, a: string, word: string, b: string): boolean {
-  return word === getComparison(context) && outranks(context, a, b);
-}
+  'CR2 CR3 CR4 CR6 CR7 CR9 HS2 HS3 HS4 HS9 PD2 PD3 PD4 PD5 PD6 PD7 HI2 HI3 HI4 HI5.*': (
+    { message },
+    { id },
+  ) => message['id'] === id,
+  'CR2 CR3 CR4 CR9 HS2 HS3 HS4 PD3 PD4 HI2 HI3': ({ params }, { better }) =>
+    better === (params.winner === 'max' ? 'higher' : 'lower'),
+  'CR3 CR5 HS2 HS3 HS7 HI2': ({ ownId }, { own }) => own === ownId,
+  'CR2 HS2 HS3': (at, { id }) => outranks(at, id, at.ownId),
+  'CR3 CR4 CR9 HS4 HI2': (at, { id }) => outranks(at, at.ownId, id),
+  HI3: (at, { id }) => !outranks(at, at.ownId, id),
+  'CR2 CR6 PD2 PD5 HI3': ({ sendsTo }, { id, next }) => sendsTo(next, 'ELECTION', { id }),
+  'CR3 HI2': ({ sendsTo }, { own, next }) => sendsTo(next, 'ELECTION', { id: own }),
+  'CR3 PD8.true': ({ before }) => !isParticipant(before),
+  'CR5 HS7': ({ message, sendsTo }, { own, next }) =>
+    message['id'] === own && sendsTo(next, 'ELECTED', { id: own }),
+  'CR6 PD4 PD5': ({ after }) => after.status !== 'running',
+  'CR7 HS9 PD6 PD7 HI4 HI5.*': ({ now, context, sendsTo }, { id, holder, next }) =>
+    now.leader === holder && context.rank(holder) === id && sendsTo(next, 'ELECTED', { id }),
+  'CR8 HS10 PD9 LI6': ({ message, node, ownId }) => {
+    const creator = message['initiator'] ?? message['by'];
+    return creator === undefined ? message['id'] === ownId : creator === node;
+  },
+  CR9: ({ wasLeader }) => wasLeader,
+  'HI4 HI6': ({ message, node }) => message['initiator'] === node,
+  HI6: ({ countRecipients }) => countRecipients('ELECTED') === 0,
 
-function getComparison(context: CaptionCheckContext): string {
-  return params(context).winner === 'max' ? 'higher' : 'lower';
-}
-
-/** Returns true if the step sends any of the circulating election messages to this node. */
-function forwardsTo(context: CaptionCheckContext, to: string): boolean {
-  return TOKENS.some((type) => getMessageRecipients(context, type).includes(to));
-}
-
-function isParticipant({ status }: State): boolean {
-  return status === 'running' || status === 'outbid';
-}
-
-const startClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} (starts|restarts)`),
-    holds: (context, node, how) =>
-      self(context) === node &&
-      context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
-  },
-  {
-    words: globalRegex(`initiates (?:an|a new) election|as an initiator`),
-    holds: (context) =>
-      receivedMessage(context) === null &&
-      after(context).status === 'running' &&
-      !believesItIsLeader(context.now, self(context)),
-  },
-  {
-    words: globalRegex(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),
-    holds: (context, id, to = '') =>
-      ownId(context) === Number(id) &&
-      getMessageRecipients(context, 'ELECTION', (message) => message['id'] === Number(id)).includes(
-        to,
-      ),
-  },
-  {
-    words: globalRegex(`sends ELECTION to ${N}, with only itself on the list`),
-    holds: (context, to = '') =>
-      getMessageRecipients(
-        context,
-        'ELECTION',
-        ({ list }) => String(list) === self(context),
-      ).includes(to),
-  },
-  {
-    words: globalRegex(`sends PROBE\\(${ID}\\) to both of its neighbors`),
-    holds: (context, id) =>
-      ownId(context) === Number(id) &&
-      getMessageRecipients(context, 'PROBE', (message) => message['hopsLeft'] === 1).length ===
-        Math.min(2, Math.max(1, context.ids.length - 1)),
-  },
-  {
-    words: globalRegex(`^${N} gets no PONG from ${N} in time`),
-    holds: (context, node = '', leader) =>
-      getNodeSnapshot(context.was, node).leader === leader &&
-      context.step?.event.timer?.name === 'pingWait',
-  },
-  {
-    words: globalRegex(`^${N} suspects that ${N} has crashed`),
-    holds: (context, node = '', leader) => getNodeSnapshot(context.was, node).leader === leader,
-  },
-  {
-    words: globalRegex('times out waiting for a result'),
-    holds: (context) => getNodeSnapshot(context.was, self(context)).leader === null,
-  },
-  {
-    words: globalRegex('is not an initiator, so it waits'),
-    holds: (context) => !TOKENS.some((type) => getMessageRecipients(context, type).length > 0),
-  },
-  {
-    words: globalRegex('is already a participant'),
-    holds: (context) => isParticipant(before(context)),
-  },
-  {
-    words: globalRegex(`^${N} is already (?:the coordinator|following ${N}) when`),
-    holds: (context, node = '', leader = '') =>
-      getNodeSnapshot(context.now, node).leader === (leader || node),
-  },
-];
-
-const deliveryClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} ignores an ACK from ${N} that it is no longer waiting for`),
-    holds: (context, _node, whom) =>
-      from(context) === whom &&
-      receivedMessage(context)?.type === 'ACK' &&
-      after(context).unacked.length === before(context).unacked.length,
-  },
-  {
-    words: globalRegex(
-      `^${N} receives an ACK from ${N} for (ELECTION|the list started by|the election result)[( ]?(\\w*)`,
+  'LI2.* LI4': ({ message }, { initiator }) => message['initiator'] === initiator,
+  'LI2.*': ({ getRecipients, node }, { next }) =>
+    getRecipients('ELECTION', (sent) => getList(sent).at(-1) === node).join() === next,
+  'LI2.false': ({ context }, { next }) => !getNodeSnapshot(context.now, String(next)).up,
+  LI3: (at, { leader, best }) =>
+    best === (at.params.winner === 'max' ? 'highest' : 'lowest') &&
+    getList(at.message).every(
+      (id) => id === leader || outranks(at, at.context.rank(String(leader)), at.context.rank(id)),
     ),
-    holds: (context, _node, whom, what, which) => {
-      const left = after(context).unacked.map(({ token }) => JSON.stringify(token));
-      const reached = before(context).unacked.find(
-        ({ token }) => !left.includes(JSON.stringify(token)),
-      );
-      const token = reached?.token as { readonly [field: string]: unknown } | undefined;
-      const isResult = token?.['type'] !== 'ELECTION';
-      const named = what === 'ELECTION' ? token?.['id'] : token?.['initiator'];
-      return (
-        receivedMessage(context)?.type === 'ACK' &&
-        from(context) === whom &&
-        reached?.to === whom &&
-        (what === 'the election result' ? isResult : !isResult && String(named) === which)
-      );
-    },
-  },
-  {
-    words: globalRegex(`gets no ACK from ${N} within ${MS} and .* sends the message to ${N}`),
-    holds: (context, silent = '', ms, to = '') =>
-      before(context).unacked.some((one) => one.to === silent) &&
-      Math.round(Number(ms) * 1000) === params(context).ackWaitUs &&
-      forwardsTo(context, to),
-  },
-  {
-    words: globalRegex(`discards a duplicate message from ${N}`),
-    holds: (context, whom) =>
-      from(context) === whom &&
-      before(context).seen.includes(
-        `${String(receivedMessage(context)?.['origin'])}/${String(receivedMessage(context)?.['number'])}`,
-      ),
-  },
-  {
-    words: globalRegex(`^${N} gets no ACK from any other node`),
-    holds: (context, node = '') => believesItIsLeader(context.now, node),
-  },
-  {
-    words: globalRegex(`^${N} replies to ${N} with PONG`),
-    holds: (context, _node, whom = '') => getMessageRecipients(context, 'PONG').includes(whom),
-  },
-  {
-    words: globalRegex(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
-    holds: (context, node = '', whom, leader) =>
-      from(context) === whom &&
-      getNodeSnapshot(context.now, node).leader === leader &&
-      getMessageRecipients(context, 'PONG').length === 0,
-  },
-  {
-    words: globalRegex(`^${N} receives PONG from its coordinator, ${N}`),
-    holds: (context, node = '', leader) => getNodeSnapshot(context.now, node).leader === leader,
-  },
-  {
-    words: globalRegex(`^${N} ignores a late PONG from ${N}`),
-    holds: (context, _node, whom) => from(context) === whom,
-  },
-];
+  'LI3 LI5.*': ({ sendsTo }, { next }) => sendsTo(next, 'COORDINATOR'),
+  LI4: ({ message, node }) => getList(message).includes(node),
 
-/** Checks for the captions about comparing IDs and forwarding messages. */
-const comparisonClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} forwards .* because ID ${ID} is ${BETTER} than its own ID, ${ID}`),
-    holds: (context, node = '', other = '', word = '', id = '') =>
-      context.rank(node) === Number(id) &&
-      carriesId(context, other) &&
-      isBetter(context, other, word, id),
-  },
-  {
-    words: globalRegex(`forwards ID ${ID} to ${N}, because that ID is ${BETTER} than its own`),
-    holds: (context, other = '', to = '', word = '') =>
-      carriesId(context, other) &&
-      getMessageRecipients(context, 'ELECTION', ({ id }) => id === Number(other)).includes(to) &&
-      isBetter(context, other, word, String(ownId(context))),
-  },
-  {
-    words: globalRegex(
-      `replaces ID ${ID} with its own, which is ${BETTER}, and sends ELECTION\\(${ID}\\)`,
-    ),
-    holds: (context, other = '', word = '', id = '') =>
-      !isParticipant(before(context)) &&
-      ownId(context) === Number(id) &&
-      carriesId(context, other) &&
-      isBetter(context, id, word, other),
-  },
-  {
-    words: globalRegex(`discards ID ${ID}, because its own ID is ${BETTER}`),
-    holds: (context, other = '', word = '') =>
-      carriesId(context, other) && isBetter(context, String(ownId(context)), word, other),
-  },
-  {
-    words: globalRegex(`at ${N}\\. Since ID ${ID} is ${BETTER} than ID ${ID}`),
-    holds: (context, node = '', other = '', word = '', id = '') =>
-      context.rank(node) === Number(id) &&
-      carriesId(context, other) &&
-      isBetter(context, other, word, id),
-  },
-  {
-    words: globalRegex('joins the election\\. It'),
-    holds: (context) => !isParticipant(before(context)) && after(context).status === 'running',
-  },
-  {
-    words: globalRegex(`^${N} discards .* It is already the coordinator`),
-    holds: (context, node = '') =>
-      believesItIsLeader(context.was, node) && believesItIsLeader(context.now, node),
-  },
-  {
-    words: globalRegex(
-      `^${N} receives its own ID back in \\w+\\(${ID}\\), so it becomes the coordinator`,
-    ),
-    holds: (context, node = '', id = '') =>
-      context.rank(node) === Number(id) &&
-      carriesId(context, id) &&
-      believesItIsLeader(context.now, node),
-  },
-  {
-    words: globalRegex(`is not a candidate, so it forwards ELECTION\\(${ID}\\)`),
-    holds: (context, id = '') => carriesId(context, id) && after(context).status !== 'running',
-  },
-  {
-    words: globalRegex(`(?:sends|forwards) (?:it|the REPLY(?: for n\\d+)?) to ${N}`),
-    holds: (context, to = '') => forwardsTo(context, to),
-  },
-  {
-    words: globalRegex(`(?:sends|forwards) (${TOKENS.join('|')})(?:\\(${ID}\\))? to ${N}`),
-    holds: (context, type = '', id = '', to = '') =>
-      getMessageRecipients(
-        context,
-        type,
-        (message) => id === '' || message['id'] === Number(id),
-      ).includes(to),
-  },
-  {
-    words: globalRegex(`^${N} learns that (?:it|${N}) is the coordinator`),
-    holds: (context, node = '', leader) =>
-      getNodeSnapshot(context.now, node).leader === (leader || node),
-  },
-  {
-    words: globalRegex(`^The (?:ELECTED|COORDINATOR) message returns to ${N}`),
-    holds: (context, node) => {
-      const message = receivedMessage(context);
-      const maker = message?.['initiator'] ?? message?.['by'];
-      return maker === undefined ? message?.['id'] === ownId(context) : maker === node;
-    },
-  },
-];
+  HS2: ({ sendsTo }, { id, next }) => sendsTo(next, 'PROBE', { id }),
+  HS3: ({ message, context, sendsTo, from }, { holder }) =>
+    Number(message['hopsLeft']) <= 1 &&
+    sendsTo(from, 'REPLY', { id: context.rank(String(holder)) }),
+  'HS5.*': ({ message, context, sendsTo }, { holder, next }) =>
+    message['id'] === context.rank(String(holder)) && sendsTo(next, 'REPLY'),
+  'HS5.true': ({ message, context }, { next }) => message['id'] === context.rank(String(next)),
+  'HS6.true': ({ before, after, countRecipients }, { hops }) =>
+    after.phase === before.phase + 1 && countRecipients('PROBE', { hopsLeft: hops }) > 0,
+  'HS6.false': ({ after }) => after.answered.length === 1,
 
-const listClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`does not yet know that ${N} is down`),
-    holds: (context, next = '') =>
-      !getNodeSnapshot(context.now, next).up && forwardsTo(context, next),
-  },
-  {
-    words: globalRegex(`^${N} adds itself to the list started by ${N}`),
-    holds: (context, node = '', initiator) =>
-      receivedMessage(context)?.['initiator'] === initiator &&
-      getMessageRecipients(
-        context,
-        'ELECTION',
-        ({ list }) => (list as readonly string[]).at(-1) === node,
-      ).length === 1,
-  },
-  {
-    words: globalRegex(`^The list .* returns to ${N}, and ${N} has the (highest|lowest) ID on it`),
-    holds: (context, node = '', leader = '', end) => {
-      const list = (receivedMessage(context)?.['list'] ?? []) as readonly string[];
-      const isBest = list.every(
-        (id) => id === leader || outranks(context, context.rank(leader), context.rank(id)),
-      );
-      const isWinningEnd = (end === 'highest') === (params(context).winner === 'max');
-      return isBest && isWinningEnd && getNodeSnapshot(context.now, node).leader === leader;
-    },
-  },
-  {
-    words: globalRegex(`^${N} is already on the list, so .* skipped its initiator, ${N}`),
-    holds: (context, node = '', initiator) =>
-      receivedMessage(context)?.['initiator'] === initiator &&
-      (receivedMessage(context)!['list'] as readonly string[]).includes(node),
-  },
-];
+  PD2: ({ after }, { tid, id }) => after.tid === tid && after.ntid === id,
+  'PD3 PD4': ({ before }, { tid, ntid }) => before.tid === tid && before.ntid === ntid,
+  PD3: (at, { tid, ntid, id, next }) =>
+    !outranks(at, tid, ntid) &&
+    !outranks(at, id, ntid) &&
+    at.after.tid === ntid &&
+    at.sendsTo(next, 'ELECTION', { id: ntid }),
+  'PD3 PD8.true': ({ after }) => after.status === 'running',
+  PD4: (at, { tid, ntid, id }) =>
+    (outranks(at, tid, ntid) || outranks(at, id, ntid)) && at.after.tid === null,
+});
 
-const phaseClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`reaches its hop limit at ${N}\\. .* REPLY is sent back toward ${N}`),
-    holds: (context, node, whom = '') =>
-      self(context) === node &&
-      Number(receivedMessage(context)?.['hopsLeft']) <= 1 &&
-      getMessageRecipients(context, 'REPLY', ({ id }) => id === context.rank(whom)).includes(
-        from(context),
-      ),
-  },
-  {
-    words: globalRegex(`forwards the REPLY (?:for ${N}|to ${N}, which sent the PROBE)`),
-    holds: (context, whom = '', next = '') =>
-      carriesId(context, String(context.rank(whom || next))),
-  },
-  {
-    words: globalRegex('from one direction and is waiting for the other'),
-    holds: (context) => after(context).answered.length === 1,
-  },
-  {
-    words: globalRegex(`doubles the distance and sends PROBE ${ID} hops each way`),
-    holds: (context, hops = '') =>
-      after(context).phase === before(context).phase + 1 &&
-      getMessageRecipients(context, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length >
-        0,
-  },
-  {
-    words: globalRegex('message, which it was not expecting'),
-    holds: (context) => !TOKENS.some((type) => getMessageRecipients(context, type).length > 0),
-  },
-  {
-    words: globalRegex(
-      `whose temporary ID is ${ID}, receives ELECTION\\(${ID}\\) from the previous candidate`,
+export const phraseChecks: PhraseChecks = {
+  ...stepChecks,
+  'awaits.winner': (values, { candidates, node }) =>
+    (node(String(values['node'])).state as State).leader === null &&
+    candidates.some((id) => node(id).up && (node(id).state as State).leader === values['node']),
+  'awaits.initiators': ({ nodes }, { candidates, node }) =>
+    doesCaptionListMatchNodes(
+      String(nodes),
+      candidates.filter((id) => node(id).up && (node(id).state as State).status === 'running'),
     ),
-    holds: (context, id = '', other = '') =>
-      after(context).tid === Number(id) &&
-      carriesId(context, other) &&
-      after(context).ntid === Number(other),
-  },
-  {
-    words: globalRegex(`^ID ${ID} (is|is not) ${BETTER} than both ${ID} and ${ID}`),
-    holds: (context, first = '', how, word, id = '', second = '') =>
-      word === getComparison(context) &&
-      before(context).ntid === Number(first) &&
-      before(context).tid === Number(id) &&
-      carriesId(context, second) &&
-      (how === 'is') !== (outranks(context, id, first) || outranks(context, second, first)),
-  },
-  {
-    words: globalRegex(
-      `so ${N} (?:adopts it as its temporary ID and sends ELECTION\\(${ID}\\)|drops out)`,
-    ),
-    holds: (context, _node, id = '') =>
-      after(context).tid === (id === '' ? null : Number(id)) &&
-      (after(context).status === 'running') === (id !== ''),
-  },
-  {
-    words: globalRegex(
-      `^${N} receives its temporary ID back in ELECTION\\(${ID}\\), so ${N} has won`,
-    ),
-    holds: (context, node = '', id = '', leader = '') =>
-      carriesId(context, id) &&
-      context.rank(leader) === Number(id) &&
-      getNodeSnapshot(context.now, node).leader === leader,
-  },
-];
-
-export const claims: readonly CaptionStatementCheck[] = [
-  ...startClaims,
-  ...deliveryClaims,
-  ...comparisonClaims,
-  ...listClaims,
-  ...phaseClaims,
-];
-
-export { phraseChecks } from './phraseChecks';
+};

@@ -1,419 +1,142 @@
-/**
- * Test checks that verify the captions of ZooKeeper's Fast Leader Election against votes, epochs
- * and logs.
- */
-import type { ReceivedVote, State, Votes } from '../../protocol/types';
-import type {
-  CaptionStatementCheck,
-  CaptionCheckContext,
-} from '../../../../narration/testing/captionClaimHelpers';
+/** Checks the captions of Fast Leader Election by their keys and values, against votes, epochs and logs. */
+import { getNodeSnapshot } from '../../../../narration/testing/captionClaimHelpers';
+import type { StepEvidence } from '../../../shared/testing/createStepClaims';
 import {
-  believesItIsLeader,
-  getMajoritySize,
-  getNodeSnapshot,
-  getMessageRecipients,
-} from '../../../../narration/testing/captionClaimHelpers';
-import { syncAndBroadcastCaptionClaims } from './syncAndBroadcastClaims';
-import {
-  NODE_ID_PATTERN,
-  NUMBER_PATTERN,
-  ZXID_PATTERN,
-  createGlobalRegex,
-  getNodeOfStep,
-  getMessageSender,
-  getParams,
-  getStateBeforeStep,
-  getStateAfterStep,
-  getReceivedMessage,
-  isReceivedMessageType,
-  formatLastZxid,
-  isJoiningLeader,
-} from './stepAccessors';
+  createStepPhraseChecks,
+  resolveNode,
+  toUs,
+} from '../../../shared/testing/createStepClaims';
+import type { Params, ReceivedVote, State } from '../../protocol/types';
 
-const isLookingInRound = (context: CaptionCheckContext, round: string): boolean =>
-  getStateAfterStep(context).state === 'LOOKING' &&
-  getStateAfterStep(context).round === Number(round) &&
-  getStateAfterStep(context).vote.leader === getNodeOfStep(context);
+/** Formats a transaction ID as captions do: "epoch.counter", or "none". */
+const formatZxid = (zxid: number): string =>
+  zxid === 0 ? 'none' : `${Math.floor(zxid / 2 ** 32)}.${zxid % 2 ** 32}`;
+const formatLastZxid = ({ stable }: State): string =>
+  formatZxid(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
 
 /** Counts the received votes that match the server's current vote. */
-function countMatchingVotes({ vote, round, recvset }: State): number {
-  return Object.values(recvset).filter(
+const countMatchingVotes = ({ vote, round, recvset }: State): number =>
+  Object.values(recvset).filter(
     (one) =>
       one.leader === vote.leader &&
       one.zxid === vote.zxid &&
       one.round === round &&
       one.peerEpoch === vote.peerEpoch,
   ).length;
-}
 
-/** Counts the votes for `leader`, including the one just received. */
-function countVotesFor(
-  votes: Votes,
-  received: ReceivedVote,
-  sender: string,
+/** True if a quorum and the leader itself have confirmed the leader, counting the vote just received. */
+function isConfirmed(
+  { before, message, from, node, quorum }: StepEvidence<State>,
   leader: string,
-): number {
-  const all = { ...votes, [sender]: received };
-  return Object.values(all).filter((one) => one.leader === leader).length;
-}
-
-/** Returns true if a quorum and the leader itself have confirmed the leader. */
-function isConfirmed(context: CaptionCheckContext, leader: string): boolean {
-  const received = getReceivedMessage(context) as unknown as ReceivedVote;
-  const { recvset, outofelection } = getStateBeforeStep(context);
-  const known = [recvset, outofelection].map((votes) =>
-    countVotesFor(votes, received, getMessageSender(context), leader),
+): boolean {
+  const received = message as unknown as ReceivedVote;
+  const sets = [before.recvset, before.outofelection];
+  const hasQuorum = sets.some(
+    (votes) =>
+      Object.values({ ...votes, [from]: received }).filter((one) => one.leader === leader).length >=
+      quorum,
   );
-  if (Math.max(...known) < getMajoritySize(context)) return false;
-  if (leader === getNodeOfStep(context))
-    return received.round === getStateBeforeStep(context).round;
-  const leaderVotes = [
-    recvset[leader],
-    outofelection[leader],
-    getMessageSender(context) === leader ? received : undefined,
-  ];
-  return leaderVotes.some((vote) => vote?.state === 'LEADING');
+  if (leader === node) return hasQuorum && received.round === before.round;
+  return (
+    hasQuorum && [...sets, { [from]: received }].some((votes) => votes[leader]?.state === 'LEADING')
+  );
 }
 
-const isElected = (context: CaptionCheckContext, node: string): boolean =>
-  getNodeOfStep(context) === node &&
-  getNodeSnapshot(context.now, node).role === 'elected' &&
-  !believesItIsLeader(context.now, node);
+export const phraseChecks = createStepPhraseChecks<State, Params>({
+  'ST1 ST2.looking': ({ kind }) => kind === 'start',
+  RS1: ({ kind }) => kind === 'restart',
+  'ST1 ST2.looking RS1 PI2 BR1.* SL1.* IL1.* CL3': ({ after, node }, { round }) =>
+    after.state === 'LOOKING' && after.round === round && after.vote.leader === node,
+  // A belief is announced only after the disk write.
+  'ST2.leading ST2.following': ({ step, now, after }, { epoch }) =>
+    step.effects.some((effect) => effect.do === 'persist') ||
+    (now.leader === after.vote.leader && now.attempt === epoch),
+  'ST2.leading': ({ after, node }) => after.vote.leader === node,
+  'ST2.following ST2.joining NO5': ({ after }, { leader }) => after.vote.leader === leader,
+  'ST2.joining': ({ after }) => after.zab === 'SYNCHRONIZATION',
+  'SL1.* IL1.other': ({ before }, { lost }) => before.vote.leader === lost,
+  'SL1.true': ({ was, timer }) => was.role !== 'looking' && timer === 'syncLimit',
+  'SL1.false': ({ before }) => before.state === 'FOLLOWING',
+  'IL1.other': ({ was }) => was.role === 'joining',
+  'IL1.LEADING': ({ was }) => was.role === 'elected',
+  PI2: ({ was }) => was.role === 'leading',
+  'PI2 FI3 AE3 AK2 CO1': ({ quorum, size }, { majority, voters }) =>
+    majority === quorum && voters === size,
+  'BR1.LEADERINFO': ({ message, before }, { proposed, accepted }) =>
+    message['epoch'] === proposed &&
+    before.stable.acceptedEpoch === accepted &&
+    Number(proposed) < accepted,
 
-const lookingClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} (starts|restarts) in the LOOKING state`),
-    holds: (context, node, how) =>
-      getNodeOfStep(context) === node &&
-      context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
-  },
-  {
-    words: createGlobalRegex(
-      `in the LOOKING state and votes for itself in round ${NUMBER_PATTERN}`,
-    ),
-    holds: (context, round = '') => isLookingInRound(context, round),
-  },
-  {
-    words: createGlobalRegex(`returns to LOOKING in round ${NUMBER_PATTERN}\\.`),
-    holds: (context, round = '') => isLookingInRound(context, round),
-  },
-  {
-    words: createGlobalRegex(`last zxid on disk: ${ZXID_PATTERN}\\)\\.$`),
-    holds: (context, zxid) => formatLastZxid(getStateAfterStep(context)) === zxid,
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} times out waiting to hear from ${NODE_ID_PATTERN}`,
-    ),
-    holds: (context, node = '', leader) =>
-      getStateBeforeStep(context).vote.leader === leader &&
-      getNodeSnapshot(context.was, node).role !== 'looking' &&
-      context.step?.event.timer?.name === 'syncLimit',
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} stops following ${NODE_ID_PATTERN} and`),
-    holds: (context, _node, leader) =>
-      getStateBeforeStep(context).state === 'FOLLOWING' &&
-      getStateBeforeStep(context).vote.leader === leader,
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} times out while trying to join ${NODE_ID_PATTERN}`,
-    ),
-    holds: (context, node = '', leader) =>
-      getNodeSnapshot(context.was, node).role === 'joining' &&
-      getStateBeforeStep(context).vote.leader === leader,
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} was elected, but too few`),
-    holds: (context, node = '') => getNodeSnapshot(context.was, node).role === 'elected',
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} has closed the connection, so ${NODE_ID_PATTERN}`,
-    ),
-    holds: (context, leader, node) =>
-      isReceivedMessageType(context, 'CLOSE') &&
-      getMessageSender(context) === leader &&
-      getNodeOfStep(context) === node,
-  },
-  {
-    words: createGlobalRegex(
-      `has lost contact with a quorum \\(${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers\\), so it steps down`,
-    ),
-    holds: (context, needed, voters) =>
-      getNodeSnapshot(context.was, getNodeOfStep(context)).role === 'leading' &&
-      getMajoritySize(context) === Number(needed) &&
-      context.ids.length === Number(voters),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} proposes epoch ${NUMBER_PATTERN}, but ${NODE_ID_PATTERN} has already accepted epoch ${NUMBER_PATTERN}`,
-    ),
-    holds: (context, leader, epoch, _node, accepted) =>
-      getMessageSender(context) === leader &&
-      getReceivedMessage(context)?.['epoch'] === Number(epoch) &&
-      getStateBeforeStep(context).stable.acceptedEpoch === Number(accepted) &&
-      Number(epoch) < Number(accepted),
-  },
-  {
-    words: createGlobalRegex(
-      `^An earlier message from ${NODE_ID_PATTERN} never reached ${NODE_ID_PATTERN}`,
-    ),
-    holds: (context, leader, node) =>
-      getMessageSender(context) === leader && getNodeOfStep(context) === node,
-  },
-];
+  'LK2 NO1 NO2 NO4.worse FW1.worse': ({ after, node }, { choice }) =>
+    after.vote.leader === resolveNode(choice, node),
+  'NO4.* FW1.*': ({ message, from }, { senderChoice }) =>
+    message['leader'] === resolveNode(senderChoice, from),
+  'NO4.own FW1.own FI2.itself': ({ node, from }) => node === from,
+  'NO2 NO4.same': ({ message, after }) => message['leader'] === after.vote.leader,
+  LK2: ({ after, countRecipients }, { silenceMs }) =>
+    countRecipients('NOTIFICATION') > 0 && Math.round(after.notTimeoutUs) === toUs(silenceMs),
+  'WR1.*': ({ message }) => message['state'] === 'LOOKING',
+  'WR1.LEADING': ({ sendsTo, from }) => sendsTo(from, 'NOTIFICATION', { state: 'LEADING' }),
+  'WR1.other': ({ sendsTo, from }, { leader }) => sendsTo(from, 'NOTIFICATION', { leader }),
+  NO1: ({ before, after }, { round }) => after.round === round && before.round < round,
+  NO2: ({ after, countRecipients, size }) =>
+    countRecipients('NOTIFICATION', { leader: after.vote.leader }) >= size - 1,
+  'NO3.*': ({ message, sendsTo, from }, { its, round }) =>
+    message['round'] === its &&
+    Number(its) < Number(round) &&
+    sendsTo(from, 'NOTIFICATION', { round }),
+  NO5: ({ after, size }, { count, voters }) =>
+    countMatchingVotes(after) === count && voters === size,
+  'NO5 FW1.same': ({ after, quorum }) => countMatchingVotes(after) >= quorum,
+  'NO5 FW1.*': ({ after, params }, { finalizeMs }) =>
+    after.finalizing && Math.round(params.finalizeWaitUs) === toUs(finalizeMs),
+  'NO7.*': ({ after }) => after.state === 'LOOKING',
+  'NO7.LEADING': ({ message }) => message['state'] === 'LEADING',
+  'NO7.other': ({ message }, { named }) =>
+    message['state'] === 'FOLLOWING' && message['leader'] === named,
+  'NO6.other NO8.other': (at, { leader }) => isConfirmed(at, String(leader)),
+  'NO6.other NO8.other FW3.other*': ({ now, sendsTo }, { leader }) =>
+    now.role === 'joining' && sendsTo(leader, 'FOLLOWERINFO'),
+  'NO6.self NO8.self FW3.self*': ({ now, isLeader }) => now.role === 'elected' && !isLeader,
+  'FW3.other FW3.self': ({ before, timer }) => before.finalizing && timer === 'finalize',
+  'FW3.other*': ({ before }, { leader }) => before.vote.leader === leader,
 
-const CHOICE_PATTERN = String.raw`(n\d+|itself)`;
+  FI1: ({ was }) => !['elected', 'leading'].includes(was.role),
+  'FI1 AE2': ({ sendsTo, from }) => sendsTo(from, 'CLOSE'),
+  'FI2.*': ({ after, from }) => after.learners[from] !== undefined,
+  'FI2.early FI2.late': ({ message }) => message['type'] === 'FOLLOWERINFO',
+  'FI2.late': ({ sendsTo, from }, { epoch }) => sendsTo(from, 'LEADERINFO', { epoch }),
+  FI3: ({ after, quorum }, { epoch }) => {
+    const learners = Object.values(after.learners);
+    return learners.length >= quorum && learners.every((one) => one.acceptedEpoch < Number(epoch));
+  },
+  'FI3 LI1': ({ after }, { epoch }) => after.stable.acceptedEpoch === epoch,
+  LI1: ({ before }, { epoch }) => before.stable.acceptedEpoch < Number(epoch),
+  LI2: ({ before }, { epoch }) => before.stable.acceptedEpoch === epoch,
+  'AE1.* AK1.*': ({ after }, { epoch }) => after.epoch === epoch,
+  AE2: ({ message }) => message['type'] === 'ACKEPOCH',
+  'AE3 NL1.*': ({ after }, { epoch }) => after.stable.currentEpoch === epoch,
+  AE4: ({ sendsTo, from }, { epoch }) => sendsTo(from, 'NEWLEADER', { epoch }),
+  'NL1.*': ({ message }, { count }) => (message['entries'] as readonly unknown[]).length === count,
+  'AK1.*': ({ message }, { stored }) => formatZxid(Number(message['zxid'])) === stored,
+  AK2: ({ wasLeader, isLeader }) => isLeader && !wasLeader,
+  'AK2 UD1': ({ now }, { epoch }) => now.leader !== null && now.attempt === epoch,
+  // The follower may have changed state since it sent its acknowledgment.
+  AK3: ({ context, from, after }, { epoch }) =>
+    after.epoch === epoch || getNodeSnapshot(context.now, from).attempt === epoch,
 
-function getOwnChoice(context: CaptionCheckContext): string {
-  const { leader } = getStateAfterStep(context).vote;
-  return leader === getNodeOfStep(context) ? 'itself' : leader;
-}
-
-function getSenderChoice(context: CaptionCheckContext): unknown {
-  const leader = getReceivedMessage(context)?.['leader'];
-  return leader === getMessageSender(context) ? 'itself' : leader;
-}
-
-const isSameChoice = (context: CaptionCheckContext): boolean =>
-  getReceivedMessage(context)?.['leader'] === getStateAfterStep(context).vote.leader;
-
-const votes: readonly CaptionStatementCheck[] = [
-  {
-    words: createGlobalRegex(
-      `is already in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} discards .* votes for ${CHOICE_PATTERN}\\.$`,
-    ),
-    holds: (context, round, _node, leader) =>
-      getStateBeforeStep(context).round < Number(round) &&
-      getStateAfterStep(context).round === Number(round) &&
-      getOwnChoice(context) === leader,
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} sends a better vote, so ${NODE_ID_PATTERN} now votes for ${CHOICE_PATTERN}`,
-    ),
-    holds: (context, sender, node = '', leader = '') =>
-      getMessageSender(context) === sender &&
-      getOwnChoice(context) === leader &&
-      isSameChoice(context) &&
-      getMessageRecipients(
-        context,
-        'NOTIFICATION',
-        (message) => message['leader'] === getStateAfterStep(context).vote.leader,
-      ).length >= context.ids.filter((id) => id !== node).length,
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} counts its own vote for ${CHOICE_PATTERN}`),
-    holds: (context, node, leader) =>
-      getMessageSender(context) === node && getSenderChoice(context) === leader,
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} votes for ${CHOICE_PATTERN}, which matches ${NODE_ID_PATTERN}’s vote`,
-    ),
-    holds: (context, sender, leader) =>
-      getMessageSender(context) === sender &&
-      getSenderChoice(context) === leader &&
-      isSameChoice(context),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} votes for ${CHOICE_PATTERN}, but ${NODE_ID_PATTERN} keeps its vote for ${CHOICE_PATTERN}`,
-    ),
-    holds: (context, sender, leader, node, own) =>
-      getMessageSender(context) === sender &&
-      getSenderChoice(context) === leader &&
-      getNodeOfStep(context) === node &&
-      getOwnChoice(context) === own,
-  },
-  {
-    words: createGlobalRegex(
-      `^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers vote for ${NODE_ID_PATTERN}, forming a quorum`,
-    ),
-    holds: (context, count, voters, leader) =>
-      countMatchingVotes(getStateAfterStep(context)) === Number(count) &&
-      Number(count) >= getMajoritySize(context) &&
-      context.ids.length === Number(voters) &&
-      getStateAfterStep(context).vote.leader === leader,
-  },
-  {
-    words: createGlobalRegex(`waits (?:another )?([\\d.]+) ms(?: for a better|\\.)`),
-    holds: (context, ms) =>
-      getStateAfterStep(context).finalizing &&
-      Math.round(getParams(context).finalizeWaitUs) / 1000 === Number(ms),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} also votes for ${CHOICE_PATTERN}\\. That vote already has a quorum`,
-    ),
-    holds: (context, node, leader) =>
-      getMessageSender(context) === node &&
-      getSenderChoice(context) === leader &&
-      countMatchingVotes(getStateAfterStep(context)) >= getMajoritySize(context),
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} receives its own vote for ${CHOICE_PATTERN}`),
-    holds: (context, node, leader) =>
-      getMessageSender(context) === node && getSenderChoice(context) === leader,
-  },
-  {
-    words: createGlobalRegex(
-      `still in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} replies with its own vote from round ${NUMBER_PATTERN}`,
-    ),
-    holds: (context, asked, _node, round) =>
-      getReceivedMessage(context)?.['round'] === Number(asked) &&
-      Number(asked) < Number(round) &&
-      getMessageRecipients(
-        context,
-        'NOTIFICATION',
-        (message) => message['round'] === Number(round),
-      ).includes(getMessageSender(context)),
-  },
-  {
-    words: createGlobalRegex(
-      `resends its vote for ${CHOICE_PATTERN}\\. The next timeout is ([\\d.]+) ms`,
-    ),
-    holds: (context, leader, ms) =>
-      getOwnChoice(context) === leader &&
-      getMessageRecipients(context, 'NOTIFICATION').length > 0 &&
-      Math.round(getStateAfterStep(context).notTimeoutUs) / 1000 === Number(ms),
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} reports that it (is the leader|follows)`),
-    holds: (context, sender, how) =>
-      getMessageSender(context) === sender &&
-      getReceivedMessage(context)?.['state'] === (how === 'follows' ? 'FOLLOWING' : 'LEADING') &&
-      getStateAfterStep(context).state === 'LOOKING',
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} sent a LOOKING notification, so n\\d+ replies that it (is the leader|follows n\\d+)`,
-    ),
-    holds: (context, whom = '', how = '') =>
-      getReceivedMessage(context)?.['state'] === 'LOOKING' &&
-      getMessageRecipients(context, 'NOTIFICATION', ({ state, leader }) =>
-        how.startsWith('is ') ? state === 'LEADING' : how === `follows ${String(leader)}`,
-      ).includes(whom),
-  },
-];
-
-const decisionClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: createGlobalRegex('^No better vote arrived in time'),
-    holds: (context) =>
-      getStateBeforeStep(context).finalizing && context.step?.event.timer?.name === 'finalize',
-  },
-  {
-    words: createGlobalRegex(`settles on ${NODE_ID_PATTERN} and sends it FOLLOWERINFO`),
-    holds: (context, leader = '') =>
-      isJoiningLeader(context, leader) && getStateBeforeStep(context).vote.leader === leader,
-  },
-  {
-    words: createGlobalRegex(
-      `so ${NODE_ID_PATTERN} sends FOLLOWERINFO to join ${NODE_ID_PATTERN}\\.`,
-    ),
-    holds: (context, node, leader = '') =>
-      getNodeOfStep(context) === node && isJoiningLeader(context, leader),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} is connected to ${NODE_ID_PATTERN} and is waiting to synchronize`,
-    ),
-    holds: (context, node, leader) =>
-      getNodeOfStep(context) === node &&
-      getStateAfterStep(context).vote.leader === leader &&
-      getStateAfterStep(context).zab === 'SYNCHRONIZATION',
-  },
-  {
-    words: createGlobalRegex('is elected, but becomes the leader only after a quorum joins it'),
-    holds: (context) => isElected(context, getNodeOfStep(context)),
-  },
-  {
-    words: createGlobalRegex(`^A quorum has elected ${NODE_ID_PATTERN}`),
-    holds: (context, leader = '') => isConfirmed(context, leader),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} sends FOLLOWERINFO, but ${NODE_ID_PATTERN} has not been elected`,
-    ),
-    holds: (context, sender = '', node = '') =>
-      !['elected', 'leading'].includes(getNodeSnapshot(context.was, node).role) &&
-      getMessageRecipients(context, 'CLOSE').includes(sender),
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} counts itself toward the quorum`),
-    holds: (context, node = '') =>
-      getMessageSender(context) === node && getStateAfterStep(context).learners[node] !== undefined,
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} has connected to ${NODE_ID_PATTERN}`),
-    holds: (context, sender = '') =>
-      isReceivedMessageType(context, 'FOLLOWERINFO') &&
-      getStateAfterStep(context).learners[sender] !== undefined,
-  },
-  {
-    words: createGlobalRegex(`replies with LEADERINFO for epoch ${NUMBER_PATTERN}`),
-    holds: (context, epoch) =>
-      getMessageRecipients(
-        context,
-        'LEADERINFO',
-        (message) => message['epoch'] === Number(epoch),
-      ).includes(getMessageSender(context)),
-  },
-  {
-    words: createGlobalRegex(
-      `^With ${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers connected, .* proposes epoch ${NUMBER_PATTERN}`,
-    ),
-    holds: (context, needed, voters, epoch) =>
-      Number(needed) === getMajoritySize(context) &&
-      Number(voters) === context.ids.length &&
-      Object.keys(getStateAfterStep(context).learners).length >= getMajoritySize(context) &&
-      Object.values(getStateAfterStep(context).learners).every(
-        (one) => one.acceptedEpoch < Number(epoch),
-      ) &&
-      getStateAfterStep(context).stable.acceptedEpoch === Number(epoch),
-  },
-  {
-    words: createGlobalRegex(`accepts epoch ${NUMBER_PATTERN} from ${NODE_ID_PATTERN}`),
-    holds: (context, epoch, leader) =>
-      getMessageSender(context) === leader &&
-      getStateBeforeStep(context).stable.acceptedEpoch < Number(epoch) &&
-      getStateAfterStep(context).stable.acceptedEpoch === Number(epoch),
-  },
-  {
-    words: createGlobalRegex(`has already accepted epoch ${NUMBER_PATTERN}, so its ACKEPOCH`),
-    holds: (context, epoch) => getStateBeforeStep(context).stable.acceptedEpoch === Number(epoch),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} (?:has|had already) accepted epoch ${NUMBER_PATTERN}(?: from|, so) ${NODE_ID_PATTERN}`,
-    ),
-    holds: (context, sender, epoch, node) =>
-      getMessageSender(context) === sender &&
-      getNodeOfStep(context) === node &&
-      getStateAfterStep(context).epoch === Number(epoch),
-  },
-  {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN}’s log is ahead of ${NODE_ID_PATTERN}’s, so`),
-    holds: (context, sender = '') =>
-      isReceivedMessageType(context, 'ACKEPOCH') &&
-      getMessageRecipients(context, 'CLOSE').includes(sender),
-  },
-  {
-    words: createGlobalRegex(
-      `^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers have accepted epoch ${NUMBER_PATTERN}`,
-    ),
-    holds: (context, needed, _voters, epoch) =>
-      Number(needed) === getMajoritySize(context) &&
-      getStateAfterStep(context).stable.currentEpoch === Number(epoch),
-  },
-];
-
-export const claims: readonly CaptionStatementCheck[] = [
-  ...lookingClaims,
-  ...votes,
-  ...decisionClaims,
-  ...syncAndBroadcastCaptionClaims,
-];
+  'RS1 RQ1 PR1': ({ after }, { zxid }) => formatLastZxid(after) === zxid,
+  RQ1: ({ before }, { zxid }) => formatLastZxid(before) !== zxid,
+  'RQ2.true': ({ was, node }, { leader }) => was.leader === leader && leader !== node,
+  'RQ2.false': ({ was }) => was.role !== 'leading',
+  'CO1 CM1': ({ after }, { committed }) => formatZxid(after.committed) === committed,
+  CO1: ({ before, after }) => after.committed > before.committed,
+  PI1: ({ isLeader, countRecipients }) => isLeader || countRecipients('PING') > 0,
+  PG1: ({ sendsTo, from }) => sendsTo(from, 'PING'),
+  PO1: ({ message }) => message['type'] === 'PING',
+  'CL1 CL2 CL3': ({ message }) => message['type'] === 'CLOSE',
+  CL1: ({ after, from }) => after.learners[from] === undefined,
+  CL2: ({ after, from, params }, { connectMs }) =>
+    after.vote.leader === from && Math.round(params.connectUs) === toUs(connectMs),
+  CN1: ({ after, sendsTo }, { leader }) => after.tries > 1 && sendsTo(leader, 'FOLLOWERINFO'),
+});

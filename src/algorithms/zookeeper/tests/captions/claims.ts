@@ -1,497 +1,142 @@
-/**
- * Test checks that verify the ZooKeeper election recipe's captions against the znode queue,
- * sessions and messages.
- */
-import type { ClientState, Params, ServerState } from '../../protocol/types';
-import { fle } from '../../protocol/layers';
+/** Checks the ZooKeeper recipe's captions by their keys and values, against the queue, sessions and messages. */
 import {
-  projectStepOntoEmbeddedLayer,
   getEmbeddedLayerWorldView,
+  projectStepOntoEmbeddedLayer,
 } from '../../../../engine/embeddedView';
-import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionStatementCheck,
   CaptionCheckContext,
+  PhraseChecks,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
-  believesItIsLeader,
-  getNodeSnapshot,
   haveSameMembers,
-  getMessageRecipients,
+  mergePhraseChecks,
 } from '../../../../narration/testing/captionClaimHelpers';
-import { claims as claimsOfElection } from '../../../zookeeper-fle/tests/captions/claims';
 import type { ClusterSnapshot } from '../../../../narration/testing/independentRunRecord';
+import type { StepEvidence } from '../../../shared/testing/createStepClaims';
+import {
+  createStepPhraseChecks,
+  holdsForListedNodes,
+  toUs,
+} from '../../../shared/testing/createStepClaims';
+import { phraseChecks as electionChecks } from '../../../zookeeper-fle/tests/captions/claims';
+import { fle } from '../../protocol/layers';
+import type { ClientState, Params, ServerState } from '../../protocol/types';
 
-const N = String.raw`(n\d+)`;
-const S = String.raw`(s\d+)`;
-const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
-
-const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const isReceived = (context: CaptionCheckContext, type: string): boolean =>
-  receivedMessage(context)?.type === type;
-const field = (context: CaptionCheckContext, name: string): unknown =>
-  receivedMessage(context)?.[name];
-const clientAfter = ({ step }: CaptionCheckContext): ClientState => step?.after as ClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ClientState => step?.before as ClientState;
-const serverAfter = ({ step }: CaptionCheckContext): ServerState =>
-  step?.after as unknown as ServerState;
-const serverBefore = ({ step }: CaptionCheckContext): ServerState =>
-  step?.before as unknown as ServerState;
-const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
-const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
-const timerName = ({ step }: CaptionCheckContext): string => step?.event.timer?.name ?? '';
-const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
-  step?.node === node && (from === undefined || step.from === from);
-const recipientsOf = (
-  context: CaptionCheckContext,
-  type: string,
-  fields: object = {},
-): readonly string[] =>
-  getMessageRecipients(context, type, (message) =>
-    Object.entries(fields).every(([name, value]) => message[name] === value),
+/** The znodes in the received message, in the order of the queue. */
+const listZnodes = ({ message }: StepEvidence<ClientState>) =>
+  ((message['children'] ?? []) as readonly { node: number; owner: string }[]).toSorted(
+    (a, b) => a.node - b.node,
   );
 
-/** Maps the sequence number of each znode in the message to its owner. */
-function getZnodeOwners(context: CaptionCheckContext): ReadonlyMap<number, string> {
-  const children = (field(context, 'children') ?? []) as readonly { node: number; owner: string }[];
-  return new Map(children.map(({ node, owner }) => [node, owner]));
+const clientChecks = createStepPhraseChecks<ClientState, Params>({
+  CC0: ({ kind, sendsTo }, { server }) =>
+    ['start', 'restart'].includes(kind) && sendsTo(server, 'Connect', { session: null }),
+  CC1: ({ sendsTo }, { server }) => sendsTo(server, 'Connect'),
+  CC3: ({ before, after }) => after.session !== null && after.session === before.session,
+  'CC3 CC8': ({ after }) => after.link === 'connected',
+  'CC3 VO2 EL3 EL4': ({ countRecipients }) => countRecipients('GetChildren') === 1,
+  CC4: ({ before, after, message }) =>
+    before.session !== null && message['session'] === null && after.node === null,
+  'CC5.silence CC5.no*answer CC5.gone EL5': ({ after }) => after.link === 'apart',
+  'CC5.silence': ({ timer, params }, { silentMs }) =>
+    timer === 'silence' && params.silenceUs === toUs(silentMs),
+  'CC5.by*hand CC9.true': ({ step }) => step.byHand,
+  'CC5.no*answer': ({ before }) => before.asked.length > 0,
+  'CC5.closed': ({ message }) => message['type'] === 'Closed',
+  'CC5.gone': ({ message, before, from }) => message['type'] === 'Gone' && before.server === from,
+  'CC5.gap': ({ message, before }) => message['at'] !== before.inAt + 1,
+  'CC6.refused*': ({ message, before }) =>
+    ['Closed', 'Gone'].includes(String(message['type'])) && before.link === 'connecting',
+  'CC6.silent*': ({ timer }) => timer === 'connectWait',
+  CC7: ({ sendsTo }, { server }) => sendsTo(server, 'Ping'),
+  'CC9.true': ({ after }) => after.session === null,
+  'CC9.false': ({ timer, params, before, after, countRecipients }, { expiryMs }) =>
+    timer === 'expiry' &&
+    params.expiryUs === toUs(expiryMs) &&
+    before.session !== null &&
+    !after.leads &&
+    countRecipients('Connect', { session: null }) === 1,
+  LI2: ({ sendsTo }, { server }) => sendsTo(server, 'GetChildren'),
+  'LI3.self EL1': (at) => listZnodes(at)[0]?.owner === at.node,
+  'LI3.nobody': (at) => listZnodes(at).length === 0,
+  'LI3.other': (at, { first }) => listZnodes(at)[0]?.owner === String(first),
+  VO1: ({ after }) => after.session !== null,
+  'VO1 VO4 RS2': ({ countRecipients }) => countRecipients('Create') === 1,
+  VO2: ({ after, message }) => after.node !== null && message['node'] === after.node,
+  VO3: (at) =>
+    at.before.node === null &&
+    listZnodes(at).some(({ node, owner }) => node === at.after.node && owner === at.node),
+  VO4: ({ message }) => message['type'] === 'GetChildrenReply',
+  EL1: ({ isLeader }) => isLeader,
+  EL2: (at, { other }) =>
+    listZnodes(at).some(
+      ({ node, owner }) =>
+        owner === other &&
+        node < (at.after.node ?? 0) &&
+        at.countRecipients('Exists', { node }) === 1,
+    ),
+  EL3: ({ message }) => message['exists'] === false,
+  EL4: ({ message, after }) => message['type'] === 'NodeDeleted' && !after.leads,
+  EL5: ({ before, now }) => before.leads && now.leader === null,
+  EL6: ({ after, message }) => after.watching !== null && after.watching === message['node'],
+  RS1: ({ before, countRecipients }) => countRecipients('Delete', { node: before.node }) === 1,
+  RS2: ({ message }) => message['type'] === 'DeleteReply',
+});
+
+/** True if a session of the client has timed out on the server, and is closed or closing. */
+function hasSessionExpired(
+  { step, node, params, before, after }: StepEvidence<ServerState, Params>,
+  client: string,
+): boolean {
+  const { localUs, wallUs } = step.world.node(node).clock;
+  return before.tracked.some(
+    ({ session, expireUs }) =>
+      expireUs <= (params.wallClock ? wallUs : localUs) &&
+      before.tree.sessions.some((one) => one.session === session && one.client === client) &&
+      (after.closing.includes(session) || after.tracked.every((one) => one.session !== session)),
+  );
 }
 
-/**
- * Checks for the captions of routine messages, which keep sessions alive and read the election
- * queue.
- */
-const routineClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(
-      `^${N} sends (GetChildren|Ping) to ${S} to (?:see who is first|keep its session alive)`,
-    ),
-    holds: (context, node = '', type = '', to = '') =>
-      isStepOf(context, node) && recipientsOf(context, type).includes(to),
-  },
-  {
-    words: globalRegex(
-      `^${N} receives PingReply from ${S}, which confirms that it is still connected`,
-    ),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && clientAfter(context).link === 'connected',
-  },
-  {
-    words: globalRegex(
-      `^${N} learns from ${S} that (it|the queue|n\\d+) (?:owns the first znode|is empty|is first)`,
-    ),
-    holds: (context, node = '', from = '', who = '') => {
-      const all = getZnodeOwners(context);
-      const first = all.get(Math.min(...all.keys())) ?? 'the queue';
-      return isStepOf(context, node, from) && first === (who === 'it' ? node : who);
-    },
-  },
-  {
-    words: globalRegex(`^${S} receives Ping from ${N} and extends its session`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && isReceived(context, 'Ping'),
-  },
-  {
-    words: globalRegex(
-      `^${S} receives Ping from ${N} and must report it to the ensemble leader, ${S},`,
-    ),
-    holds: (context, node = '', from = '', head = '') =>
-      isStepOf(context, node, from) &&
-      isReceived(context, 'Ping') &&
-      head !== node &&
-      serverAfter(context).leader === head,
-  },
-  {
-    words: globalRegex(`^${S} sends ${N} the list of znodes in the queue`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && recipientsOf(context, 'GetChildrenReply').includes(from),
-  },
-  {
-    words: globalRegex(`^${S} sends Touch to the ensemble leader, ${S},`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) &&
-      recipientsOf(context, 'Touch').includes(to) &&
-      serverAfter(context).leader === to,
-  },
-  {
-    words: globalRegex(`^${S} receives Touch from ${S} and extends`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && isReceived(context, 'Touch'),
-  },
-  {
-    words: globalRegex(`^${S} checks for expired sessions and finds none`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      timerName(context) === 'tick' &&
-      serverAfter(context).closing.length === serverBefore(context).closing.length,
-  },
-  {
-    words: globalRegex(`^${S} has no session activity to report`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) && serverBefore(context).touched.length === 0,
-  },
-];
-
-const connectionClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} starts and sends Connect to ${S} to open a session`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) &&
-      ['start', 'restart'].includes(kind(context)) &&
-      recipientsOf(context, 'Connect', { session: null }).includes(to),
-  },
-  {
-    words: globalRegex(`^${N} sends Connect to ${S}`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) && recipientsOf(context, 'Connect').includes(to),
-  },
-  {
-    words: globalRegex(`^${N} reconnects with its session intact`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).link === 'connected' &&
-      clientAfter(context).session !== null &&
-      clientAfter(context).session === clientBefore(context).session &&
-      recipientsOf(context, 'GetChildren').length === 1,
-  },
-  {
-    words: globalRegex(`^${N} learns that its session has expired`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientBefore(context).session !== null &&
-      field(context, 'session') === null &&
-      clientAfter(context).node === null,
-  },
-  {
-    words: globalRegex(`^${N} has not heard from its server for ${MS}`),
-    holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) &&
-      timerName(context) === 'silence' &&
-      params(context).silenceUs === parseMsToUs(ms) &&
-      clientAfter(context).link === 'apart',
-  },
-  {
-    words: globalRegex(`^${N} times out early and disconnects`),
-    holds: (context, node = '') => isStepOf(context, node) && context.step?.byHand === true,
-  },
-  {
-    words: globalRegex(`^${N}’s request times out, so it disconnects`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientBefore(context).asked.length > 0 &&
-      clientAfter(context).link === 'apart',
-  },
-  {
-    words: globalRegex(`^${S} has closed its connection to ${N}`),
-    holds: (context, from, node = '') =>
-      isStepOf(context, node, from) && isReceived(context, 'Closed'),
-  },
-  {
-    words: globalRegex(`^${S} has crashed, and ${N} has lost its connection`),
-    holds: (context, from, node = '') =>
-      isStepOf(context, node, from) &&
-      isReceived(context, 'Gone') &&
-      clientBefore(context).server === from &&
-      clientAfter(context).link === 'apart',
-  },
-  {
-    words: globalRegex(
-      `^${N} has not heard from any server for ${MS}\\. It treats its session as expired`,
-    ),
-    holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) &&
-      timerName(context) === 'expiry' &&
-      params(context).expiryUs === parseMsToUs(ms) &&
-      clientBefore(context).session !== null &&
-      !clientAfter(context).leads &&
-      recipientsOf(context, 'Connect', { session: null }).length === 1,
-  },
-  {
-    words: globalRegex(`^${N} gives up on its session early`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      context.step?.byHand === true &&
-      clientAfter(context).session === null,
-  },
-  {
-    words: globalRegex(`^A message from ${S} to ${N} was lost, which breaks`),
-    holds: (context, from, node = '') =>
-      isStepOf(context, node, from) && field(context, 'at') !== clientBefore(context).inAt + 1,
-  },
-  {
-    words: globalRegex(`^${N} is disconnected and cannot tell`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientBefore(context).leads &&
-      clientAfter(context).link === 'apart' &&
-      getNodeSnapshot(context.now, node).leader === null,
-  },
-  {
-    words: globalRegex(`^${S} is not accepting connections, so ${N} will try`),
-    holds: (context, from, node = '') =>
-      isStepOf(context, node, from) &&
-      (isReceived(context, 'Closed') || isReceived(context, 'Gone')) &&
-      clientBefore(context).link === 'connecting',
-  },
-  {
-    words: globalRegex(`^${N}’s connection attempt times out`),
-    holds: (context, node = '') => isStepOf(context, node) && timerName(context) === 'connectWait',
-  },
-];
-
-const queueClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(`^${N} now has a session and sends Create`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).session !== null &&
-      recipientsOf(context, 'Create').length === 1,
-  },
-  {
-    words: globalRegex(`^${N} now has a znode and sends GetChildren`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).node !== null &&
-      field(context, 'node') === clientAfter(context).node &&
-      recipientsOf(context, 'GetChildren').length === 1,
-  },
-  {
-    words: globalRegex(`^${N} finds its GUID in the queue`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientBefore(context).node === null &&
-      getZnodeOwners(context).get(clientAfter(context).node ?? -1) === node,
-  },
-  {
-    words: globalRegex(`^${N} cannot find its znode in the queue`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      isReceived(context, 'GetChildrenReply') &&
-      recipientsOf(context, 'Create').length === 1,
-  },
-  {
-    words: globalRegex(`^${N}’s znode has the lowest sequence number, so \\1 becomes the leader`),
-    holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) &&
-      getZnodeOwners(context).get(Math.min(...getZnodeOwners(context).keys())) === node,
-  },
-  {
-    words: globalRegex(
-      `^${N} is not first in the queue, so it sets a watch on ${N}’s znode, which is ahead`,
-    ),
-    holds: (context, node = '', owner) =>
-      isStepOf(context, node) &&
-      [...getZnodeOwners(context)].some(
-        ([number, whose]) =>
-          whose === owner &&
-          number < (clientAfter(context).node ?? 0) &&
-          recipientsOf(context, 'Exists', { node: number }).length === 1,
-      ),
-  },
-  {
-    words: globalRegex(`^${N}’s watch is set`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      clientAfter(context).watching !== null &&
-      clientAfter(context).watching === field(context, 'node'),
-  },
-  {
-    words: globalRegex(`^The znode that ${N} tried to watch is already gone`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      field(context, 'exists') === false &&
-      recipientsOf(context, 'GetChildren').length === 1,
-  },
-  {
-    words: globalRegex(`^${N}’s watch fires\\. It reads the queue again`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      isReceived(context, 'NodeDeleted') &&
-      !clientAfter(context).leads &&
-      recipientsOf(context, 'GetChildren').length === 1,
-  },
-  {
-    words: globalRegex(`^${N} resigns and sends Delete`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      recipientsOf(context, 'Delete', { node: clientBefore(context).node }).length === 1,
-  },
-  {
-    words: globalRegex(`^${N}’s znode has been deleted\\. It sends Create`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      isReceived(context, 'DeleteReply') &&
-      recipientsOf(context, 'Create').length === 1,
-  },
-];
-
-const serverClaims: readonly CaptionStatementCheck[] = [
-  {
-    words: globalRegex(
-      `^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`,
-    ),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      ['start', 'restart'].includes(kind(context)) &&
-      ['serving', 'looking'].includes(serverAfter(context).role),
-  },
-  {
-    words: globalRegex(`^${S} begins to open a session for ${N}`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) &&
-      serverAfter(context).conns.some((one) => one.client === from && one.session === null),
-  },
-  {
-    words: globalRegex(
-      `^${N} reconnects with its existing session, (?:so|but) ${S} (asks the ensemble leader|must first)`,
-    ),
-    holds: (context, from, node = '', how) =>
-      isStepOf(context, node, from) &&
-      (recipientsOf(context, 'Revalidate').length === 1) === (how === 'asks the ensemble leader') &&
-      serverAfter(context).conns.some((one) => one.client === from && !one.ready),
-  },
-  {
-    words: globalRegex(`^${S} rejects ${N}’s connection\\. It cannot serve`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && recipientsOf(context, 'Closed').includes(from),
-  },
-  {
-    words: globalRegex(
-      `^${S} confirms ${N}’s session\\. The session expires if ${N} is silent for ${MS}`,
-    ),
-    holds: (context, node = '', to = '', _again = '', ms = '') =>
-      isStepOf(context, node) &&
-      getMessageRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(
-        to,
-      ) &&
-      params(context).sessionTimeoutUs === parseMsToUs(ms),
-  },
-  {
-    words: globalRegex(`^${S} notifies ${N} that its session has expired`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) &&
-      recipientsOf(context, 'ConnectReply', { session: null }).includes(to),
-  },
-  {
-    words: globalRegex(`^A message from ${N} was lost or is out of date, so ${S} closes`),
-    holds: (context, from = '', node = '') =>
-      isStepOf(context, node, from) && recipientsOf(context, 'Closed').includes(from),
-  },
-  {
-    words: globalRegex(
-      `^${N} has crashed, so ${S} closes the connection\\. The session stays open`,
-    ),
-    holds: (context, from = '', node = '') =>
-      isStepOf(context, node, from) &&
-      isReceived(context, 'Gone') &&
-      serverAfter(context).conns.every((one) => one.client !== from),
-  },
-  {
-    words: globalRegex(`^${S} registers ${N}’s watch`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) &&
-      serverAfter(context).watches.some(
-        (one) => one.client === from && one.node === field(context, 'node'),
-      ),
-  },
-  {
-    words: globalRegex(`^${S} replies that the znode ${N} wants to watch no longer exists`),
-    holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) &&
-      recipientsOf(context, 'ExistsReply', { exists: false }).includes(from),
-  },
-  {
-    words: globalRegex(`^${S} forwards ${N}’s write to the ensemble leader, ${S}`),
-    holds: (context, node = '', from = '', to = '') =>
-      isStepOf(context, node, from) &&
-      recipientsOf(context, 'Request', { client: from }).includes(to),
-  },
-  {
-    words: globalRegex(`^${S} drops a stale request`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) && serverAfter(context).tree === serverBefore(context).tree,
-  },
-  {
-    words: globalRegex(`^${S} creates ${N}’s znode`),
-    holds: (context, node = '', to = '') =>
-      isStepOf(context, node) && recipientsOf(context, 'CreateReply').includes(to),
-  },
-  {
-    words: globalRegex(
-      `^A watched znode has been deleted, so ${S} sends NodeDeleted to (n\\d+(?:, n\\d+)*)`,
-    ),
-    holds: (context, node = '', list = '') =>
-      isStepOf(context, node) &&
-      haveSameMembers(list.split(', '), recipientsOf(context, 'NodeDeleted')),
-  },
-  {
-    words: globalRegex(
-      `^${S} has seen no activity in (?:sessions of )?(n\\d+(?:, n\\d+)*)(?:’s session)? for ${MS}`,
-    ),
-    holds: (context, node = '', list = '', ms = '') =>
-      isStepOf(context, node) &&
-      params(context).sessionTimeoutUs === parseMsToUs(ms) &&
-      list
-        .split(', ')
-        .every((id) =>
-          serverBefore(context).tracked.some(
-            (one) =>
-              isSessionExpired(context, one.session) &&
-              getSessionClient(context, one.session) === id,
-          ),
-        ),
-  },
-  {
-    words: globalRegex(
-      `^${S} is now the ensemble leader and resets every session timeout to ${MS}`,
-    ),
-    holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) &&
-      serverAfter(context).role === 'leading' &&
-      params(context).sessionTimeoutUs === parseMsToUs(ms) &&
-      serverAfter(context).tracked.length === serverAfter(context).tree.sessions.length,
-  },
-  {
-    words: globalRegex(`^${S} follows the ensemble leader, ${S}, and starts serving`),
-    holds: (context, node = '', leader) =>
-      isStepOf(context, node) &&
-      serverAfter(context).role === 'following' &&
-      serverAfter(context).leader === leader,
-  },
-  {
-    words: globalRegex(`^${S} no longer has an ensemble leader, so it closes`),
-    holds: (context, node = '') =>
-      isStepOf(context, node) &&
-      serverAfter(context).leader === null &&
-      serverAfter(context).conns.length === 0,
-  },
-  {
-    words: globalRegex(`^${S} (revalidates|cannot revalidate) ${N}’s session for ${S}`),
-    holds: (context, node = '', action, of, via) =>
-      isStepOf(context, node) &&
-      field(context, 'client') === of &&
-      (action === 'revalidates') ===
-        serverAfter(context).tracked.some(
-          (one) => one.session === field(context, 'session') && one.via === via,
-        ),
-  },
-];
-
-const getSessionClient = (context: CaptionCheckContext, session: number): string | undefined =>
-  serverBefore(context).tree.sessions.find((one) => one.session === session)?.client;
-
-/** Returns true if the session has timed out on the server and is closed or closing. */
-function isSessionExpired(context: CaptionCheckContext, session: number): boolean {
-  const { world, node } = context.step ?? {};
-  const { localUs = 0, wallUs = 0 } = world?.node(node ?? '').clock ?? {};
-  const nowUs = params(context).wallClock ? wallUs : localUs;
-  const known = serverBefore(context).tracked.find((one) => one.session === session);
-  const { tracked, closing } = serverAfter(context);
-  const isKept = tracked.some((one) => one.session === session) && !closing.includes(session);
-  return known !== undefined && known.expireUs <= nowUs && !isKept;
-}
+const serverChecks = createStepPhraseChecks<ServerState, Params>({
+  'ST1.* ST2.*': ({ kind, after }) =>
+    ['start', 'restart'].includes(kind) && ['serving', 'looking'].includes(after.role),
+  CN1: ({ after, from }) => after.conns.some((one) => one.client === from && one.session === null),
+  'CN2.*': ({ after, from }) => after.conns.some((one) => one.client === from && !one.ready),
+  'CN2.true': ({ countRecipients }) => countRecipients('Revalidate') === 1,
+  'CN2.false': ({ countRecipients }) => countRecipients('Revalidate') === 0,
+  'CN3 CX1': ({ sendsTo, from }) => sendsTo(from, 'Closed'),
+  CN4: ({ sendsTo }, { client }) =>
+    sendsTo(client, 'ConnectReply', ({ session }) => session !== null),
+  'CN4 EX1.* LE1': ({ params }, { timeoutMs }) => params.sessionTimeoutUs === toUs(timeoutMs),
+  CN5: ({ sendsTo }, { client }) => sendsTo(client, 'ConnectReply', { session: null }),
+  CX2: ({ message, after, from }) =>
+    message['type'] === 'Gone' && after.conns.every((one) => one.client !== from),
+  RV1: ({ message, after, from }, { action, client }) =>
+    message['client'] === client &&
+    (action === 'revalidates') ===
+      after.tracked.some((one) => one.session === message['session'] && one.via === from),
+  'PG1.*': ({ message }) => message['type'] === 'Ping',
+  'PG1.other LE2': ({ after, node }, { leader }) => after.leader === leader && leader !== node,
+  RD1: ({ sendsTo, from }) => sendsTo(from, 'GetChildrenReply'),
+  RD2: ({ after, message, from }) =>
+    after.watches.some((one) => one.client === from && one.node === message['node']),
+  RD3: ({ sendsTo, from }) => sendsTo(from, 'ExistsReply', { exists: false }),
+  'WR1.*': ({ sendsTo, from }, { server }) => sendsTo(server, 'Request', { client: from }),
+  WR3: ({ before, after }) => after.tree === before.tree,
+  'TX2.node': ({ sendsTo }, { client }) => sendsTo(client, 'CreateReply'),
+  NT1: ({ getRecipients }, { clients }) =>
+    haveSameMembers(String(clients).split(', '), getRecipients('NodeDeleted')),
+  TO1: ({ after, sendsTo }, { server }) => after.leader === server && sendsTo(server, 'Touch'),
+  TO2: ({ message }) => message['type'] === 'Touch',
+  'EX1.*': (at, { clients }) => holdsForListedNodes(clients, (id) => hasSessionExpired(at, id)),
+  LE1: ({ after }) =>
+    after.role === 'leading' && after.tracked.length === after.tree.sessions.length,
+  LE2: ({ after }) => after.role === 'following',
+  LE3: ({ after }) => after.leader === null && after.conns.length === 0,
+  'quiet.wait.tick': ({ timer, before, after }) =>
+    timer === 'tick' && after.closing.length === before.closing.length,
+  'quiet.wait.touch': ({ before }) => before.touched.length === 0,
+});
 
 /**
  * Returns a copy of the cluster snapshot in which each server names the servers' own leader, rather
@@ -517,40 +162,25 @@ function withEnsembleBeliefs(
   return { ...snapshot, nodes };
 }
 
-/**
- * Adapts a caption check written for standalone Fast Leader Election, so that it works on the
- * servers in this algorithm.
- */
-function adaptEnsembleClaim({ words, holds }: CaptionStatementCheck): CaptionStatementCheck {
-  const named = words.source.replaceAll('n\\d+', '[ns]\\d+').replaceAll('[nc]\\d', '[ncs]\\d');
-  const source = named.replaceAll('the leader', 'the ensemble leader');
-  return {
-    words: new RegExp(source, words.flags),
-    holds: (context, ...groups) => {
-      const { step } = context;
-      if (step === null) return true;
-      const within = {
+/** The checks of standalone Fast Leader Election, applied to the servers. */
+const ensembleChecks: PhraseChecks = Object.fromEntries(
+  Object.entries(electionChecks).map(([key, check]): [string, PhraseChecks[string]] => [
+    `fle.${key}`,
+    (values, _world, outerStep, context) => {
+      if (outerStep === null || context === undefined) return false;
+      const step = projectStepOntoEmbeddedLayer(outerStep, fle.spec);
+      return check(values, step.world, step, {
         ...context,
-        step: projectStepOntoEmbeddedLayer(step, fle.spec),
-        ids: getEmbeddedLayerWorldView(step.world, fle.spec).candidates,
+        step,
+        ids: step.world.candidates,
         was: withEnsembleBeliefs(context.was, context, false),
         now: withEnsembleBeliefs(context.now, context, true),
-      };
-      return holds(within, ...groups);
+      });
     },
-  };
-}
+  ]),
+);
 
-/**
- * Tells the test runner to also check the captions of the election that the servers run among
- * themselves.
- */
+/** Tells the test runner to also check the captions of the election among the servers. */
 export const ofParts = true;
 
-export const claims: readonly CaptionStatementCheck[] = [
-  ...routineClaims,
-  ...connectionClaims,
-  ...queueClaims,
-  ...serverClaims,
-  ...claimsOfElection.map(adaptEnsembleClaim),
-];
+export const phraseChecks = mergePhraseChecks(clientChecks, serverChecks, ensembleChecks);
