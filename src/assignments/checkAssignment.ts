@@ -16,7 +16,7 @@ import {
   formatValueForErrorMessage,
 } from '../scenario/validationProblems';
 import type { PathSegment } from '../scenario/validationProblems';
-import { RUN_METRICS } from '../session/runMetrics';
+import { RUN_METRICS } from '../measure/released/lessonMetrics';
 import { findStarter } from './assignmentLanguages';
 import { DEFAULT_NODES, isCommandStep } from './testSteps';
 import type { Assignment, AssignmentTest, ClusterSettings, TestStep } from './types';

@@ -3,7 +3,7 @@ import { RUN_LIMIT_TEXT } from '../session/runEndReasonAndTime';
 import { availableParallelism } from 'node:os';
 import type { JobRunner, SeedRange } from '../lab/runBatchExperiment';
 import type { RunStoppedAtLimit } from '../lab/batchRunner';
-import { countRunsWithSkippedCommands, countRunsWithStrandedNode } from '../lab/statistics';
+import { countRunsWithSkippedCommands } from '../lab/statistics';
 import type { BatchStatisticsReport } from '../lab/statistics';
 import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
 import type { CliArgs } from './optionParsing';
@@ -109,16 +109,13 @@ export function formatCountOfRuns(count: number, runs: number): string {
 export function formatBatchOutcomeNotes(report: BatchStatisticsReport, prefix = ''): string[] {
   const { runs, outcomes, measures } = report;
   const lines: readonly (readonly [string, number])[] = [
-    ['No new election finished, and the leader survived,', outcomes.leaderSurvived],
+    ['There was no working leader at the end', measures.afterFault?.outageMs.neverRecovered ?? 0],
     [
-      'A node was left cut off from the leader or not following it, which counts as an unfinished election,',
-      countRunsWithStrandedNode(report),
+      'There were two active leaders at the end',
+      measures.afterFault?.twoActiveLeadersMs.neverRecovered ?? 0,
     ],
-    ['There was no leader at the end', measures.leaderlessMs.neverRecovered],
-    ['The cluster had a leader but the election never finished', outcomes.unresolved],
     ['The requested election did not occur', outcomes.noSuchElection],
     ['A command was skipped', countRunsWithSkippedCommands(report)],
-    ['There was split brain at the end', measures.splitBrainMs.neverRecovered],
     ...Object.entries(measures.workload ?? {}).map(
       ([name, { neverRecovered }]) =>
         [`The workload never recovered (${name})`, neverRecovered] as const,
@@ -127,9 +124,9 @@ export function formatBatchOutcomeNotes(report: BatchStatisticsReport, prefix = 
   const findings = lines
     .filter(([, count]) => count > 0)
     .map(([what, count]) => `${prefix}${what} in ${formatCountOfRuns(count, runs)}.`);
-  if (outcomes.unknown > 0) {
+  if (measures.afterFault === undefined) {
     findings.push(
-      'Some shards come from an older version that did not record which runs never recovered, so the total times may be too low. Rerun those shards.',
+      'Some shards come from an older version that did not record outages. Rerun those shards.',
     );
   }
   return findings;

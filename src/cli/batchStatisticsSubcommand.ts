@@ -2,7 +2,6 @@
  * The `lab` subcommand: runs one scenario with many seeds on worker threads and reports election
  * statistics. The results do not depend on the number of workers.
  */
-import { listDowntimeNotes } from '../session/downtimeNotes';
 import { listDeviations } from '../lab/listDeviations';
 import type { RunStoppedAtLimit } from '../lab/batchRunner';
 import type { BatchReportFile } from '../lab/mergeShards';
@@ -125,8 +124,5 @@ export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promi
   }
   const file = { ...report, election, scenario, made: getCurrentVersions(algorithm) };
   const deviations = listDeviations({ ...scenario, seed: String(firstSeed) }, algorithm);
-  return printBatchReport(file, stopped, args, io, [
-    ...listDowntimeNotes(scenario, algorithm),
-    ...deviations,
-  ]);
+  return printBatchReport(file, stopped, args, io, deviations);
 }

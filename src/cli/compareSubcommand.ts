@@ -1,5 +1,5 @@
 /**
- * The `compare` subcommand: runs two or three clusters with the same seeds, applying the first
+ * The `compare` subcommand: runs several clusters with the same seeds, applying the first
  * scenario's faults to all of them. Prints statistics for each cluster, with a share link for every
  * run. Exercises are compared by their answers.
  */
@@ -29,9 +29,14 @@ import {
 } from '../session/alignComparedClusterLeaders';
 import type { ExerciseAnswer } from '../session/exerciseAnswer';
 import { computeExerciseAnswer, isExercise } from '../session/exerciseAnswer';
-import { listDowntimeNotes } from '../session/downtimeNotes';
 import { runToEnd } from '../session/runToEnd';
+import {
+  DETECTION_CHOICES_MS,
+  getDetectionParams,
+  withDetection,
+} from '../scenario/matchedDetection';
 import type { CliArgs } from './optionParsing';
+import { parseIntegerOption } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
@@ -39,7 +44,6 @@ import { formatClusterComparisonTable } from './formatRunSummaries';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
 import {
   formatBatchOutcomeNotes,
-  formatCountOfRuns,
   formatRunsStoppedAtLimit,
   parseBatchRunOptions,
   createJobRunnerWithProgressBar,
@@ -102,13 +106,11 @@ function formatClusterNotes(
   algorithm: Algorithm,
   name: string,
 ): string[] {
-  const { neverRecovered, runs, scenario, perRun } = cluster;
+  const { scenario, perRun } = cluster;
   const deviations = listDeviations(buildScenarioForResultRow(scenario, perRun[0]!), algorithm);
-  const line = `${name}: The cluster did not recover from the faults in ${formatCountOfRuns(neverRecovered, runs)}: it ended with no leader, a stale or second leader, a node cut off from the leader, or an open election.`;
   return [
-    ...(neverRecovered > 0 ? [line] : []),
     ...formatBatchOutcomeNotes(cluster, `${name}: `),
-    ...[...listDowntimeNotes(scenario, algorithm), ...deviations].map((text) => `${name}: ${text}`),
+    ...deviations.map((text) => `${name}: ${text}`),
   ];
 }
 
@@ -136,7 +138,28 @@ function printJson(
   io.out('  ]\n}\n');
 }
 
-/** `compare A B [C] --runs N ...`: prints one report for each cluster. */
+const [MIN_DETECTION_MS, MAX_DETECTION_MS] = [120, 60_000];
+
+function matchDetection(
+  cluster: LoadedScenario,
+  option: string | undefined,
+  name: string,
+): LoadedScenario {
+  if (option === undefined) return cluster;
+  const ms = parseIntegerOption('detection', option, MIN_DETECTION_MS, MAX_DETECTION_MS);
+  if (isExercise(cluster.scenario))
+    throw createUsageError(
+      `${name} is an exercise, which has no failure detection. Remove --detection.`,
+    );
+  if (getDetectionParams(cluster, ms) !== null)
+    return { ...cluster, scenario: withDetection(cluster, ms) };
+  const supported = DETECTION_CHOICES_MS.find((one) => getDetectionParams(cluster, one) !== null);
+  throw createUsageError(
+    `${name} cannot detect a failure in ${ms} ms. Try --detection ${supported}.`,
+  );
+}
+
+/** `compare A B... --runs N ...`: prints one report for each cluster. */
 export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   if (given.length < 2 || given.length > MAX_COMPARED_CLUSTERS) {
@@ -149,7 +172,14 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   );
   const { workers, ...seeds } = parseBatchRunOptions('compare', options);
   const loaded: LoadedScenario[] = [];
-  for (const source of given) loaded.push(await loadScenarioInput(source, io, options));
+  for (const source of given)
+    loaded.push(
+      matchDetection(
+        await loadScenarioInput(source, io, options),
+        options['detection'],
+        names[loaded.length]!,
+      ),
+    );
   const algorithms = loaded.map(({ algorithm }) => algorithm);
   const scenarios = copyFaultsFromFirstScenario(
     loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
@@ -190,7 +220,8 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
       ? computeExerciseAnswer(runToEnd(scenario, algorithms[index] as Algorithm, () => []))
       : null,
   );
-  const formatStatistics = (): string[] => formatClusterComparisonTable(series, seeds.runs);
+  const formatStatistics = (): string[] =>
+    formatClusterComparisonTable(series, seeds.runs, scenarios[0]!);
   const formatAnswers = (width: number): string[] => [
     ...formatComparedAnswers(
       series.map(({ label }, index) => ({

@@ -6,6 +6,8 @@ import type { Algorithm } from '../engine/protocol';
 import type { BatchStatisticsReport, MetricDistribution } from '../lab/statistics';
 import type { BatchReportFile } from '../lab/mergeShards';
 import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
+import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
+import { METRICS, METRIC_IDS } from '../measure/metrics';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
@@ -92,38 +94,23 @@ export function formatScenarioSummary(scenario: Scenario, width: number): string
   ];
 }
 
-function formatElectionCount(elections: Summary['elections']): string {
-  const contested = elections.filter(({ uncontested }) => !uncontested);
-  const open = contested.filter(({ endMs }) => endMs === null).length;
-  const doubts = elections.length - contested.length;
-  return (
-    formatNumber(contested.length) +
-    (open > 0 ? ` (${open} unfinished)` : '') +
-    (doubts > 0
-      ? `, and ${doubts} uncontested: a node lost contact with the leader, which kept leading`
-      : '')
-  );
-}
-
 export function formatRunSummaryLines(
   summary: Summary,
   algorithm: Algorithm,
   width: number,
 ): string[] {
-  const { scenario, seed, endMs, events, reigns, elections, messages, workload = {} } = summary;
+  const { scenario, seed, endMs, events, leaders, messages, workload = {} } = summary;
   const totals = [
     ...(summary.bug ? [['Bug switched on', summary.bug.question]] : []),
-    // The answer lists an exercise's elections.
-    ...(isExercise(scenario) ? [] : [['Elections', formatElectionCount(elections)]]),
-    ['Time without a leader', formatTimeInState(summary.leaderlessMs, summary)],
-    ['Split-brain time', formatTimeInState(summary.splitBrainMs, summary)],
+    [METRICS.outageMs.name, formatTimeInState(summary.outageMs, summary)],
+    [METRICS.twoActiveLeadersMs.name, formatTimeInState(summary.twoActiveLeadersMs, summary)],
     ['Messages', `${formatNumber(messages.sent)} sent, ${formatNumber(messages.dropped)} dropped`],
     ['Properties', formatVerdicts(summary)],
     ['Trace hash', summary.traceHash],
   ];
-  const periods = reigns.map(({ leader, fromMs, toMs }) => [
-    leader,
-    `from ${formatInstant(fromMs, scenario)} to ${toMs === null ? 'the end of the run' : formatInstant(toMs, scenario)}`,
+  const periods = leaders.map(({ leader, fromMs, toMs }) => [
+    leader ?? 'none',
+    `from ${formatInstant(fromMs, scenario)} to ${toMs === endMs ? 'the end of the run' : formatInstant(toMs, scenario)}`,
   ]);
   const skipped = summary.commands
     .filter(({ effect }) => effect === 'missed')
@@ -134,9 +121,7 @@ export function formatRunSummaryLines(
     '',
     ...formatTable(totals, width),
     ...formatVerdictReasons(summary, width),
-    ...(periods.length === 0
-      ? ['', 'No leader was established.']
-      : formatTableSection('Leaders', limitRows(periods), width)),
+    ...formatTableSection('Working leader', limitRows(periods), width),
     ...formatFinalState(summary, algorithm, width),
     ...formatTableSection('Commands that had no effect', limitRows(skipped), width),
     ...formatTableSection('Workload', metrics, width),
@@ -147,31 +132,50 @@ type Measures = BatchStatisticsReport['measures'];
 
 type LabeledMetric = readonly [label: string, measure: MetricDistribution];
 
-/** An exercise shows its answer in place of the messages and the duration of one election. */
-const listAnswerMetrics = ({ answer }: Measures, unit: string): LabeledMetric[] | undefined =>
-  answer && [
-    ['Messages in total', answer.total],
-    [`Time in ${unit.replace('delays', 'message delays')}`, answer.duration],
-  ];
+type MeasuredBatch = Pick<BatchReportFile, 'scenario' | 'election'>;
 
-function listMetrics(measures: Measures, unit: string): LabeledMetric[] {
-  const { leaderlessMs, splitBrainMs } = measures.compared ?? measures;
-  const answer = listAnswerMetrics(measures, unit);
-  const downtime: LabeledMetric = [`Downtime (${unit})`, measures.downtimeMs];
-  const election: LabeledMetric[] = answer
-    ? [...answer, downtime, ['Election attempts', measures.rounds]]
-    : [
-        downtime,
-        [`Election duration (${unit})`, measures.doubtMs],
-        ['Rounds', measures.rounds],
-        ['Messages', measures.messages],
-      ];
+/** An exercise shows its answer in place of the election messages. */
+function listMetrics({ afterFault, answer }: Measures, unit: string): LabeledMetric[] {
+  const answers: LabeledMetric[] = answer
+    ? [
+        ['Messages in total', answer.total],
+        [`Time in ${unit.replace('delays', 'message delays')}`, answer.duration],
+      ]
+    : [];
+  const metrics = METRIC_IDS.flatMap((id): LabeledMetric[] => {
+    const { name, unit: own } = METRICS[id];
+    if (afterFault === undefined || (answer && id === 'electionMessages')) return [];
+    return [[own === 'ms' ? `${name} (${unit})` : name, afterFault[id]]];
+  });
+  return [...answers, ...metrics];
+}
+
+/** `--election` selects one election of the released fields. Older shards have nothing else. */
+const showsOneElection = (
+  { scenario, election }: MeasuredBatch,
+  { afterFault }: Measures,
+): boolean => afterFault === undefined || election !== getDefaultElectionToMeasure(scenario);
+
+function listBatchMetrics(batch: MeasuredBatch, measures: Measures): LabeledMetric[] {
+  const unit = getTimeUnit(batch.scenario);
+  if (!showsOneElection(batch, measures)) return listMetrics(measures, unit);
   return [
-    ...election,
-    [`Time without a leader (${unit})`, leaderlessMs],
-    [`Split-brain time (${unit})`, splitBrainMs],
-    ...Object.entries(measures.workload ?? {}),
+    [`Downtime (${unit})`, measures.downtimeMs],
+    [`Election duration (${unit})`, measures.doubtMs],
+    ['Rounds', measures.rounds],
+    ['Messages', measures.messages],
   ];
+}
+
+const formatRange = (scenario: Scenario): string =>
+  `measured from the ${getDefaultElectionToMeasure(scenario) === 'fault' ? 'first fault' : 'start'}`;
+
+function formatScope(batch: MeasuredBatch, measures: Measures): string {
+  const { scenario, election } = batch;
+  if (!showsOneElection(batch, measures)) return formatRange(scenario);
+  if (election === 'fault') return 'measuring the first election after the first fault';
+  if (election === 'all') return 'measuring every election';
+  return `measuring ${typeof election === 'number' ? `election ${election}` : `the ${election} election`}`;
 }
 
 const UNFINISHED = 'unfinished';
@@ -186,36 +190,24 @@ function formatStatistics(rows: readonly (readonly string[])[]): string[] {
   const hasUnfinished = rows
     .slice(1)
     .some((row) => row.slice(1).some((cell) => cell.includes(UNFINISHED)));
-  const legend = `'${UNFINISHED}' means that the measured election, outage or split brain was not over at the end of the run.`;
+  const legend = `'${UNFINISHED}' means that this was not over at the end of the run.`;
   return [...formatNumberTable(rows), ...(hasUnfinished ? ['', legend] : [])];
 }
 
-function formatSelection(election: ElectionToMeasure): string {
-  if (election === 'fault') return 'the first election after the first fault';
-  if (election === 'all') return 'every election';
-  return typeof election === 'number' ? `election ${election}` : `the ${election} election`;
-}
-
-const ELECTION_NUMBERING_NOTE =
-  "Here an election begins only if the run starts without a leader or a node loses its leader. The exercise's answer can list and number elections differently.";
-
-export function formatBatchReportSummary(
-  { scenario, runs, election, measures, claims }: BatchReportFile,
-  width: number,
-): string[] {
+export function formatBatchReportSummary(file: BatchReportFile, width: number): string[] {
+  const { scenario, runs, measures, claims } = file;
   const keys = ['min', 'p50', 'p95', 'p99', 'max'] as const;
-  const rows = listMetrics(measures, getTimeUnit(scenario)).map(([label, measure]) => [
-    label,
-    ...keys.map((key) => formatStatistic(measure, key)),
-  ]);
+  const rows = [
+    ...listBatchMetrics(file, measures),
+    ...Object.entries(measures.workload ?? {}),
+  ].map(([label, measure]) => [label, ...keys.map((key) => formatStatistic(measure, key))]);
   return [
     ...wrapText(
-      `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, measuring ${measures.answer ? 'the whole exercise, and the downtime and attempts of ' : ''}${formatSelection(election)}`,
+      `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, ${formatScope(file, measures)}`,
       width,
     ),
     '',
     ...formatStatistics([['', 'Minimum', 'Median', '95th pct', '99th pct', 'Maximum'], ...rows]),
-    ...(measures.answer ? ['', ...wrapText(ELECTION_NUMBERING_NOTE, width)] : []),
     ...(claims === undefined ? [] : formatBatchVerdicts(claims, width)),
   ];
 }
@@ -228,52 +220,67 @@ interface Series {
 const formatSpread = (measure: MetricDistribution): string =>
   `${formatStatistic(measure, 'p50')} / ${formatStatistic(measure, 'p95')}`;
 
-/** Formats the results of a cluster comparison as a table with one column per cluster. */
-export function formatClusterComparisonTable(clusters: readonly Series[], runs: number): string[] {
-  const areExercises = clusters.every(({ measures }) => measures.answer);
-  const columns = clusters.map(({ measures }) => {
-    const { answer: _, ...ofElection } = measures;
-    return new Map(areExercises ? listMetrics(measures, 'delays') : listMetrics(ofElection, 'ms'));
-  });
-  const labels = [...new Set(columns.flatMap((column) => [...column.keys()]))];
-  const rows = labels.map((label) => [
-    label,
-    ...columns.map((column) => {
-      const measure = column.get(label);
-      return measure === undefined ? '-' : formatSpread(measure);
-    }),
+/** Formats one row per cluster or swept value, and one column per metric. */
+function formatSeriesTable(
+  heading: string,
+  series: readonly Series[],
+  list: (measures: Measures) => readonly LabeledMetric[],
+): string[] {
+  const rows = series.map(({ label, measures }) => [label, new Map(list(measures))] as const);
+  const columns = [...new Set(rows.flatMap(([, metrics]) => [...metrics.keys()]))];
+  return formatStatistics([
+    [heading, ...columns],
+    ...rows.map(([label, metrics]) => [
+      label,
+      ...columns.map((column) => (metrics.has(column) ? formatSpread(metrics.get(column)!) : '-')),
+    ]),
   ]);
+}
+
+export function formatClusterComparisonTable(
+  clusters: readonly Series[],
+  runs: number,
+  first: Scenario,
+): string[] {
+  const areExercises = clusters.every(({ measures }) => measures.answer);
+  const listOwn = ({ answer: _, ...measures }: Measures): LabeledMetric[] =>
+    listMetrics(measures, 'ms');
+  const workloads = clusters.filter(({ measures }) => measures.workload);
   return [
-    `${formatCountWithNoun(runs, 'run')} per cluster (median / 95th percentile)`,
+    `${formatCountWithNoun(runs, 'run')} per cluster, ${formatRange(first)} (median / 95th percentile)`,
     '',
-    ...formatStatistics([['', ...clusters.map(({ label }) => label)], ...rows]),
+    ...formatSeriesTable(
+      '',
+      clusters,
+      areExercises ? (measures) => listMetrics(measures, 'delays') : listOwn,
+    ),
+    ...(workloads.length === 0 ? [] : ['', ...formatWorkloads(workloads)]),
   ];
 }
 
-/** Formats the results of a parameter sweep as a table with one row per swept value. */
+/** A workload has too many metrics for one row per cluster. */
+function formatWorkloads(clusters: readonly Series[]): string[] {
+  const names = new Set(clusters.flatMap(({ measures }) => Object.keys(measures.workload ?? {})));
+  return formatNumberTable([
+    ['Whole run', ...clusters.map(({ label }) => label)],
+    ...[...names].map((name) => [
+      name,
+      ...clusters.map(({ measures: { workload } }) =>
+        workload?.[name] ? formatSpread(workload[name]) : '-',
+      ),
+    ]),
+  ]);
+}
+
 export function formatParameterSweepTable(
   name: string,
   points: readonly Series[],
   runs: number,
-  scenario: Scenario,
+  batch: MeasuredBatch,
 ): string[] {
-  const unit = getTimeUnit(scenario);
-  const listColumns = (measures: Measures): LabeledMetric[] => [
-    ...(listAnswerMetrics(measures, unit) ?? [
-      [`Downtime (${unit})`, measures.downtimeMs],
-      ['Rounds', measures.rounds],
-      ['Messages', measures.messages],
-    ]),
-    [`Split-brain time (${unit})`, measures.splitBrainMs],
-  ];
-  const columns = points.map(({ measures }) => listColumns(measures));
-  const rows = points.map(({ label }, at) => [
-    label,
-    ...(columns[at] ?? []).map(([, measure]) => formatSpread(measure)),
-  ]);
   return [
-    `${formatCountWithNoun(runs, 'run')} per value (median / 95th percentile)`,
+    `${formatCountWithNoun(runs, 'run')} per value, ${formatScope(batch, points[0]!.measures)} (median / 95th percentile)`,
     '',
-    ...formatStatistics([[name, ...(columns[0] ?? []).map(([label]) => label)], ...rows]),
+    ...formatSeriesTable(name, points, (measures) => listBatchMetrics(batch, measures)),
   ];
 }

@@ -125,7 +125,10 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
       ...(formulas.length > 0 && { formulas }),
     },
     summarize: (width) => [
-      ...formatParameterSweepTable(name, series, seeds.runs, loaded.scenario),
+      ...formatParameterSweepTable(name, series, seeds.runs, {
+        scenario: loaded.scenario,
+        election,
+      }),
       ...formatFormulaSweep(formulas, width),
     ],
     findings: [...findings, ...formatRunsStoppedAtLimit(stopped), ...deviations],

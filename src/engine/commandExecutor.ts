@@ -42,7 +42,10 @@ export class CommandExecutor {
     const { world, stepper } = this;
     stepper.begin(EVENT_KIND_CODES.command, null, index);
     world.hash.word(index);
-    const outcome = this.perform(spec, new CommandTargetResolver(world, spec), index);
+    const finder = new CommandTargetResolver(world, spec);
+    const outcome = this.perform(spec, finder, index);
+    if (finder.singledOut.length > 0)
+      world.namedNodes = { key: spec.key, nodes: finder.singledOut, previous: world.namedNodes };
     const command = spec.command;
     if (typeof outcome === 'string') {
       world.fact({

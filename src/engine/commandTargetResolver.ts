@@ -3,6 +3,8 @@
  */
 import { RandomStream } from '../lib/seededRandomStream';
 import { findNodeStillDown } from './initiallyDownNodes';
+import { findLastNaming, findStartingLeader, findTargetLeader, listFollowers } from './nodeRoles';
+import type { NodeId } from './protocol';
 import type { Actor } from './simulatedNode';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandSpec } from './runSpec';
@@ -30,6 +32,8 @@ export function createCommandRandomStream(seed: string, spec: CommandSpec): Rand
  */
 export class CommandTargetResolver {
   private readonly named = new Set<number>();
+  /** The nodes selected so far, other than by `rest`. */
+  readonly singledOut: NodeId[] = [];
   /** Created lazily, because most commands name their nodes and need no randomness. */
   private cachedStream: RandomStream | null = null;
 
@@ -57,6 +61,7 @@ export class CommandTargetResolver {
       const matches = this.findOne(target);
       if (typeof matches === 'string') return matches;
       for (const actor of matches) this.named.add(actor.index);
+      if (target !== 'rest') this.singledOut.push(...matches.map(({ id }) => id));
       found.push(...matches);
     }
     return found.length === 0 ? 'noTarget' : found;
@@ -81,11 +86,12 @@ export class CommandTargetResolver {
   }
 
   private findOne(target: CommandTarget): readonly Actor[] | CommandSkipReason {
+    const { spec, view } = this.world;
     switch (target) {
       case 'leader':
-        return this.leader();
+        return this.select(findTargetLeader(view, spec.initial.state?.leader), 'noLeader');
       case 'store-leader':
-        return this.storeLeader();
+        return this.select(spec.algorithm.storeLeader?.(view), 'noLeader');
       case 'follower':
       case 'any':
         return this.pickRandom(target);
@@ -96,49 +102,26 @@ export class CommandTargetResolver {
       }
       case 'rest':
         return this.world.actors.filter((actor) => !this.named.has(actor.index));
-      default: {
-        const actor = this.world.actors[this.world.view.indexOf(target)];
-        return actor === undefined ? 'noTarget' : [actor];
-      }
+      default:
+        return this.select(target.includes(':') ? this.findByRank(target) : target, 'noTarget');
     }
   }
 
-  /**
-   * Returns the most recently established leader. If there is none, returns the running node that
-   * claims leadership with the highest term or ballot.
-   */
-  private leader(): readonly Actor[] | CommandSkipReason {
-    const { actors, leaderships, view } = this.world;
-    let latest = leaderships[0];
-    for (const leadership of leaderships)
-      if (latest !== undefined && leadership.sinceUs >= latest.sinceUs) latest = leadership;
-    if (latest !== undefined) return [actors[view.indexOf(latest.node)] as Actor];
-    let best: Actor | null = null;
-    for (const actor of actors) {
-      if (!actor.candidate || !actor.up || actor.leader !== actor.id) continue;
-      if (best === null || (actor.attempt ?? 0) > (best.attempt ?? 0)) best = actor;
-    }
-    best ??= this.findStartingLeader();
-    return best === null ? 'noLeader' : [best];
+  private select(
+    id: NodeId | null | undefined,
+    otherwise: CommandSkipReason,
+  ): readonly Actor[] | CommandSkipReason {
+    const actor = this.world.actors[this.world.view.indexOf(id ?? '')];
+    return actor === undefined ? otherwise : [actor];
   }
 
-  /**
-   * Returns the scenario's initial leader while that node has yet to start and take its role.
-   * Otherwise returns null.
-   */
-  private findStartingLeader(): Actor | null {
-    const { actors, spec, view } = this.world;
-    const actor = actors[view.indexOf(spec.initial.state?.leader ?? '')];
-    return actor?.up === true && actor.incarnation === 1 && actor.role === '' ? actor : null;
-  }
-
-  /**
-   * Returns the leader among the replicas of the coordination service, if the algorithm uses one.
-   */
-  private storeLeader(): readonly Actor[] | CommandSkipReason {
-    const { actors, spec, view } = this.world;
-    const actor = actors[view.indexOf(spec.algorithm.storeLeader?.(view) ?? '')];
-    return actor === undefined ? 'noLeader' : [actor];
+  /** Resolves `follower:K`, `target:COMMAND` and `target:COMMAND:K`. */
+  private findByRank(target: string): NodeId | undefined {
+    const { spec, view } = this.world;
+    const [role, name, rank = '1'] = target.split(':');
+    return role === 'target'
+      ? findLastNaming(view, ({ key }) => key === name)?.nodes[Number(rank) - 1]
+      : listFollowers(view, findTargetLeader(view, spec.initial.state?.leader))[Number(name) - 1];
   }
 
   /**
@@ -147,13 +130,16 @@ export class CommandTargetResolver {
    */
   private pickRandom(target: 'follower' | 'any'): readonly Actor[] | CommandSkipReason {
     const draw = this.stream.draw();
-    const startingLeader = this.findStartingLeader();
+    const startingLeader = findStartingLeader(
+      this.world.view,
+      this.world.spec.initial.state?.leader,
+    );
     const eligible = this.world.actors.filter(
       (actor) =>
         actor.candidate &&
         actor.up &&
         !this.named.has(actor.index) &&
-        (target === 'any' || (actor.leader !== actor.id && actor !== startingLeader)),
+        (target === 'any' || (actor.leader !== actor.id && actor.id !== startingLeader)),
     );
     const chosen = eligible[Math.floor(draw * eligible.length)];
     return chosen === undefined ? 'noTarget' : [chosen];

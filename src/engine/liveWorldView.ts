@@ -6,6 +6,7 @@ import { getNodeLocalTime } from './simulatedNode';
 import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import type { HeldEvents } from './heldEvents';
 import type { NetworkLinks } from './networkLinks';
+import type { NamedNodes } from './nodeRoles';
 import type { ParamTable } from './nodeParams';
 import type {
   Attempt,
@@ -26,6 +27,7 @@ export interface WorldViewSource {
   readonly actors: readonly Actor[];
   readonly links: NetworkLinks;
   readonly leaderships: readonly Leadership[];
+  readonly namedNodes: NamedNodes | null;
   readonly holding: HeldEvents;
   readonly paramTable: ParamTable;
 }
@@ -136,6 +138,9 @@ export class LiveWorldView implements WorldView {
   }
   get leaderships(): readonly Leadership[] {
     return this.kernel.leaderships;
+  }
+  get namedNodes(): NamedNodes | null {
+    return this.kernel.namedNodes;
   }
   get holding(): readonly HeldEventKind[] {
     return this.kernel.holding.kinds;

@@ -60,7 +60,7 @@ export interface ParamSpec {
  */
 export interface PublishedCurve {
   readonly param: string;
-  readonly measure: 'downtimeMs';
+  readonly measure: 'outageMs';
   /** A sentence that names the source and the setup for which the curve is valid. */
   readonly description: string;
   /** The measured `value` for each value of the parameter. */

@@ -6,6 +6,7 @@ import type { Topology } from '../lib/topologyTypes';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandAction, HeldEventKind, NetworkLinkSettings } from '../scenario/types';
 import type { LayerState } from './layerTypes';
+import type { NamedNodes } from './nodeRoles';
 import type { AnyMessage } from './messageTypes';
 import type { Attempt, Json, Micros, NodeId, RuleConditionValues } from './valueTypes';
 
@@ -384,6 +385,8 @@ export interface WorldView {
    */
   readonly groups: readonly (readonly NodeId[])[];
   readonly leaderships: readonly Leadership[];
+  /** The nodes that commands have named, latest command first. */
+  readonly namedNodes?: NamedNodes | null;
   /** The kinds of event currently on hold; empty if there is no hold. */
   readonly holding: readonly HeldEventKind[];
   /** The shared parameters. A node may override some of them: see `NodeView.params`. */

@@ -39,6 +39,7 @@ import { SteadyStateDetector } from './steadyState';
 import type { SteadyStateProgress } from './steadyState';
 import type { RunSpec } from './runSpec';
 import type { Trace } from './packedTrace';
+import type { NamedNodes } from './nodeRoles';
 import { LiveWorldView } from './liveWorldView';
 
 /**
@@ -128,6 +129,7 @@ export interface WorldSnapshot {
   readonly seq: number;
   readonly leaderships: readonly Leadership[];
   readonly lastCrashed: number;
+  readonly namedNodes: NamedNodes | null;
   readonly leadershipDirty: boolean;
   readonly hash: RollingHashState;
   readonly init: RandomStreamState;
@@ -158,6 +160,7 @@ export class World {
   inFlight = 0;
   leaderships: readonly Leadership[] = [];
   leadershipDirty = false;
+  namedNodes: NamedNodes | null = null;
   /** The index of the node that crashed most recently, or -1 if none has. */
   lastCrashed = -1;
   /**
@@ -359,6 +362,7 @@ export class World {
       seq: this.seq,
       leaderships: this.leaderships,
       lastCrashed: this.lastCrashed,
+      namedNodes: this.namedNodes,
       leadershipDirty: this.leadershipDirty,
       hash: this.hash.save(),
       init: this.init.save(),
@@ -384,6 +388,7 @@ export class World {
     this.seq = state.seq;
     this.leaderships = state.leaderships;
     this.lastCrashed = state.lastCrashed;
+    this.namedNodes = state.namedNodes;
     this.leadershipDirty = state.leadershipDirty;
     this.hash.load(state.hash);
     this.init.load(state.init);

@@ -29,7 +29,7 @@ const GAP = 8;
 /** The user's view settings that carry over to an exported image. */
 export type StageExportOptions = Pick<
   StageViewOptions,
-  'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named'
+  'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named' | 'isBare'
 >;
 
 const NO_INTERACTION = {

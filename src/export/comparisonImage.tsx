@@ -1,104 +1,262 @@
-/**
- * Draws several clusters side by side in one image, for comparison. Below the clusters, bars on a
- * shared time axis show which node led when.
- */
-import { LeaderBarPatterns } from '../render/leader-bar/LeaderBarPatterns';
-import { TALL_LEADER_BAR_ROWS } from '../render/leader-bar/LeaderBarBody';
+/** Draws a comparison as one slide: its settings, the clusters under their headings, and their bars and totals. */
+import type { ReactNode } from 'react';
+import {
+  CHART_HEAD_PX,
+  CHART_ROW_PX,
+  ComparisonBars,
+  ComparisonDots,
+  ComparisonPlayhead,
+  getChartHeightPx,
+} from '../render/leader-bar/ComparisonChart';
 import { estimateTextWidth } from '../scene/fontMetrics';
+import type { ComparisonSummary, HeadingGroup } from '../scene/leader-bar/comparisonSummary';
+import { MAX_LABELED_CLUSTERS } from '../scene/leader-bar/comparisonSummary';
+import { getBarEndUs, layOutStatusBar } from '../scene/leader-bar/statusBarLayout';
 import type { RunView } from '../session/types';
-import { buildImageCaption, wrapBalancedLines } from './imageCaption';
-import { renderReactToSvgTree } from './reactToSvg';
-import type { SvgDrawing } from './svgDocument';
-import { createExportTextFormatter } from './exportTextFormatter';
 import type { StageExportOptions } from './clusterViewImage';
 import { paintStageToSvg, createStaticSceneOptions } from './clusterViewImage';
-import { drawLeaderBar, drawLeaderBarLegend } from './leaderBarImage';
+import { createExportTextFormatter } from './exportTextFormatter';
+import { wrapBalancedLines } from './imageCaption';
+import { renderReactToSvgTree } from './reactToSvg';
+import type { SvgDrawing } from './svgDocument';
 import { SvgNode, appendSvgNode } from './svgTree';
-import { formatTimedSentence } from '../narration/phraseFormat';
 
-export interface ComparedRun {
-  readonly name: string;
-  readonly run: RunView;
-  readonly stage: StageExportOptions;
+export interface ComparisonSlide {
+  readonly runs: readonly {
+    readonly name: string;
+    readonly run: RunView;
+    readonly stage: StageExportOptions;
+  }[];
+  readonly title: string;
+  readonly summary: ComparisonSummary;
 }
 
 const MARGIN = 24;
-const HEAD_PX = 40;
-const CAPTION_PX = 17;
-const CAPTION_LINE = 22;
-const CAPTION_LINES = 3;
-const LEADER_BAR_GAP = 4;
+const GAP = 12;
+const CARDS_Y = 80;
+const HEADING_PX = 44;
+const NAME_PX = 32;
+const COLUMN_PX = 116;
 
-function addCluster(
-  parent: SvgNode,
-  { name, run, stage }: ComparedRun,
-  { x, width, height }: { readonly x: number; readonly width: number; readonly height: number },
-): void {
-  const formatter = createExportTextFormatter(run);
-  const side = appendSvgNode(parent, 'g', { class: 'stage-svg', transform: `translate(${x} 0)` });
-  const head = { x: MARGIN, y: 30, 'font-size': 22, 'font-weight': 700, fill: 'var(--ink)' };
-  appendSvgNode(side, 'text', head, name);
-  const stageHeight = height - HEAD_PX - CAPTION_LINES * CAPTION_LINE - 12;
-  const { shape } = paintStageToSvg(
-    run,
-    createStaticSceneOptions(formatter, { width, height: stageHeight }, stage),
+const TONES = {
+  good: ['var(--green-soft)', 'var(--green-text)'],
+  bad: ['var(--alarm-soft)', 'var(--alarm-text)'],
+  idle: ['var(--raised)', 'var(--ink)'],
+} as const;
+
+interface TextProps {
+  readonly x: number;
+  readonly y: number;
+  readonly px: number;
+  /** The font shrinks until the text fits. */
+  readonly maxWidth?: number;
+  readonly isBold?: boolean;
+  readonly anchor?: 'start' | 'middle' | 'end';
+  readonly fill?: string;
+  readonly children: string;
+}
+
+function Text({
+  x,
+  y,
+  px,
+  maxWidth = Infinity,
+  isBold = false,
+  anchor = 'start',
+  fill = 'var(--ink)',
+  children,
+}: TextProps): ReactNode {
+  const fontSize = Math.min(
+    px,
+    Math.floor((px * maxWidth) / Math.max(1, estimateTextWidth(children, px, isBold))),
   );
-  delete shape.attribs['viewBox'];
-  shape.setAttribute('transform', `translate(0 ${HEAD_PX})`);
-  side.appendChild(shape);
-  const { when, text } = buildImageCaption(run, formatter, null);
-  const captionLines = wrapBalancedLines(
-    formatTimedSentence(when, text),
-    CAPTION_PX,
-    width - 2 * MARGIN,
-  ).slice(0, CAPTION_LINES);
-  captionLines.forEach((line, index) => {
-    const y = HEAD_PX + stageHeight + (index + 1) * CAPTION_LINE;
-    appendSvgNode(
-      side,
-      'text',
-      { x: MARGIN, y, 'font-size': CAPTION_PX, fill: 'var(--ink)' },
-      line,
-    );
-  });
+  return (
+    <text {...{ x, y, fontSize, fill }} fontWeight={isBold ? 700 : 400} textAnchor={anchor}>
+      {children}
+    </text>
+  );
+}
+
+const getFill = (isAlarming: boolean): string => (isAlarming ? 'var(--alarm-text)' : 'var(--ink)');
+
+function renderGroup(
+  { tone, heading, rule, start, size }: HeadingGroup,
+  sidePx: number,
+  height: number,
+): ReactNode {
+  const [x, width] = [MARGIN + start * sidePx, size * sidePx - GAP];
+  const [soft, strong] = TONES[tone];
+  const hasRule = estimateTextWidth(heading, 26, true) + estimateTextWidth(rule, 18) + 48 <= width;
+  return (
+    <g key={start} transform={`translate(${x} ${CARDS_Y})`}>
+      <rect {...{ width, height }} rx={12} fill="var(--surface)" stroke="var(--line)" />
+      <path
+        d={`M0 ${HEADING_PX}V12a12 12 0 0 1 12 -12H${width - 12}a12 12 0 0 1 12 12V${HEADING_PX}Z`}
+        fill={soft}
+      />
+      <Text x={16} y={31} px={26} maxWidth={width - 32} isBold fill={strong}>
+        {heading}
+      </Text>
+      {hasRule && (
+        <Text x={width - 16} y={29} px={18} anchor="end">
+          {rule}
+        </Text>
+      )}
+    </g>
+  );
+}
+
+function renderTable({ runs, summary }: ComparisonSlide, width: number): ReactNode {
+  const { columns, faults, dots } = summary;
+  const first = runs[0]!.run;
+  const words = createExportTextFormatter(first);
+  const namesPx = Math.min(
+    260,
+    32 + Math.max(...runs.map(({ name }) => estimateTextWidth(name, 17, true))),
+  );
+  const widthPx = width - namesPx - columns.length * COLUMN_PX - 32;
+  // The bars end just after the playhead, because a slide needs no room for the future.
+  const spanUs = 1.06 * Math.max(1, first.playhead.us);
+  const getX = (us: number): number => (us / spanUs) * widthPx;
+  const getY = (row: number): number => CHART_HEAD_PX + (row + 0.5) * CHART_ROW_PX + 6;
+  return (
+    <>
+      <rect
+        width={width}
+        height={getChartHeightPx(runs.length) + 8}
+        y={-4}
+        rx={12}
+        fill="var(--surface)"
+        stroke="var(--line)"
+      />
+      {runs.map(({ name }, row) => (
+        <Text key={row} x={16} y={getY(row)} px={17} maxWidth={namesPx - 24} isBold>
+          {name}
+        </Text>
+      ))}
+      <g className="strip" transform={`translate(${namesPx} 0)`}>
+        {dots ? (
+          <ComparisonDots {...{ dots, widthPx, words }} />
+        ) : (
+          <>
+            <ComparisonBars
+              {...{ spanUs, widthPx, words }}
+              faults={faults.filter(({ isPending }) => !isPending)}
+              bars={runs.map(({ run }) => layOutStatusBar(run, spanUs, widthPx))}
+              shown={{ id: 'shown', width: getX(getBarEndUs(first, spanUs)) }}
+            />
+            <g className="strip__head" transform={`translate(${getX(first.playhead.us)} 0)`}>
+              <ComparisonPlayhead rows={runs.length}>
+                <text>{words.instant(first.playhead.us)}</text>
+              </ComparisonPlayhead>
+            </g>
+          </>
+        )}
+      </g>
+      {columns.map(({ id, name, cells }, at) => (
+        <g
+          key={id}
+          transform={`translate(${width - 16 - (columns.length - 1 - at) * COLUMN_PX} 0)`}
+        >
+          {wrapBalancedLines(name, 14, COLUMN_PX - 8).map((line, index, { length }) => (
+            <Text
+              key={index}
+              x={0}
+              y={CHART_HEAD_PX - 6 - 16 * (length - 1 - index)}
+              px={14}
+              anchor="end"
+              fill="var(--muted)"
+            >
+              {line}
+            </Text>
+          ))}
+          {cells.map(({ text, isAlarming }, row) => (
+            <Text
+              key={row}
+              x={0}
+              y={getY(row)}
+              px={19}
+              maxWidth={COLUMN_PX - 8}
+              anchor="end"
+              isBold={isAlarming}
+              fill={getFill(isAlarming)}
+            >
+              {text}
+            </Text>
+          ))}
+        </g>
+      ))}
+    </>
+  );
 }
 
 export function drawClusterComparisonImage(
-  runs: readonly ComparedRun[],
+  slide: ComparisonSlide,
   { width, height }: { readonly width: number; readonly height: number },
 ): SvgDrawing {
-  const [first] = runs;
-  if (first === undefined) throw new Error('there is nothing to compare');
-  const formatter = createExportTextFormatter(first.run);
-  const shape = new SvgNode('g');
-  const namesPx = 16 + Math.max(...runs.map(({ name }) => estimateTextWidth(name, 15, true)));
-  const leaderBarPx = width - 2 * MARGIN - namesPx;
-  const spanUs = Math.max(1, ...runs.map(({ run }) => run.frontier.us));
-  const leaderBars = runs.map(({ run }, index) =>
-    drawLeaderBar(run, createExportTextFormatter(run), leaderBarPx, spanUs, `strip${index}`),
+  const { runs, title, summary } = slide;
+  const innerPx = width - 2 * MARGIN;
+  const sidePx = (innerPx + GAP) / runs.length;
+  const tableY = height - getChartHeightPx(runs.length) - 20;
+  const cardPx = tableY - CARDS_Y - GAP - 4;
+  const lines = summary.clusters.map(({ line }) =>
+    line === '' ? [] : wrapBalancedLines(line, 16, sidePx - 2 * GAP),
   );
-  const legend = drawLeaderBarLegend(leaderBars, formatter, width - 2 * MARGIN);
-  const rowPx = TALL_LEADER_BAR_ROWS.height + LEADER_BAR_GAP;
-  const footerPx = runs.length * rowPx + legend.height + MARGIN;
-  const sidePx = width / runs.length;
-  runs.forEach((one, index) => {
-    addCluster(shape, one, { x: index * sidePx, width: sidePx, height: height - footerPx });
-  });
+  const linesPx = 20 * Math.max(1, ...lines.map(({ length }) => length)) + 8;
+  const settings = `${summary.settings} · ${summary.range}`;
+  const shape = new SvgNode('g');
   renderReactToSvgTree(
     shape,
-    <g transform={`translate(${MARGIN} ${height - footerPx})`}>
-      <LeaderBarPatterns />
+    <g>
+      <Text x={MARGIN} y={40} px={28} maxWidth={innerPx} isBold>
+        {title}
+      </Text>
+      <Text x={MARGIN} y={66} px={16} maxWidth={innerPx} fill="var(--muted)">
+        {settings}
+      </Text>
+      {summary.groups.map((group) => renderGroup(group, sidePx, cardPx))}
       {runs.map(({ name }, index) => (
-        <g key={name} transform={`translate(0 ${index * rowPx})`}>
-          <text y={TALL_LEADER_BAR_ROWS.band + 16} fontSize={15} fontWeight={700} fill="var(--ink)">
+        <g
+          key={index}
+          transform={`translate(${MARGIN + (index + 0.5) * sidePx - GAP / 2} ${CARDS_Y})`}
+        >
+          <Text
+            x={0}
+            y={HEADING_PX + 28}
+            px={21}
+            maxWidth={sidePx - 2 * GAP}
+            isBold
+            anchor="middle"
+          >
             {name}
-          </text>
-          <g transform={`translate(${namesPx} 0)`}>{leaderBars[index]?.drawn}</g>
+          </Text>
+          {lines[index]!.map((line, at) => (
+            <Text
+              key={at}
+              x={0}
+              y={cardPx - linesPx + 15 + 20 * at}
+              px={16}
+              anchor="middle"
+              fill={getFill(summary.clusters[index]!.isLineAlarming)}
+            >
+              {line}
+            </Text>
+          ))}
         </g>
       ))}
-      <g transform={`translate(0 ${runs.length * rowPx})`}>{legend.drawn}</g>
+      <g transform={`translate(${MARGIN} ${tableY})`}>{renderTable(slide, innerPx)}</g>
     </g>,
   );
-  const names = runs.map(({ name }) => name).join(', ');
-  return { shape, width, height, title: names, text: formatter.t('strip.label') };
+  for (const [index, { run, stage }] of runs.entries()) {
+    const size = { width: sidePx - GAP, height: cardPx - HEADING_PX - NAME_PX - linesPx };
+    const options = { ...stage, isBare: runs.length > MAX_LABELED_CLUSTERS };
+    const drawn = paintStageToSvg(
+      run,
+      createStaticSceneOptions(createExportTextFormatter(run), size, options),
+    ).shape;
+    delete drawn.attribs['viewBox'];
+    const transform = `translate(${MARGIN + index * sidePx} ${CARDS_Y + HEADING_PX + NAME_PX})`;
+    appendSvgNode(shape, 'g', { class: 'stage-svg', transform }).appendChild(drawn);
+  }
+  return { shape, width, height, title, text: settings };
 }

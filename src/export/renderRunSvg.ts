@@ -7,7 +7,7 @@ import type { TimeWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { addBugLabel } from './bugLabel';
 import { buildImageCaption } from './imageCaption';
-import type { ComparedRun } from './comparisonImage';
+import type { ComparisonSlide } from './comparisonImage';
 import { drawClusterComparisonImage } from './comparisonImage';
 import type { SvgDrawing, ImageExportStyle } from './svgDocument';
 import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
@@ -97,6 +97,6 @@ export function renderRunSvg(run: RunView, options: ImageExportOptions): string 
 }
 
 /** Draws the clusters side by side, always in the 16:9 slide layout. */
-export function renderComparisonSvg(runs: readonly ComparedRun[], style: ImageExportStyle): string {
-  return renderSvgDocument(drawClusterComparisonImage(runs, SLIDE_SIZE_PX), style);
+export function renderComparisonSvg(slide: ComparisonSlide, style: ImageExportStyle): string {
+  return renderSvgDocument(drawClusterComparisonImage(slide, SLIDE_SIZE_PX), style);
 }

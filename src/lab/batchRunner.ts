@@ -26,7 +26,6 @@ import {
   computeSplitBrainUs,
 } from '../measure/released/splitBrainTime';
 import type { MessageCounts } from '../session/runSummary';
-import { hasTwoEffectiveLeaders } from '../session/safetyViolations';
 import type { LeadershipClaim } from '../session/types';
 import type { ElectionOutcome } from './rightCensoredMetrics';
 import {
@@ -40,6 +39,10 @@ import { selectElectionsToMeasure } from './selectElectionsToMeasure';
 import type { ElectionToMeasure } from './selectElectionsToMeasure';
 import { getDetectionUs } from '../session/detectionTime';
 import { MessageCountLog } from './messageCountLog';
+import { RunMeter } from './runMeter';
+import type { MetricId, Totals } from '../measure/metrics';
+import { METRICS } from '../measure/metrics';
+import { RUN_START } from '../measure/statusHistory';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */
 export interface BatchRunJob {
@@ -56,6 +59,13 @@ export interface BatchRunJob {
 interface RunMetrics {
   readonly seed: string;
   readonly traceHash: string;
+  /** These three are absent from the rows of older reports. */
+  readonly outageMs?: number;
+  readonly twoActiveLeadersMs?: number;
+  /** The metrics from the first fault, or from the start if there is none. */
+  readonly afterFault?: Totals;
+  /** The durations that were still growing when the run ended. Absent if there are none. */
+  readonly ongoing?: readonly MetricId[];
   /** Time without an established leader. */
   readonly leaderlessMs: number;
   /** Time during which two or more live nodes each believe that they lead. */
@@ -69,6 +79,9 @@ interface RunMetrics {
   /** The number of commands that could not be executed. Absent if there are none. */
   readonly skippedCommands?: number;
 }
+
+type NewRunMetrics = RunMetrics &
+  Required<Pick<RunMetrics, 'outageMs' | 'twoActiveLeadersMs' | 'afterFault'>>;
 
 type RunAnswer = Pick<ExerciseCounts, 'winner' | 'total' | 'duration'>;
 
@@ -141,7 +154,7 @@ const NO_ELECTION: ElectionMetrics = {
  * then the election's metrics, then the run's totals.
  */
 function createRow(
-  run: RunMetrics,
+  run: NewRunMetrics,
   election: ElectionMetrics,
   messages: MessageCounts,
   outcome: ElectionOutcome,
@@ -165,7 +178,11 @@ function createRow(
     leaderlessMs,
     splitBrainMs,
     outcome,
+    outageMs: run.outageMs,
+    twoActiveLeadersMs: run.twoActiveLeadersMs,
+    afterFault: run.afterFault,
   };
+  if (run.afterFault.ongoing.length > 0) row.ongoing = run.afterFault.ongoing;
   if (censored.length > 0) row.neverRecovered = censored;
   if (workload !== undefined) row.workload = workload;
   if (compared !== undefined) row.compared = compared;
@@ -221,17 +238,11 @@ export class BatchRunner {
    */
   run(seed: string, selection: ElectionToMeasure, overrides?: PerSeedOverrides): BatchResult {
     const facts: Fact[] = [];
-    this.log.clear();
     const spec = this.createSpec(seed, overrides);
     const kernel = new Kernel(spec);
     const evaluator =
       this.properties.length > 0 ? new PropertyEvaluator(spec, this.properties, facts) : null;
-    kernel.observe({
-      trace: evaluator?.trace ?? null,
-      facts,
-      onStep: evaluator?.see ?? null,
-      sends: this.log,
-    });
+    const meter = new RunMeter(kernel, facts, this.log, evaluator);
     try {
       if (overrides !== undefined) {
         while ((kernel.nextUs() ?? Infinity) <= overrides.fromUs && kernel.step());
@@ -249,7 +260,7 @@ export class BatchRunner {
       const why = error instanceof Error ? error.message : String(error);
       throw new Error(`Seed ${seed}, at ${kernel.us / 1000} ms: ${why}`, { cause: error });
     }
-    return this.report(kernel, facts, seed, selection, evaluator, overrides);
+    return this.report(kernel, meter, seed, selection, evaluator, overrides);
   }
 
   private createScenario(seed: string, overrides?: PerSeedOverrides): Scenario {
@@ -278,13 +289,14 @@ export class BatchRunner {
 
   private report(
     kernel: Kernel,
-    facts: readonly Fact[],
+    meter: RunMeter,
     seed: string,
     selection: ElectionToMeasure,
     evaluator: PropertyEvaluator | null,
     overrides?: PerSeedOverrides,
   ): BatchResult {
     const { ended, spec } = kernel;
+    const { facts } = meter;
     const fromUs = overrides?.fromUs;
     const traceHash = kernel.hash();
     const endUs = ended === null ? kernel.us : getMetricsEndUs(ended, spec.untilUs, kernel.us);
@@ -297,9 +309,13 @@ export class BatchRunner {
     const leaderless = findLeaderlessSpans(history.leadershipPeriods, endUs);
     const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
     const { leadershipRule } = spec.algorithm;
-    const run: RunMetrics = {
+    const whole = { from: RUN_START, to: { event: kernel.events, us: endUs } };
+    const run: NewRunMetrics = {
       seed,
       traceHash,
+      outageMs: METRICS.outageMs.measure(meter, whole),
+      twoActiveLeadersMs: METRICS.twoActiveLeadersMs.measure(meter, whole),
+      afterFault: meter.measureFromFirstFault(endUs),
       leaderlessMs: sumSpansInRange(leaderless, 0, endUs) / 1000,
       splitBrainMs: computeSplitBrainUs(history.selfBeliefs, endUs) / 1000,
       skippedCommands: facts.filter((one) => one.fact === 'command' && one.effect === 'missed')
@@ -316,9 +332,10 @@ export class BatchRunner {
               leadershipRule,
               endUs,
             ) / 1000,
-          ...(hasTwoEffectiveLeaders({ algorithm: spec.algorithm, world: kernel.view }) && {
-            endsWithSplitAuthority: true,
-          }),
+          ...(leadershipRule === 'component' &&
+            kernel.view.leaderships.length > 1 && {
+              endsWithSplitAuthority: true,
+            }),
           messages: this.log.countSinceMark(),
           detectionMs: getDetectionUs({ algorithm: spec.algorithm, world: kernel.view }) / 1000,
         },

@@ -1,5 +1,5 @@
 /**
- * Runs two or three clusters with the same seeds and the same faults. Targets such as "leader" are
+ * Runs several clusters with the same seeds and the same faults. Targets such as "leader" are
  * resolved in each cluster separately. The faults start once every cluster has a leader, and the
  * runs last until every cluster has recovered or clearly never will. Each result row records these
  * times (`shiftMs`, `untilMs`), so that it can be replayed exactly.
@@ -20,6 +20,11 @@ import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
 import type { Property } from '../properties/types';
 import type { ElectionResultRow, RunStoppedAtLimit } from './batchRunner';
 import { BatchRunner } from './batchRunner';
+import { MessageCountLog } from './messageCountLog';
+import { RunMeter } from './runMeter';
+import type { Totals } from '../measure/metrics';
+import { hasRecovered } from '../measure/released/hasRecovered';
+import { getStatusAfter } from '../measure/statusHistory';
 import { buildPropertyReports } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
 import type { JobRunner } from './runBatchExperiment';
@@ -80,7 +85,7 @@ const MAX_LEADER_WAIT_US = 120_000_000;
 /**
  * A cluster counts as never recovering after this multiple of the longest failure detection time.
  */
-export const MAX_RECOVERY_WAIT_IN_DETECTION_TIMES = 10;
+const MAX_RECOVERY_WAIT_IN_DETECTION_TIMES = 10;
 
 /** An open-ended run, used to find out how long the measured run must last. */
 class ProbeRun {
@@ -88,13 +93,14 @@ class ProbeRun {
   private readonly algorithm: Algorithm;
   private readonly facts: Fact[] = [];
   private readonly history: LeadershipHistory;
+  private readonly meter: RunMeter;
 
   constructor(scenario: Scenario, algorithm: Algorithm) {
     const { untilMs: _, ...endless } = scenario;
     const spec = buildRunSpec(endless, algorithm);
     this.kernel = new Kernel(spec);
     this.algorithm = spec.algorithm;
-    this.kernel.observe({ trace: null, facts: this.facts, onStep: null });
+    this.meter = new RunMeter(this.kernel, this.facts, new MessageCountLog());
     const candidates = spec.actors.filter(({ candidate }) => candidate).map(({ id }) => id);
     this.history = new LeadershipHistory(
       candidates,
@@ -124,14 +130,18 @@ class ProbeRun {
 
   readonly hasLeader = (): boolean => this.kernel.view.leaderships.length > 0;
 
-  /** True if there is a leader, no other node believes that it leads, and no election is open. */
-  readonly hasRecovered = (): boolean => {
-    if (!this.hasLeader()) return false;
-    const { elections, selfBeliefs } = this.history.upTo(this.facts, 0);
-    if (elections.at(-1)?.endEvent === null) return false;
-    const leaders = selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
-    return new Set(leaders).size <= 1;
+  readonly hasRecovered = (): boolean =>
+    this.hasLeader() && hasRecovered(this.history.upTo(this.facts, 0));
+
+  readonly hasOneWorkingLeader = (): boolean => {
+    const { working, conflicting } = getStatusAfter(this.meter.statusChanges, this.kernel.events);
+    return working !== null && conflicting.length === 0;
   };
+
+  measureUntil(us: Micros): Totals {
+    this.runUntil(() => true, us, us);
+    return this.meter.measureFromFirstFault(us);
+  }
 }
 
 /**
@@ -175,6 +185,7 @@ interface SeedTiming {
   /** Whether each cluster recovered, in cluster order. */
   readonly recovered: readonly boolean[];
   readonly swaps: readonly (NodeSwap | null)[];
+  readonly afterFault: readonly Totals[];
 }
 
 function applySwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
@@ -219,10 +230,16 @@ function computeSeedTiming(
   // not yet detected a fault looks recovered. An exercise runs to its end.
   const earliestUs = isExercise ? limitUs : Math.min(lastUs + detectionUs, limitUs);
   const ends = probes.map((probe) => probe.runUntil(probe.hasRecovered, earliestUs, limitUs));
+  const endUs = Math.ceil(Math.max(...ends.map((us) => us ?? limitUs)));
+  // The released `untilMs` can cut off an outage, because a leader is established before it works.
+  const settledUs = Math.max(
+    ...probes.map((probe) => probe.runUntil(probe.hasOneWorkingLeader, endUs, limitUs) ?? limitUs),
+  );
   return {
     fromUs,
     shiftUs,
-    endUs: Math.ceil(Math.max(...ends.map((us) => us ?? limitUs))),
+    endUs,
+    afterFault: probes.map((probe) => probe.measureUntil(settledUs)),
     recovered: ends.map((us) => us !== null),
     swaps,
   };
@@ -245,7 +262,7 @@ export function runComparisonBatch(
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
-    const { fromUs, shiftUs, endUs, recovered, swaps } = computeSeedTiming(
+    const { fromUs, shiftUs, endUs, recovered, swaps, afterFault } = computeSeedTiming(
       scenarios.map((one) => ({ ...one, seed })),
       algorithms,
     );
@@ -254,7 +271,12 @@ export function runComparisonBatch(
       const swapped = swaps[index];
       const { commands = [] } = applySwap(scenarios[index] as Scenario, swapped);
       const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs, commands });
-      const more = { ...own, recovered: recovered[index] === true, ...(swapped && { swapped }) };
+      const more = {
+        afterFault: afterFault[index]!,
+        ...own,
+        recovered: recovered[index] === true,
+        ...(swapped && { swapped }),
+      };
       results[index]?.rows.push(...rows.map((row) => ({ ...row, ...more })));
       results[index]?.stopped.push(...stopped);
       results[index]?.broken.push(...broken);

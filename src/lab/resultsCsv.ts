@@ -3,6 +3,7 @@
  * workload metric. Add new columns at the end, so that scripts that read by position keep working.
  */
 import { formatCsvRow } from '../lib/csvWriter';
+import { METRIC_IDS } from '../measure/metrics';
 import type { ElectionResultRow } from './batchRunner';
 import { isMetricCutOffByRunEnd } from './rightCensoredMetrics';
 import { countElectionMessages, listWorkloadMetrics } from './statistics';
@@ -30,8 +31,13 @@ const ANSWER_COLUMNS = {
   duration: 'answerDuration',
 } as const;
 
-/** Returns the CSV lines, starting with the header. */
-export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): readonly string[] {
+type Cell = string | number | null;
+
+/** Returns the CSV lines, starting with the header. `extra` has a caller's released columns, one list per line. */
+export function formatBatchResultsCsv(
+  rows: readonly ElectionResultRow[],
+  extra: readonly (readonly Cell[])[] = [],
+): readonly string[] {
   const types = listMessageTypes(rows);
   const workloadMetrics = listWorkloadMetrics(rows);
   const durations = workloadMetrics.filter((name) => name.endsWith('Ms'));
@@ -49,10 +55,13 @@ export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): reado
     'outcome',
     ...[...DURATIONS, ...durations].map((name) => name.replace(/Ms$/, 'Status')),
     ...answerKeys.map((key) => ANSWER_COLUMNS[key]),
+    ...(extra[0] ?? []),
+    ...['outageMs', 'twoActiveLeadersMs', 'ongoing'],
+    ...[...METRIC_IDS, 'ongoing'].map((id) => `${id}AfterFault`),
   ]);
   return [
     header,
-    ...rows.map((row) =>
+    ...rows.map((row, at) =>
       formatCsvRow([
         row.seed,
         row.traceHash,
@@ -74,6 +83,12 @@ export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): reado
           formatStatus(row, `workload.${name}`, row.workload?.[name] ?? null),
         ),
         ...answerKeys.map((key) => row.answer?.[key] ?? null),
+        ...(extra[at + 1] ?? []),
+        row.outageMs ?? null,
+        row.twoActiveLeadersMs ?? null,
+        row.ongoing?.join(' ') ?? null,
+        ...METRIC_IDS.map((id) => row.afterFault?.[id] ?? null),
+        row.afterFault?.ongoing.join(' ') ?? null,
       ]),
     ),
   ];

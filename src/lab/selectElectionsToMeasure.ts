@@ -1,20 +1,15 @@
-/** Selects which elections of a run are measured, and defines which commands count as faults. */
+/** Selects the elections that the released fields of a batch describe. */
 import type { Fact } from '../engine/protocol';
 import { isUncontested } from '../properties/isUncontested';
 import type { ElectionRecord, LeadershipHistory } from '../properties/leadershipHistory';
-import type { CommandAction, Scenario } from '../scenario/types';
+import { FAULT_COMMANDS } from '../measure/metrics';
+import type { Scenario } from '../scenario/types';
 
 /**
  * Which elections of a run to measure: the first, the last, all, the first after the first fault,
  * or the Nth (counting from 1).
  */
 export type ElectionToMeasure = 'first' | 'last' | 'all' | 'fault' | number;
-
-/** The commands that count as faults. The UI's timelines mark the same commands. */
-export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandAction['do']>([
-  ...(['crash', 'pause', 'wipe', 'partition', 'cut', 'block', 'clock', 'set'] as const),
-  ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
-]);
 
 export function getDefaultElectionToMeasure({ commands = [] }: Scenario): ElectionToMeasure {
   return commands.some((command) => FAULT_COMMANDS.has(command.do)) ? 'fault' : 'last';

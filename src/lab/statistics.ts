@@ -2,6 +2,8 @@
  * Statistics over many runs, without rounding. A run that never recovered counts as slower than
  * every other run, because leaving it out would make the percentiles look too good.
  */
+import type { MetricId } from '../measure/metrics';
+import { METRIC_IDS } from '../measure/metrics';
 import type { ElectionResultRow } from './batchRunner';
 import type { ElectionOutcome } from './rightCensoredMetrics';
 import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './rightCensoredMetrics';
@@ -33,6 +35,10 @@ export interface BatchStatisticsReport {
   /** The number of rows with each outcome. */
   readonly outcomes: Readonly<Record<ElectionOutcome, number>>;
   readonly measures: {
+    /** These three are absent if the rows come from an older report. */
+    readonly outageMs?: MetricDistribution;
+    readonly twoActiveLeadersMs?: MetricDistribution;
+    readonly afterFault?: Readonly<Record<MetricId, MetricDistribution>>;
     /** The part of an election during which there was no established leader. */
     readonly downtimeMs: MetricDistribution;
     /** The full duration of an election. */
@@ -121,14 +127,32 @@ const METRICS = {
   splitBrainMs: (row) => row.splitBrainMs,
 } satisfies Record<string, (row: ElectionResultRow) => number | null>;
 
-export type BatchMetricName = keyof typeof METRICS;
+type BatchMetricName = keyof typeof METRICS;
 
 /**
  * Returns a row's value for a metric: `Infinity` if the run never recovered, or null if there was
  * no election to measure.
  */
-export function readRowMetric(row: ElectionResultRow, metric: BatchMetricName): number | null {
+function readRowMetric(row: ElectionResultRow, metric: BatchMetricName): number | null {
   return isMetricCutOffByRunEnd(row, metric) ? Infinity : METRICS[metric](row);
+}
+
+/** Returns a metric from the first fault, or `Infinity` if it was still growing at the end. */
+export function readAfterFault({ afterFault }: ElectionResultRow, id: MetricId): number {
+  return afterFault?.ongoing.includes(id) ? Infinity : (afterFault?.[id] ?? NaN);
+}
+
+function measureStatuses(rows: readonly ElectionResultRow[]) {
+  if (!rows.every(({ afterFault }) => afterFault)) return {};
+  const measureWhole = (id: 'outageMs' | 'twoActiveLeadersMs'): MetricDistribution =>
+    computeDistribution(rows.map((row) => (row.ongoing?.includes(id) ? Infinity : row[id]!)));
+  return {
+    outageMs: measureWhole('outageMs'),
+    twoActiveLeadersMs: measureWhole('twoActiveLeadersMs'),
+    afterFault: Object.fromEntries(
+      METRIC_IDS.map((id) => [id, computeDistribution(rows.map((row) => readAfterFault(row, id)))]),
+    ) as Record<MetricId, MetricDistribution>,
+  };
 }
 
 /** Like `readRowMetric`, for a metric of the workload. */
@@ -173,6 +197,7 @@ export function buildBatchStatisticsReport(
     unfinished: rows.filter(({ endMs }) => endMs === null).length,
     outcomes,
     measures: {
+      ...measureStatuses(firstOfRun),
       downtimeMs: measureRows(rows, 'downtimeMs'),
       doubtMs: measureRows(rows, 'doubtMs'),
       electedMs: measureRows(rows, 'electedMs'),
@@ -203,8 +228,3 @@ export function buildBatchStatisticsReport(
 /** A command that suits one seed can miss in another, such as a crash of the leader during an election. */
 export const countRunsWithSkippedCommands = ({ perRun }: BatchStatisticsReport): number =>
   new Set(perRun.filter((row) => row.skippedCommands).map(({ seed }) => seed)).size;
-
-/** Counts the runs that kept their leader, but left a node cut off from it or not following it. */
-export const countRunsWithStrandedNode = ({ perRun }: BatchStatisticsReport): number =>
-  perRun.filter((row) => row.outcome === 'leaderSurvived' && isMetricCutOffByRunEnd(row, 'doubtMs'))
-    .length;

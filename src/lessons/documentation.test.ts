@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { createSession } from '../session/createSession';
-import { RUN_METRICS, listMetricNames } from '../session/runMetrics';
+import { RUN_METRICS, listMetricNames } from '../measure/released/lessonMetrics';
 import { workloadKinds } from '../workloads/registry';
 import { BUILT_IN_PLACEHOLDER_NAMES } from './fillMetricPlaceholders';
 import { readLesson } from './readLesson';

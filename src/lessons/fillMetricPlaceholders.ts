@@ -5,7 +5,7 @@
 import type { Micros, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { listStarters } from '../session/describeExercise';
-import { listMetricNames, getMetricOverRange } from '../session/runMetrics';
+import { listMetricNames, getMetricOverRange } from '../measure/released/lessonMetrics';
 import type { RunDataForGoals } from '../session/goalEvaluation';
 import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
 import type { Playhead, LeadershipPeriod, RunView } from '../session/types';

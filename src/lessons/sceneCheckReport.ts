@@ -7,7 +7,7 @@ import { msToUs } from '../scenario/buildRunSpec';
 import type { Command, Goal } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import { describeCommandOutcome } from '../session/describeCommand';
-import { getMetricOverRange } from '../session/runMetrics';
+import { getMetricOverRange } from '../measure/released/lessonMetrics';
 import { evaluateGoal } from '../session/goalEvaluation';
 import { describeEventAt } from '../session/describeEvent';
 import type { Playhead, RunView, Session } from '../session/types';

@@ -6,7 +6,7 @@
 import type { ValidationProblemCollector } from '../scenario/semanticValidation';
 import type { PathSegment } from '../scenario/validationProblems';
 import { formatValueForErrorMessage } from '../scenario/validationProblems';
-import { listMetricNames } from '../session/runMetrics';
+import { listMetricNames } from '../measure/released/lessonMetrics';
 import { isAwaitableGoal } from '../session/goalEvaluation';
 import type { Session } from '../session/types';
 import { getAvailablePlaceholderNames, findPlaceholderNames } from './fillMetricPlaceholders';

@@ -26,6 +26,10 @@ export const listIntervalsSoFar = ({
 }: RunView): readonly StatusInterval[] =>
   listStatusIntervals(statusChanges, { from: RUN_START, to: playhead });
 
+/** True if there are two active leaders, or have been for some time. */
+export const hasHadConflict = (run: RunView): boolean =>
+  [getStatus(run), ...listIntervalsSoFar(run)].some(({ conflicting }) => conflicting.length > 0);
+
 export function measureRun(run: RunView, from: Playhead = RUN_START, to = run.playhead): Totals {
   const { statusChanges, facts } = run;
   const countElectionMessages = (range: RunRange): number =>

@@ -96,14 +96,9 @@ export function mergeIntervals(
   return merged;
 }
 
-/** An outage is a maximal interval without a working leader. */
-export const listOutages = (
-  changes: readonly StatusChange[],
-  range: RunRange,
-): readonly TimeSpan[] =>
-  mergeIntervals(listStatusIntervals(changes, range), ({ working }) =>
-    working === null ? '' : null,
-  );
+/** Lists the periods of each working leader. Those without one are the outages. */
+export const listLeaders = (intervals: readonly StatusInterval[]): readonly StatusInterval[] =>
+  mergeIntervals(intervals, ({ working }) => working ?? '');
 
 /** Returns the position at which the outage at `position` began, or null if a leader is working. */
 export function findOutageStart(

@@ -58,7 +58,7 @@ export class LogGridPainter {
       this.addText(String(index), x + (at + 0.5) * w, y - 6, 'log-index'),
     );
     for (const { node, cells } of logs.rows) {
-      const { up, glyph, seated, superseded } = nodes.find(({ id }) => id === node) ?? {};
+      const { up, glyph, seated } = nodes.find(({ id }) => id === node) ?? {};
       this.addText(node, left, y + h / 2 + 5, up ? 'label-name' : '');
       if (!up) this.addIcon(STATUS_ICON_PATHS.crashed, x - 14, y + h / 2, 'stage-break');
       if (glyph === 'crown')
@@ -66,7 +66,7 @@ export class LogGridPainter {
           buildCrownPath(15),
           x - 14,
           y + h / 2 + 20,
-          seated && !superseded ? 'node-crown is-seated' : 'node-crown',
+          seated ? 'node-crown is-seated' : 'node-crown',
         );
       for (const cell of cells) {
         const box = { x: x + indexes.indexOf(cell.index) * w, y, w: cell.span * w - 2, h };

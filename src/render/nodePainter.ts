@@ -172,15 +172,10 @@ export class NodePainter {
   }
 }
 
-function paintCrown(
-  { crown }: NodeElements,
-  { glyph, radius, stale, superseded }: NodeDrawingData,
-): void {
+function paintCrown({ crown }: NodeElements, { glyph, radius, stale }: NodeDrawingData): void {
   crown.show(glyph === 'crown');
   if (glyph !== 'crown') return;
-  crown
-    .set('d', buildCrownPath(radius))
-    .set('transform', `rotate(${stale || superseded ? CROWN_TILT : 0})`);
+  crown.set('d', buildCrownPath(radius)).set('transform', `rotate(${stale ? CROWN_TILT : 0})`);
 }
 
 const ORDINAL = new Intl.PluralRules('en', { type: 'ordinal' });
@@ -262,8 +257,7 @@ function isEqualExceptRing(last: NodeDrawingData, node: NodeDrawingData): boolea
 function getNodeClass(node: NodeDrawingData): string {
   let name = 'node';
   if (!node.up) name += ' is-down';
-  if (node.superseded) name += ' is-superseded';
-  else if (node.seated) name += node.split ? ' is-seated is-split' : ' is-seated';
+  if (node.seated) name += node.split ? ' is-seated is-split' : ' is-seated';
   if (node.elected) name += ' is-elected';
   if (node.glyph === 'crown') name += ' is-crowned';
   if (node.glyph === 'waiting') name += ' is-waiting';

@@ -29,7 +29,7 @@ export const MAX_COMMAND_TARGETS = 100;
 export const MAX_INITIAL_LOG_ENTRIES = 10_000;
 /** Upper bound for terms, attempts, priorities and similar integers in a document. */
 export const MAX_DOCUMENT_INTEGER = 1_000_000;
-export const MAX_COMPARED_CLUSTERS = 3;
+export const MAX_COMPARED_CLUSTERS = 6;
 /** Maximum number of playback hints in a scenario's `watch` list. */
 export const MAX_PLAYBACK_HINTS = 50;
 

@@ -20,7 +20,7 @@ import {
   createValidationProblem,
   formatValueForErrorMessage,
 } from './validationProblems';
-import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
+import { COMMAND_TARGET_ROLES, RANKED_ROLE, STORE_LEADER_ROLE } from './valueSchemas';
 import { findEventConditionKeyProblem } from './eventConditionSchema';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { parseMessageEndpoints } from './sharedSchemas';
@@ -336,7 +336,13 @@ class ScenarioChecker {
   private target(target: string, path: readonly PathSegment[]): void {
     const isRole =
       target === STORE_LEADER_ROLE || COMMAND_TARGET_ROLES.some((role) => role === target);
-    if (!isRole) this.node(target, path);
+    const [ranked, key] = RANKED_ROLE.exec(target) ?? [];
+    if (!isRole && ranked === undefined) return this.node(target, path);
+    const { commands = [] } = this.scenario;
+    if (key === undefined || commands.some(({ id }, index) => (id ?? String(index)) === key))
+      return;
+    const hint = 'Use the "id" of an earlier command, or its index from 0 if it has no ID.';
+    this.found.add(path, `There is no command ${formatValueForErrorMessage(key)}.`, hint);
   }
 
   private keys(object: object | undefined, path: readonly PathSegment[]): void {

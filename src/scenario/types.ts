@@ -60,6 +60,8 @@ export type CommandTarget =
   | 'store-leader'
   | 'follower'
   | 'any'
+  | `follower:${number}`
+  | `target:${string}`
   | 'crashed'
   | 'rest';
 

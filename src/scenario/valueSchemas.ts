@@ -176,6 +176,8 @@ export const COMMAND_TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 're
  * there is no such leader.
  */
 export const STORE_LEADER_ROLE = 'store-leader';
+/** `follower:K`, `target:COMMAND` or `target:COMMAND:K`. Group 1 is the command's ID or index. */
+export const RANKED_ROLE = /^(?:follower:[1-9]\d?|target:([\w-]{1,80})(?::[1-9]\d?)?)$/;
 /** Role names and prototype keys cannot be used as node IDs. */
 const RESERVED_NODE_IDS: readonly string[] = [
   ...COMMAND_TARGET_ROLES,
@@ -246,6 +248,7 @@ function parseTarget(
   path: readonly PathSegment[],
 ): string | undefined {
   if (isMeantAsNumber(value)) return parseNumericNodeId(value, report, path);
+  if (typeof value === 'string' && RANKED_ROLE.test(value)) return value;
   if (typeof value === 'string' && NAME.test(value) && value.length <= MAX_NODE_ID_LENGTH) {
     return value;
   }

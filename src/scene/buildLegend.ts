@@ -90,8 +90,8 @@ function collectRing(collector: LegendCollector, ring: NodeRingMark): void {
   }
 }
 
-function getCrownLegendKey({ seated, superseded, elected, split }: NodeDrawingData): LegendKey {
-  if (seated && !superseded) return split ? 'split' : 'leader';
+function getCrownLegendKey({ seated, elected, split }: NodeDrawingData): LegendKey {
+  if (seated) return split ? 'split' : 'leader';
   return elected ? 'elected' : 'claims';
 }
 

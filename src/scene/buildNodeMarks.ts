@@ -16,8 +16,7 @@ import type {
 import { listReachableNodes } from '../lib/graphSearch';
 import { getRunHistory } from '../narration/runHistoryIndex';
 import { findBlockingLease } from '../narration/leadershipObstacleCaptions';
-import { getTermLabelKey } from '../narration/electionRoundLabels';
-import { isSplitBrain } from '../narration/leaderConflictCaptions';
+import { getStatus } from '../measure/measureAtPlayhead';
 import { isNewlyElected } from '../narration/newlyElectedLeader';
 import type { RunView } from '../session/types';
 import { buildNodeCountdown } from './countdownBars';
@@ -271,23 +270,14 @@ function countSupport(
   return progress.have >= progress.need ? null : { unit: 'nodes', ...progress };
 }
 
-/** True if the node is one of several simultaneous leaders that can each make decisions. */
-function isInSplitBrain({ run, world, seated }: NodeDrawingContext, { id, up }: NodeView): boolean {
-  return up && seated.has(id) && isSplitBrain(run, world.leaderships);
-}
-
-function isSuperseded(
-  { run, world, seated }: NodeDrawingContext,
-  { id, belief }: NodeView,
-): boolean {
-  if (run.algorithm.leadershipRule !== 'majority' || !seated.has(id)) return false;
-  return world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
-}
-
-function isStaleLeader({ run, world }: NodeDrawingContext, { id, up, belief }: NodeView): boolean {
-  if (!up || belief.leader !== id || getTermLabelKey(run) === null) return false;
-  return world.leaderships.some(
-    ({ node, attempt }) => node !== id && attempt > (belief.attempt ?? Infinity),
+/** True if the node gets a solid crown: it can act, and it is established, working or one of two active leaders. */
+export function isShownAsLeader(run: RunView, id: NodeId): boolean {
+  const { working, conflicting, stale } = getStatus(run);
+  if (stale.includes(id) || !run.world.node(id).candidate) return false;
+  return (
+    id === working ||
+    conflicting.includes(id) ||
+    run.world.leaderships.some(({ node }) => node === id)
   );
 }
 
@@ -363,8 +353,13 @@ export function buildNodeDrawingData(
 ): NodeDrawingData {
   const badge = formatBadge(context, node, view);
   const ring = buildNodeTimerOrVoteRing(context, node, decorations);
+  const { conflicting, stale } = getStatus(context.run);
+  const claims = node.belief.leader === node.id;
+  const seated = claims && isShownAsLeader(context.run, node.id);
   const elected =
-    node.belief.leader === node.id &&
+    claims &&
+    !seated &&
+    !stale.includes(node.id) &&
     isNewlyElected(context.run, node.id, context.run.playhead.event);
   const getValueName = (key: string): string =>
     `${key}.name` in context.face.texts.en ? view.words(`${key}.name`) : '';
@@ -383,11 +378,10 @@ export function buildNodeDrawingData(
     roleWord,
     roleDoes: role?.does ?? roleWord,
     roleSaid: roleWord === '' ? '' : view.words(roleWord),
-    seated: node.up && context.seated.has(node.id),
-    superseded: isSuperseded(context, node),
-    stale: isStaleLeader(context, node),
+    seated,
+    stale: claims && stale.includes(node.id),
     elected,
-    split: isInSplitBrain(context, node),
+    split: seated && conflicting.includes(node.id),
     up: node.up,
     paused: node.up && node.paused,
     writing: node.up && node.writingUntilUs !== null,

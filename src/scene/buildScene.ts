@@ -8,7 +8,7 @@ import { getRunHistory } from '../narration/runHistoryIndex';
 import { getCoordinationServers } from '../narration/coordinationServiceCaptions';
 import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/getOwnProperty';
-import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
+import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
 import { buildGroupTints, buildPaperMark } from './backgroundMarks';
 import { buildLogGridMark, layOutLogGrid } from './logGridMarks';
 import { buildCenterTextMark } from './centerTextMark';
@@ -106,7 +106,7 @@ function getLayoutKey(topology: NodeLayoutTopology, view: StageViewOptions): str
   }
   let places = '';
   for (const [id, place] of topology.places) places += `${id}:${place} `;
-  return `${topology.layout} ${topology.isChain} ${topology.hasCountdowns};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}${view.present === true ? 'p' : ''}${view.chooseLayout ? 's' : ''};${positions}`;
+  return `${topology.layout} ${topology.isChain} ${topology.hasCountdowns};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}${view.present === true ? 'p' : ''}${view.chooseLayout ? 's' : ''}${view.isBare ? 'b' : ''};${positions}`;
 }
 
 function getCachedLayout(
@@ -115,17 +115,20 @@ function getCachedLayout(
   cache: StageSceneCache,
 ): CachedLayout {
   const topology = getClusterTopology(run);
-  const logs = layOutLogGrid(run, view);
-  const card = logs ? null : layOutRecordCard(run, view);
+  const logs = view.isBare ? null : layOutLogGrid(run, view);
+  const card = logs || view.isBare ? null : layOutRecordCard(run, view);
   const key = `${getLayoutKey(topology, view)};${logs?.cellWidth} ${logs?.columns} ${card?.isStrip}`;
   if (cache.layout?.key === key && cache.layout.cast.graph === topology.graph) return cache.layout;
   const cluster = (logs ?? card)?.cluster ?? { width: view.width, height: view.height };
-  const plan = (view.chooseLayout ?? chooseNodeLayout)(topology, {
-    ...view,
-    ...cluster,
-    fullSize: view,
-    reserved: card?.isStrip ? undefined : card?.box,
-  });
+  const plan = (view.isBare ? chooseBareLayout : (view.chooseLayout ?? chooseNodeLayout))(
+    topology,
+    {
+      ...view,
+      ...cluster,
+      fullSize: view,
+      reserved: card?.isStrip ? undefined : card?.box,
+    },
+  );
   cache.layout = { key, cast: topology, plan, logs, card, cluster, labels: new Map() };
   return cache.layout;
 }
@@ -281,6 +284,11 @@ function splitByLabelSize(
   view: StageViewOptions,
   hasValues: boolean,
 ): { readonly large: readonly NodeId[]; readonly small: readonly NodeId[] } {
+  if (view.isBare)
+    return {
+      large: [],
+      small: nodes.map(({ id }) => id).filter((id) => getNodeIdFontPx(id, plan.nodeRadius) === 0),
+    };
   if (plan.detail !== 'dots') return { large: nodes.map((node) => node.id), small: [] };
   const focused: NodeId[] = [];
   const notable: NodeId[] = [];
@@ -369,7 +377,9 @@ export function buildStageScene(
     stroke: view.stroke && previewPartitionStroke(run.world, positions, view.stroke),
     logs,
     card: layout.card && !view.zoom ? buildRecordCardMark(run, layout.card, view.words) : null,
-    centerText: buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),
+    centerText: view.isBare
+      ? null
+      : buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),
     counts,
   };
 }

@@ -103,6 +103,13 @@ function countTierCollisions({ main, places }: NodeLayoutTopology, plan: NodeLay
   ).length;
 }
 
+/** Leaves no room for labels. */
+export const chooseBareLayout = (
+  topology: NodeLayoutTopology,
+  stage: StageLayoutOptions,
+): NodeLayout =>
+  computeNodeLayout(topology, { ...stage, present: false }, { form: 'small', w: 0, h: 0 }, true);
+
 /**
  * Returns the layout with the largest labels that fit or, if none fits, the one with the fewest
  * conflicts.

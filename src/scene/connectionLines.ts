@@ -148,7 +148,7 @@ export function buildFollowerLines(
     const leader = nodes.find(({ id }) => id === node.belief);
     if (leader === undefined || leader === node || !getNode(node.id).candidate) return [];
     if (votes.some(({ from, to }) => from === node.id && to === leader.id)) return [];
-    const leads = (leader.seated && !leader.superseded) || leader.elected;
+    const leads = leader.seated || leader.elected;
     const kind = leads && linked(leader.id, node.id) ? 'follows' : 'followsStale';
     const [start, end] = trimSegment(node, leader, node.radius);
     return [{ kind, from: node.id, to: leader.id, start, bend: start, end, word: '' }];

@@ -5,7 +5,7 @@ import type { NodeDrawingData, NodeLogEntriesMark, VoteTallyMark } from './types
 export function formatNodeTitle(node: Omit<NodeDrawingData, 'label'>, kindName: string): string {
   if (!node.up) return 'Crashed';
   if (node.glyph === 'crown') {
-    if (node.stale || node.superseded) return 'Stale leader';
+    if (node.stale) return 'Stale leader';
     if (!node.seated) return node.elected ? 'Elected' : 'Thinks it leads';
   } else if (node.paused) return 'Paused';
   const name = node.glyph === 'plain' ? kindName : node.roleSaid;

@@ -49,6 +49,8 @@ export interface StageViewOptions {
   readonly plainLabels?: boolean;
   /** True in presentation mode, where the circle is stretched to use the width. */
   readonly present?: boolean;
+  /** Draws only nodes, lines and messages, for one of many clusters side by side. */
+  readonly isBare?: boolean;
   /** Replaces the usual layout. Lessons pass theirs, which keeps it out of the first load. */
   readonly chooseLayout?: NodeLayoutChooser | undefined;
   /** Manually set node positions, as fractions (0 to 1) of the stage. */
@@ -348,14 +350,9 @@ export interface NodeDrawingData {
   /** Translation key for the legend entry that explains the node's role icon. */
   readonly roleDoes: string;
   readonly roleSaid: string;
-  /** True if the node is an established leader, which is drawn in gold. */
+  /** True if the node is drawn as a leader, in gold. */
   readonly seated: boolean;
-  /**
-   * True if the node still counts as a leader although a majority follows a newer one. It is drawn
-   * as a stale leader.
-   */
-  readonly superseded: boolean;
-  /** True if the node believes it leads, although a leader is established in a later attempt. */
+  /** True if the node believes it leads, but cannot act. */
   readonly stale: boolean;
   /** True if the node has just won the election and the others have not heard yet. */
   readonly elected: boolean;

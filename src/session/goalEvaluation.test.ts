@@ -8,7 +8,12 @@ import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadProperties } from '../properties/registry';
 import type { Goal } from '../scenario/types';
 import { createSession } from './createSession';
-import { RUN_METRICS, getMetricAt, listMetricNames, getMetricOverRange } from './runMetrics';
+import {
+  RUN_METRICS,
+  getMetricAt,
+  listMetricNames,
+  getMetricOverRange,
+} from '../measure/released/lessonMetrics';
 import { isAwaitableGoal, evaluateGoal, createGoalWatcher } from './goalEvaluation';
 import { buildRunSummary } from './runSummary';
 import type { Playhead, Session } from './types';

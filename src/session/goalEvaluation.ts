@@ -7,8 +7,12 @@ import type { Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
 import { findFirstMatchingEvent, getEventConditionNodes } from './findMatchingEvents';
-import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './runMetrics';
-import type { RunDataForMetrics, RunWorkload } from './runMetrics';
+import {
+  isCumulativeMetric,
+  getMetricAt,
+  getMetricOverRange,
+} from '../measure/released/lessonMetrics';
+import type { RunDataForMetrics, RunWorkload } from '../measure/released/lessonMetrics';
 import type { RunDataForConditions } from './eventConditionKinds';
 import { findTimeRangesOfState } from './clusterStateTimeRanges';
 import type { Playhead } from './types';

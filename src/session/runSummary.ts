@@ -14,7 +14,7 @@ import {
   computeMultipleEffectiveLeadersUs,
   computeSplitBrainUs,
 } from '../measure/released/splitBrainTime';
-import { RUN_START, listOutages } from '../measure/statusHistory';
+import { RUN_START, listLeaders, listStatusIntervals } from '../measure/statusHistory';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import { isRunLimitReason } from '../engine/runLimits';
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
@@ -61,6 +61,12 @@ export interface Summary {
   readonly finalState: { readonly [node: NodeId]: FinalNodeState };
   /** The intervals without a working leader. The last one may end with the run. */
   readonly outages: readonly { readonly fromMs: number; readonly toMs: number }[];
+  /** The working leader over time, or null during an outage. The intervals cover the run. */
+  readonly leaders: readonly {
+    readonly leader: NodeId | null;
+    readonly fromMs: number;
+    readonly toMs: number;
+  }[];
   readonly outageMs: number;
   readonly twoActiveLeadersMs: number;
   /** The metrics from the first fault, or from the start if there is none. */
@@ -176,6 +182,9 @@ export function buildRunSummary(session: Session): Summary {
   const { workload, bug } = session.algorithm;
   const ended = session.ended?.reason ?? 'until';
   const end = { event: trace.length, us: endUs };
+  const leaders = listLeaders(
+    listStatusIntervals(session.statusChanges, { from: RUN_START, to: end }),
+  ).map(({ working, fromUs, toUs }) => ({ leader: working, fromMs: ms(fromUs), toMs: ms(toUs) }));
   const { outageMs, twoActiveLeadersMs } = measureRun(session, RUN_START, end);
   return {
     scenario: session.toScenario(),
@@ -192,9 +201,8 @@ export function buildRunSummary(session: Session): Summary {
     traceHash: session.hashAt(),
     beliefs: Object.fromEntries(world.candidates.map((id) => [id, { ...world.node(id).belief }])),
     finalState: readNodeStates(session),
-    outages: listOutages(session.statusChanges, { from: RUN_START, to: end }).map(
-      ({ fromUs, toUs }) => ({ fromMs: ms(fromUs), toMs: ms(toUs) }),
-    ),
+    outages: leaders.flatMap(({ leader, ...span }) => (leader === null ? span : [])),
+    leaders,
     outageMs,
     twoActiveLeadersMs,
     afterFault: measureFromFirstFault(session, end),

@@ -1,19 +1,7 @@
 /** Checks whether a run has violated safety by the playhead, for the Overview and for Compare. */
 import { getLoadedProperties } from '../properties/registry';
 import type { PropertyResult, Violation } from '../properties/types';
-import { getMetricAt } from './runMetrics';
 import type { RunView } from './types';
-
-/**
- * True during a split brain, when two leaders can both make operations take effect. A stale Raft
- * leader does not count, because its operations cannot take effect.
- */
-export function hasTwoEffectiveLeaders({
-  algorithm,
-  world,
-}: Pick<RunView, 'algorithm' | 'world'>): boolean {
-  return algorithm.leadershipRule === 'component' && world.leaderships.length > 1;
-}
 
 /**
  * Returns a safety property that was violated at or before the playhead, whether or not
@@ -45,12 +33,4 @@ export function findViolationSoFar(run: RunView, property: string): Violation | 
   const breach = run.findings().find(({ id }) => id === property)?.breach ?? null;
   const { event, us } = run.playhead;
   return breach !== null && breach.event < event && breach.us <= us ? breach : null;
-}
-
-export function hasViolatedSafety(run: RunView): boolean {
-  return (
-    hasTwoEffectiveLeaders(run) ||
-    (getMetricAt(run, 'splitAuthorityMs', run.playhead) ?? 0) > 0 ||
-    findViolatedProperty(run) !== undefined
-  );
 }

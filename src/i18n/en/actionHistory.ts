@@ -36,6 +36,8 @@ export const actionHistoryTexts: { readonly [key: string]: string } = {
   'whom.leader': 'the leader',
   'whom.store-leader': 'the service’s leader',
   'whom.follower': 'a follower',
+  'whom.ranked.follower': 'follower {{rank}}',
+  'whom.ranked.target': 'the target of an earlier action',
   'whom.any': 'any node',
   'whom.crashed': 'the most recently crashed node',
   'whom.rest': 'the remaining nodes',

@@ -53,27 +53,14 @@ export const batchRunTexts = {
   'batch.failed': 'The runs could not be completed: {{why}}',
   'batch.refused': '{{problem}} {{hint}}',
   'batch.figure': 'Metric',
-  'batch.figure.downtimeMs': 'Downtime',
-  'batch.figure.messages': 'Messages during the election',
-  'batch.figure.rounds': 'Election rounds',
-  'batch.figure.leaderlessMs': 'Total time without a leader',
-  'batch.figure.splitBrainMs': 'Split-brain time',
-  'batch.figure.detectionMs': 'Estimated detection time',
-  'batch.figure.splitAuthorityMs': 'Time with two active leaders',
-  'batch.figure.allMessages': 'Messages of all types',
   'batch.figure.answer.total': 'Messages in total',
   'batch.figure.answer.duration': 'Time in message delays',
   'batch.figure.answer.duration_rounds': 'Time in rounds',
   'batch.figure.time': 'Time {{words}}',
-  'batch.figure.about.fault': 'This metric covers the election that follows the first fault.',
-  'batch.figure.about.last': 'This metric covers the last election.',
-  'batch.figure.about.comparison':
-    'This metric covers the same period in each cluster, from the end of startup to the end of the run.',
-  'batch.figure.about.parameters':
-    'This metric follows from the parameters, so every run has the same value.',
+  'batch.range.fault': 'Measured from the first fault.',
+  'batch.range.run': 'Measured over the whole run.',
   'batch.faults_one': 'Fault: {{faults}}.',
   'batch.faults_other': 'Faults: {{faults}}.',
-  'batch.faults.restartAll': 'Restart all crashed nodes',
   'batch.faults.more': 'and {{more}} more',
   'batch.faults.none': 'No scripted faults.',
   'batch.axis.runs': 'Number of runs',
@@ -86,28 +73,13 @@ export const batchRunTexts = {
   'batch.open': 'Open this run',
   'batch.half': 'median: {{value}}',
   'batch.most': '95th percentile: {{value}}',
-  'batch.csv.compared':
-    'In the CSV, the totals after startup are the columns that end in “AfterStartup”.',
-  'batch.never': 'never recovered',
-  'batch.never.column': 'Runs that never recovered',
-  'batch.never.note':
-    '“Never recovered” means that the election, outage or split brain that this metric measures was not over when the run ended. For split-brain time, a stale leader beside the new one is enough. Percentiles rank these runs above all others.',
-  'batch.leaderless_one': '{{count}} run ended without a leader.',
-  'batch.leaderless_other': '{{count}} runs ended without a leader.',
-  'batch.stranded_one':
-    '{{name}} kept its old leader in {{count}} run, but at least one node was left cut off from it or not following it.',
-  'batch.stranded_other':
-    '{{name}} kept its old leader in {{count}} runs, but at least one node was left cut off from it or not following it.',
+  'batch.never': 'did not end',
+  'batch.never.column': 'Runs in which it did not end',
   'batch.share': '{{part}} of {{all}}',
   'batch.skipped_one':
     'In {{count}} run an action was skipped, because it did not apply with that seed.',
   'batch.skipped_other':
     'In {{count}} runs an action was skipped, because it did not apply with those seeds.',
-  'batch.survived_one':
-    'In {{count}} run there is no election to measure, because the leader survived.',
-  'batch.survived_other':
-    'In {{count}} runs there is no election to measure, because the leader survived.',
-  'batch.none': 'The leader survived in every run, so there is no election to measure.',
   'batch.table': 'Percentiles',
   'batch.what': 'Metric',
   'batch.cluster': 'Cluster',

@@ -2,7 +2,7 @@
  * English texts for the condition editor, loaded with it. Option labels come from the tables that
  * define the conditions.
  */
-import { RUN_METRICS } from '../../session/runMetrics';
+import { RUN_METRICS } from '../../measure/released/lessonMetrics';
 import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
 import { CLUSTER_STATE_CONDITIONS } from '../../session/clusterStateTimeRanges';
 

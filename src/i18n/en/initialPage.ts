@@ -2,6 +2,7 @@
  * English texts needed for the first render. Keys are flat, and the prefix before the dot names the
  * UI area.
  */
+import { METRICS } from '../../measure/metrics';
 import { EVENT_SYMBOL_STYLES } from '../../narration/keyEvent';
 
 const markerNames = Object.fromEntries(
@@ -98,23 +99,18 @@ export const initialPageTexts = {
 
   'strip.label': 'Leader bar',
   'strip.value': '{{time}}, {{who}}',
-  'strip.leads': '{{node}} is the leader',
-  'strip.leadsThen': '{{node}} was the leader',
-  'strip.lead': '{{nodes}} are leaders',
-  'strip.leadThen': '{{nodes}} were leaders',
-  'strip.leadsOver': '{{node}} is the leader (stale: {{old}})',
-  'strip.leadsOverThen': '{{node}} was the leader (stale: {{old}})',
-  'strip.nobody': 'no leader',
-  'strip.nobodyThen': 'no leader',
-  'strip.won': '{{node}} has won',
-  'strip.believes': '{{node}} believes it is the leader',
-  'strip.believesThen': '{{node}} believed it was the leader',
-  'strip.crowd': '{{count}} leadership periods, too short to display',
+  'strip.status.leader': 'Leader: {{nodes}}',
+  'strip.status.primary': 'Primary: {{nodes}}',
+  'strip.status.outage': METRICS.outageMs.name,
+  'strip.status.conflict': 'Active leaders: {{nodes}}',
+  'strip.none': 'None',
+  'strip.stale_one': 'Stale leader: {{nodes}}',
+  'strip.stale_other': 'Stale leaders: {{nodes}}',
+  'strip.since': '{{status}}, since {{from}}',
+  'strip.during': '{{status}}, from {{from}} to {{to}} ({{span}})',
+  'strip.crowd': '{{count}} changes, too short to display',
   'strip.finer': 'Fine scrubbing: 1/{{share}}',
   'strip.rise': 'Drag up for finer control',
-  'strip.period': '{{node}} is the leader from {{from}} to {{to}}',
-  'strip.periodOpen': '{{node}} has been the leader since {{from}}',
-  'strip.gap': 'No leader for {{span}}',
   'strip.label.violation': 'violation',
   'strip.label.expected': 'expected violation',
   'strip.label.twoLeaders': 'leader conflict',

@@ -1,5 +1,9 @@
 /** English texts for the page's menus. Loaded when the first menu opens. */
 export const menuTexts = {
+  'algorithms.compare': 'Compare all five',
+  'menus.leader.cutOff': 'Cut off the leader',
+  'menus.leader.pause': 'Pause the leader',
+  'menus.resume': 'Resume paused nodes',
   'algorithms.own': 'Your own',
   'algorithms.newExercise': 'New exercise',
   'algorithms.write': 'Write your own',

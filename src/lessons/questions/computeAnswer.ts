@@ -7,7 +7,7 @@ import { countBetween, countToEnd, listSends, listVoters } from '../../session/e
 import { findLeadership } from '../../session/exerciseElections';
 import { evaluateGoal } from '../../session/goalEvaluation';
 import { countStartupEvents } from '../../lib/countStartupEvents';
-import { getMetricOverRange } from '../../session/runMetrics';
+import { getMetricOverRange } from '../../measure/released/lessonMetrics';
 import type { Playhead, RunView } from '../../session/types';
 import type {
   AnswerSpec,

@@ -1,7 +1,7 @@
 /** Suggests the computed answers that make sense for a scene, each with a question to ask. */
 import { createSession } from '../../session/createSession';
 import { hasVoteGrantMessages } from '../../session/isVoteGrantMessage';
-import { RUN_METRICS, listMetricNames } from '../../session/runMetrics';
+import { RUN_METRICS, listMetricNames } from '../../measure/released/lessonMetrics';
 import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';
 import type { AnswerSpec } from '../types';

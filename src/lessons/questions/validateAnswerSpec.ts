@@ -4,7 +4,7 @@ import type { ValidationProblemCollector } from '../../scenario/semanticValidati
 import { formatOrList, formatValueForErrorMessage } from '../../scenario/validationProblems';
 import type { PathSegment } from '../../scenario/validationProblems';
 import { hasVoteGrantMessages } from '../../session/isVoteGrantMessage';
-import { listMetricNames } from '../../session/runMetrics';
+import { listMetricNames } from '../../measure/released/lessonMetrics';
 import type { RunView } from '../../session/types';
 import type { AnswerSpec, LessonScene } from '../types';
 import { COMPUTED_NUMBERS } from './computeAnswer';

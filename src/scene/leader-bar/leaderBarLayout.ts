@@ -6,21 +6,15 @@ import { ticks } from 'd3';
 import type { Micros } from '../../engine/protocol';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
 import type { EventSymbol, KeyEventKind } from '../../narration/keyEvent';
-import {
-  buildLeadershipBands,
-  findLeaderChurnRegions,
-  splitIntoLeadershipIntervals,
-  buildLeaderlessGaps,
-  isInsideChurnRegion,
-  buildSimultaneousLeadersRegions,
-} from './leadershipBands';
-import { buildSelfDeclaredLeaderLines } from './selfDeclaredLeaderMarks';
+import type { RunView } from '../../session/types';
+import { getKeyEventMarkers } from './keyEventMarkers';
+import { layOutStatusBar } from './statusBarLayout';
 import type {
   KeyEventMarkerGroup,
   MarkerGroupIcon,
   KeyEventMarker,
   TimeToPixelScale,
-  LeaderBarInput,
+  TimeAxisTick,
   LeaderBarLayout,
 } from './leaderBarTypes';
 import { ROUND_US } from '../../narration/rounds';
@@ -53,42 +47,37 @@ const COUNT_PX = 20;
  * Returns the time span that the leader bar shows. The initial span is doubled until it covers all
  * of the simulated time.
  */
-export function getLeaderBarSpanUs(frontierUs: Micros, hasRounds = false): Micros {
-  let span = hasRounds ? INITIAL_ROUNDS * ROUND_US : INITIAL_LEADER_BAR_SPAN_US;
+export function getLeaderBarSpanUs(
+  frontierUs: Micros,
+  hasRounds = false,
+  initialUs = INITIAL_LEADER_BAR_SPAN_US,
+): Micros {
+  let span = hasRounds ? INITIAL_ROUNDS * ROUND_US : initialUs;
   while (span <= frontierUs) span *= 2;
   return span;
 }
 
-export function buildLeaderBarLayout(input: LeaderBarInput): LeaderBarLayout {
-  const { spanUs, widthPx } = input;
+export function buildLeaderBarLayout(
+  run: RunView,
+  spanUs: Micros,
+  widthPx: number,
+): LeaderBarLayout {
   const x: TimeToPixelScale = (us) => (Math.min(us, spanUs) / spanUs) * widthPx;
-  const crowds = findLeaderChurnRegions(input.leadershipPeriods, input);
-  const pieces = splitIntoLeadershipIntervals(input.leadershipPeriods, spanUs).filter(
-    ({ fromUs, toUs }) => !isInsideChurnRegion(crowds, x(fromUs), x(toUs)),
-  );
+  const markers = getKeyEventMarkers(run).filter(({ kind }) => LEADER_BAR_SYMBOLS.includes(kind));
   return {
-    bands: buildLeadershipBands(pieces, input, x),
-    shared: buildSimultaneousLeadersRegions(pieces, input, x),
-    gaps: buildLeaderlessGaps(pieces, input, x),
-    crowds,
-    lines: buildSelfDeclaredLeaderLines(input, x).filter(
-      (line) => !isInsideChurnRegion(crowds, line.x, line.x + line.width),
-    ),
-    marks: groupNearbyEventMarkers(
-      input.moments.filter(({ kind }) => LEADER_BAR_SYMBOLS.includes(kind)),
-      x,
-      widthPx,
-    ),
-    ticks: getAxisTicks(spanUs, Math.max(2, Math.floor(widthPx / 120)))
-      .filter((us) => us < spanUs * 0.98)
-      .map((us) => ({ us, x: x(us) })),
+    bar: layOutStatusBar(run, spanUs, widthPx),
+    marks: groupNearbyEventMarkers(markers, x, widthPx),
+    ticks: layOutTimeAxis(spanUs, widthPx),
   };
 }
 
-/** Returns about `count` round tick times. For long runs they are round numbers of minutes. */
-function getAxisTicks(spanUs: Micros, count: number): Micros[] {
+/** Places ticks at round times. For long runs they are round numbers of minutes. */
+export function layOutTimeAxis(spanUs: Micros, widthPx: number): readonly TimeAxisTick[] {
   const unitUs = spanUs > 4 * MINUTE_US ? MINUTE_US : 1;
-  return ticks(0, spanUs / unitUs, count).map((at) => at * unitUs);
+  return ticks(0, spanUs / unitUs, Math.max(2, Math.floor(widthPx / 120)))
+    .map((at) => at * unitUs)
+    .filter((us) => us < spanUs * 0.98)
+    .map((us) => ({ us, x: (us / spanUs) * widthPx }));
 }
 
 /**

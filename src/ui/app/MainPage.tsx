@@ -66,7 +66,7 @@ export function MainPage({ topBar }: { readonly topBar?: ReactNode }): ReactNode
       <AppContext value={isCompared ? comparison.combinedApp : app}>
         <div className="app">
           <SectionBoundary name="title">
-            {topBar ?? <TopBar showsTitle={index === null && !isCompared} />}
+            {topBar ?? <TopBar showsTitle={index === null} />}
           </SectionBoundary>
           {index !== null ? (
             <IndexPage view={index} />

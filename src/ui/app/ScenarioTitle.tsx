@@ -9,7 +9,12 @@ import { useApp } from '../state/context/appContext';
 import { openDialog } from '../features/settings/RunSetupPickers';
 import { getAlgorithmName } from '../state/context/algorithmName';
 import { useDocumentTitle } from '../lib/useDocumentTitle';
-import { isRunHidden, useIsEditorOpen, useIsStoryShown } from '../state/context/currentMode';
+import {
+  isRunHidden,
+  useComparison,
+  useIsEditorOpen,
+  useIsStoryShown,
+} from '../state/context/currentMode';
 import { getPageTitles } from './pageTitles';
 import { useLayoutFlag } from '../lib/useLayoutFlag';
 
@@ -22,7 +27,11 @@ export function ScenarioTitle(): ReactNode {
   const { heading: name, tab } = getPageTitles(session.scenario, lesson);
   const algorithmName = getAlgorithmName(session.scenario);
   const isCode = useIsEditorOpen();
-  useDocumentTitle(isCode ? t('page.code') : (tab ?? algorithmName));
+  const comparison = useComparison();
+  const compared = useStore(stores.player, () =>
+    lesson === null ? comparison?.getTitle() : undefined,
+  );
+  useDocumentTitle(isCode ? t('page.code') : (tab ?? compared ?? algorithmName));
   // These pages have a title in their toolbar.
   const hasOwnTitle = useIsStoryShown() || isCode;
   useLayoutFlag('scenario-name', !hasOwnTitle && name !== undefined);
@@ -30,6 +39,12 @@ export function ScenarioTitle(): ReactNode {
     return (
       <h1 className="visually-hidden">
         {isRunHidden(app) ? t('page.code') : (name ?? algorithmName)}
+      </h1>
+    );
+  if (name === undefined && compared !== undefined)
+    return (
+      <h1 className="top-bar__name">
+        <span>{compared}</span>
       </h1>
     );
   if (name === undefined) {

@@ -4,7 +4,7 @@ import type { PublishedCurve } from '../../../engine/protocol';
 export const publishedCurves: readonly PublishedCurve[] = [
   {
     param: 'electionTimeoutMs',
-    measure: 'downtimeMs',
+    measure: 'outageMs',
     description:
       'The dashed line shows the median from Figure 16 of the extended Raft paper (five servers on a local network).',
     // The upper graph, read from `leaderelection/benchmarks-randomness.svg` in

@@ -84,7 +84,7 @@ function EmbedTitle(): ReactNode {
 /** A non-interactive cluster view. Screen readers get a text description of the cluster instead. */
 function ReadOnlyStage(): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
-  const stage = useStage(svg);
+  const stage = useStage(svg, false);
   return (
     <div className="stage">
       <BugBanner />

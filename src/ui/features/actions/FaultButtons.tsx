@@ -18,9 +18,11 @@ interface Props {
   /** False while the adjacent suggestion already has a Restart button. */
   readonly offersRestart: boolean;
   readonly isCrashPrimary?: boolean;
+  /** Labels name no node, because it differs between clusters. */
+  readonly isCompared?: boolean;
 }
 
-export function FaultButtons({ offersRestart, isCrashPrimary }: Props): ReactNode {
+export function FaultButtons({ offersRestart, isCrashPrimary, isCompared }: Props): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
   useSessionTick();
@@ -56,7 +58,10 @@ export function FaultButtons({ offersRestart, isCrashPrimary }: Props): ReactNod
       {hasHealButton && <FaultButton {...heal} />}
       {crashed.length > 0 && (
         <FaultButton
-          label={t('faults.restart', { node: crashed[0], count: crashed.length })}
+          label={t(isCompared ? 'do.restart' : 'faults.restart', {
+            node: crashed[0],
+            count: crashed.length,
+          })}
           className="faults__restart"
           icon={Power}
           onPress={() => controls.act({ do: 'restart', node: crashed })}

@@ -1,7 +1,4 @@
-/**
- * Asks what to compare the open run with. It preselects a common choice and allows up to two
- * additional clusters.
- */
+/** Asks which clusters to add beside the open run or comparison. It preselects a common choice. */
 import { Plus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -10,10 +7,12 @@ import { useStore } from 'zustand';
 import type { Algorithm } from '../../../engine/protocol';
 import { getMenuEntry, menuGroups } from '../../../scenario/algorithmCatalog';
 import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
+import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import type { Problem, Scenario } from '../../../scenario/types';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import { useMainApp } from '../../state/context/currentMode';
+import { useComparison, useMainApp } from '../../state/context/currentMode';
 import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
@@ -32,17 +31,23 @@ import {
   buildComparisonScenario,
   getDefaultComparisonChoice,
 } from './comparisonScenarioBuilder';
-import './compare.css';
+import './compareDialogs.css';
 
 export function CompareDialog(): ReactNode {
   const { t } = useTranslation();
   const own = useMainApp();
   const offered = useSettingsOptions(own.session.scenario);
   const isLesson = useStore(own.stores.lesson, ({ active }) => active !== null);
+  const others =
+    useComparison()
+      ?.sides.slice(1)
+      .map(({ app }) => getEntryOf(app.session.scenario).id) ?? [];
   if (isLesson) return <p>{t('compare.inLesson')}</p>;
+  if (others.length + 1 >= MAX_COMPARED_CLUSTERS)
+    return <p>{t('compare.full', { count: MAX_COMPARED_CLUSTERS })}</p>;
   if (offered === null) return <p>{t('setup.loading')}</p>;
   if (offered === 'failed') return <p role="alert">{t('setup.failed')}</p>;
-  return <CompareForm own={own} whole={offered.baseAlgorithm} />;
+  return <CompareForm own={own} whole={offered.baseAlgorithm} others={others} />;
 }
 
 interface FormProps {
@@ -51,11 +56,16 @@ interface FormProps {
   readonly whole: Algorithm;
 }
 
-function CompareForm({ own, whole }: FormProps): ReactNode {
+/** `others` are the entries of the clusters that are already compared with the first. */
+function CompareForm({
+  own,
+  whole,
+  others,
+}: FormProps & { readonly others: readonly string[] }): ReactNode {
   const { t } = useTranslation();
   const run = own.session.scenario;
   const [choices, setChoices] = useState<readonly ComparisonChoice[]>([
-    getDefaultComparisonChoice(run),
+    getDefaultComparisonChoice(run, others),
   ]);
   const results = choices.map((pick) => buildComparisonScenario(pick, run, whole));
   const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
@@ -69,11 +79,11 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
       name: spec === undefined ? label : getParamLabel(spec, texts),
     });
   });
-  const submitLabel = t('compare.go', { run: getAlgorithmName(run), names });
-  const third = getDefaultComparisonChoice(
-    run,
-    choices.map(({ id }) => id),
-  );
+  const submitLabel = t(others.length > 0 ? 'compare.addNamed' : 'compare.go', {
+    run: getAlgorithmName(run),
+    names,
+  });
+  const another = getDefaultComparisonChoice(run, [...others, ...choices.map(({ id }) => id)]);
   return (
     <form
       className="stack stack--loose stack--start compare-form"
@@ -82,7 +92,11 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
         event.preventDefault();
         if (!isReady) return;
         closeDialogAndFocusCaption();
-        void startComparison(own, scenarios);
+        const keepsTiming = choices.some(({ of }) => of === 'param');
+        void loadComparisonPage().then(
+          ({ addClusters }) => addClusters(own, scenarios, keepsTiming),
+          notifyLoadFailed,
+        );
       }}
     >
       <p className="dialog__intro">
@@ -104,9 +118,9 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
           />
         );
       })}
-      {choices.length < MAX_COMPARED_CLUSTERS - 1 && (
-        <Button variant="outlined" icon={Plus} onPress={() => setChoices([...choices, third])}>
-          {t('compare.third')}
+      {others.length + choices.length < MAX_COMPARED_CLUSTERS - 1 && (
+        <Button variant="outlined" icon={Plus} onPress={() => setChoices([...choices, another])}>
+          {t('compare.another')}
         </Button>
       )}
       <Button variant="primary" disabledReason={isReady ? null : t('compare.notReady')} submits>
@@ -116,15 +130,32 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   );
 }
 
-async function startComparison(
-  own: FormProps['own'],
-  scenarios: readonly Scenario[],
-): Promise<void> {
-  try {
-    await (await loadComparisonPage()).startComparison(own, scenarios);
-  } catch {
-    notifyLoadFailed();
-  }
+interface VariantFieldProps {
+  readonly run: Scenario;
+  readonly pick: ComparisonChoice & { readonly of: 'algorithm' | 'variant' };
+  readonly onPick: (pick: ComparisonChoice) => void;
+}
+
+/** Offers the variants of another algorithm, once it has loaded. */
+function VariantField({ run, pick, onPick }: VariantFieldProps): ReactNode {
+  const { t } = useTranslation();
+  const { algorithm, params } = getMenuEntry(pick.id);
+  const offered = useSettingsOptions({ v: 2, algorithm, nodes: run.nodes });
+  if (offered === null || offered === 'failed') return null;
+  const { baseAlgorithm } = offered;
+  const variants = baseAlgorithm.variantNames.filter((one) => canCompareWith(run, algorithm, one));
+  if (variants.length < 2) return null;
+  return (
+    <Select
+      label={t('compare.variant')}
+      value={pick.variant ?? String(params?.['variant'] ?? variants[0])}
+      options={variants.map((value) => ({
+        value,
+        label: getVariantLabel(value, getVariantFormSpec(baseAlgorithm, value).texts),
+      }))}
+      onChange={(variant) => onPick({ ...pick, variant })}
+    />
+  );
 }
 
 interface ComparisonChoiceFieldProps extends FormProps {
@@ -186,6 +217,7 @@ function ComparisonChoiceField({
         onChange={choose}
       />
       {onRemove !== null && <Button label={t('compare.drop')} icon={X} onPress={onRemove} />}
+      {pick.of === 'algorithm' && <VariantField run={scenario} pick={pick} onPick={onPick} />}
       {pick.of === 'param' && spec !== undefined && (
         <ParamField
           spec={spec}

@@ -1,177 +1,173 @@
-/**
- * One row per compared run, with its leader bar on a shared time scale and its costs up to the
- * playhead.
- */
-import { Award } from 'lucide-react';
+/** One row per compared cluster: its name, its bar on the shared time axis, and its totals. */
 import type { ReactNode } from 'react';
+import { useEffect, useId, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getShownUnit } from '../../../i18n/timeUnit';
 import { useStore } from 'zustand';
-import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
-import type { ActiveComparison, ComparedCluster } from '../../state/context/appContext';
-import { openMetricChart } from '../../state/stores/metricChartStore';
-import { SectionBoundary } from '../../components/ErrorBoundary';
-import { Button } from '../../components/Button';
-import { openDialog } from '../settings/RunSetupPickers';
-import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { LeaderBar } from '../leader-bar/LeaderBar';
-import type { ComparisonMetricColumn } from './comparisonMetrics';
+import { formatPlaybackClockTime } from '../../../i18n/formatNumbersAndTimes';
 import {
-  computeComparisonMetricColumns,
-  getChartMetricId,
-  getEstimatedDetectionMs,
-  isExerciseComparison,
-} from './comparisonMetrics';
-import '../../components/table.css';
+  CHART_HEAD_PX,
+  CHART_ROW_PX,
+  ComparisonBars,
+  ComparisonDots,
+  ComparisonPlayhead,
+  getChartHeightPx,
+} from '../../../render/leader-bar/ComparisonChart';
+import { updateText } from '../../../render/updateText';
+import { findSharedDetectionMs } from '../../../scenario/matchedDetection';
+import type { ComparisonSummary, OutageDots } from '../../../scene/leader-bar/comparisonSummary';
+import { layOutStatusBar } from '../../../scene/leader-bar/statusBarLayout';
+import { Button } from '../../components/Button';
+import { getTextScale } from '../../lib/pageWidth';
+import type { ActiveComparison } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
+import { openMetricChart } from '../../state/stores/metricChartStore';
+import {
+  useBarChangeKey,
+  useElementWidth,
+  useLeaderBarFormatters,
+  usePlayheadRefs,
+  useVisibleTimeSpan,
+} from '../leader-bar/leaderBarHooks';
+import { TimeSlider } from '../leader-bar/TimeSlider';
 
-export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
-  const { t, i18n } = useTranslation();
-  useSessionTick();
-  const { controls, stores } = useApp();
-  const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
-  const { sides, ledUs } = now;
-  const runs = sides.map(({ app }) => app.session);
-  const columns = computeComparisonMetricColumns(runs, ledUs);
-  const isExercise = isExerciseComparison(runs);
-  const detectionMs = isExercise ? null : runs.map(getEstimatedDetectionMs);
-  const since = formatTime(ledUs, i18n.language);
-  const renderHeading = (metric: string): ReactNode =>
-    isLesson ? (
-      t(`compare.figure.${metric}`, { context: getShownUnit(i18n.language) })
-    ) : (
-      <Button
-        variant="link"
-        className="compare-table__chart"
-        tip={t('compare.chart', { about: t(`compare.tip.${metric}`) })}
-        onPress={() => openMetricChart(getChartMetricId(metric))}
-      >
-        {t(`compare.figure.${metric}`, { context: getShownUnit(i18n.language) })}
-      </Button>
-    );
-  return (
-    <table className="table table--compact compare-table">
-      <caption className="visually-hidden">
-        {isExercise ? t('compare.exercise.figures') : t('compare.figures', { since })}
-      </caption>
-      <thead>
-        <tr>
-          <td>
-            <Button
-              variant="link"
-              className="compare-table__promises"
-              tip={t('promises.title')}
-              onPress={() => openDialog('promises')}
-            >
-              {t('compare.promises')}
-            </Button>
-            {isExercise && !isLesson && (
-              <Button
-                variant="link"
-                className="compare-table__promises compare-table__answers"
-                onPress={() => controls.toEnd()}
-              >
-                {t('compare.exercise.show')}
-              </Button>
-            )}
-          </td>
-          <th scope="col">
-            {isExercise ? t('compare.exercise.leaders') : t('compare.since', { since })}
-          </th>
-          {detectionMs !== null && (
-            <th scope="col" className="compare-table__why" data-tip={t('compare.tip.noticed')}>
-              {renderHeading('noticed')}
-            </th>
-          )}
-          {columns.map(({ metric }) => (
-            <th key={metric} scope="col" data-tip={t(`compare.tip.${metric}`)}>
-              {renderHeading(metric)}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {sides.map((side, index) => (
-          <Row
-            key={side.name}
-            side={side}
-            index={index}
-            columns={columns}
-            detectionMs={detectionMs}
-          />
-        ))}
-      </tbody>
-    </table>
-  );
+/** At first, the axis spans this many failure detection times. */
+const DETECTIONS_PER_SPAN = 4;
+
+interface Props {
+  readonly now: ActiveComparison;
+  readonly summary: ComparisonSummary;
 }
 
-interface RowProps {
-  readonly side: ComparedCluster;
-  readonly index: number;
-  readonly columns: readonly ComparisonMetricColumn[];
-  /** Null in a comparison of exercises, which has no such column. */
-  readonly detectionMs: readonly (number | null)[] | null;
+interface TableProps extends Props {
+  /** The cluster that a phone shows. */
+  readonly chosen: number;
+  readonly onChoose: (index: number) => void;
 }
 
-function Row({ side, index, columns, detectionMs }: RowProps): ReactNode {
+export function ComparisonTable({ now, summary, chosen, onChoose }: TableProps): ReactNode {
   const { t } = useTranslation();
+  const isLesson = useStore(useApp().stores.lesson, ({ active }) => active !== null);
+  const { columns, range, dots } = summary;
   return (
-    <tr>
-      <th scope="row" title={side.name}>
-        {side.short}
-      </th>
-      <td className="compare-table__strip">
-        <AppContext value={side.app}>
-          <SectionBoundary name="strip">
-            <LeaderBar />
-          </SectionBoundary>
-        </AppContext>
-      </td>
-      {detectionMs !== null && (
-        <td className="compare-table__why">
-          <MetricValue metric="noticedMs" values={detectionMs} index={index} />
-        </td>
-      )}
-      {columns.map(({ metric, values, ongoing, best }) => (
-        <td
-          key={metric}
-          {...(best[index] === true && {
-            className: 'compare-table__best',
-            'data-tip': t('compare.best'),
-          })}
-        >
-          {ongoing[index] === true && values[index] !== null && (
-            <span
-              data-tip={t(detectionMs === null ? 'compare.exercise.ongoing' : 'compare.ongoing')}
-            >
-              {'≥\u00a0'}
-            </span>
-          )}
-          <MetricValue metric={metric} values={values} index={index} />
-          {best[index] === true && (
-            <>
-              <Award size={16} aria-hidden />
-              <span className="visually-hidden">{t('compare.best')}</span>
-            </>
-          )}
-        </td>
-      ))}
-    </tr>
+    <div className="compare-table" style={{ '--columns': columns.length } as object}>
+      <table>
+        <caption className="visually-hidden">{range}</caption>
+        <thead>
+          <tr>
+            <td />
+            {columns.map(({ id, name, definition }) => (
+              <th key={id} scope="col" data-tip={`${definition} ${range}`}>
+                {isLesson ? (
+                  name
+                ) : (
+                  <button
+                    type="button"
+                    aria-description={t('compare.chart')}
+                    onClick={() => openMetricChart(id)}
+                  >
+                    {name}
+                  </button>
+                )}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {now.sides.map(({ name, short }, index) => (
+            <tr key={name}>
+              <th scope="row" title={name}>
+                <span>{short}</span>
+                <Button label={name} pressed={index === chosen} onPress={() => onChoose(index)}>
+                  {short}
+                </Button>
+              </th>
+              {columns.map(({ id, cells }) => (
+                <td key={id} data-alarm={cells[index]!.isAlarming}>
+                  {cells[index]!.text}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <div
+        className="compare-table__chart"
+        onPointerDown={({ clientY, currentTarget }) => {
+          const y = (clientY - currentTarget.getBoundingClientRect().top) / getTextScale();
+          const row = Math.floor((y - CHART_HEAD_PX) / CHART_ROW_PX);
+          if (row in now.sides) onChoose(row);
+        }}
+      >
+        {dots === null ? <Bars now={now} summary={summary} /> : <Dots dots={dots} />}
+      </div>
+    </div>
   );
 }
 
-interface MetricValueProps {
-  readonly metric: string;
-  /** All values in the table column, which are shown in the same unit. */
-  readonly values: readonly (number | null)[];
-  readonly index: number;
+function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNode {
+  const { language } = useTranslation().i18n;
+  const { session, frames } = useApp();
+  const [root, clock] = [useRef<HTMLDivElement>(null), useRef<SVGTextElement>(null)];
+  const runs = useMemo(() => sides.map(({ app }) => app.session), [sides]);
+  const detectionMs = useMemo(() => findSharedDetectionMs(runs), [runs]);
+  const widthPx = useElementWidth(root);
+  const spanUs = useVisibleTimeSpan(
+    detectionMs === null ? undefined : DETECTIONS_PER_SPAN * 1000 * detectionMs,
+  );
+  const changeKey = useBarChangeKey(runs, spanUs, widthPx);
+  const bars = useMemo(() => {
+    void changeKey;
+    return runs.map((run) => layOutStatusBar(run, spanUs, widthPx));
+  }, [runs, changeKey, spanUs, widthPx]);
+  const { shown, head } = usePlayheadRefs(runs, spanUs, widthPx);
+  const [id, words] = [useId(), useLeaderBarFormatters()];
+  useEffect(() => frames.invalidate(), [frames, bars]);
+  useEffect(
+    () =>
+      frames.on('picture', () => {
+        if (clock.current)
+          updateText(clock.current, formatPlaybackClockTime(session.playhead.us, language));
+      }),
+    [frames, session, clock, language],
+  );
+  const status = sides
+    .map(({ short }, index) => `${short}: ${clusters[index]!.heading}`)
+    .join('. ');
+  return (
+    <TimeSlider {...{ root, spanUs, widthPx, status }}>
+      <svg
+        width={widthPx}
+        height={getChartHeightPx(runs.length)}
+        aria-hidden="true"
+        focusable="false"
+      >
+        <ComparisonBars
+          {...{ bars, faults, spanUs, widthPx, words }}
+          shown={{ id, width: 0, ref: shown }}
+        />
+        <g ref={head} className="strip__head">
+          <ComparisonPlayhead rows={runs.length}>
+            <text ref={clock} data-clock />
+          </ComparisonPlayhead>
+        </g>
+      </svg>
+    </TimeSlider>
+  );
 }
 
-function MetricValue({ metric, values, index }: MetricValueProps): ReactNode {
-  const { i18n } = useTranslation();
-  const value = values[index] ?? null;
-  if (value === null) return '–';
-  return metric.endsWith('Ms')
-    ? formatDuration(Math.round(value), chooseDurationUnit(values), i18n.language)
-    : formatNumber(value, 3, i18n.language);
+function Dots({ dots }: { readonly dots: OutageDots }): ReactNode {
+  const root = useRef<HTMLDivElement>(null);
+  const [widthPx, words] = [useElementWidth(root), useLeaderBarFormatters()];
+  return (
+    <div ref={root} className="strip strip--dots">
+      <svg
+        width={widthPx}
+        height={getChartHeightPx(dots.valuesMs.length)}
+        role="img"
+        aria-label={dots.title}
+      >
+        <ComparisonDots {...{ dots, widthPx, words }} />
+      </svg>
+    </div>
+  );
 }

@@ -17,6 +17,7 @@ import { useComparison } from '../../state/context/currentMode';
 import { groupPropertyResultsByCategory } from '../inspector/groupPropertyResults';
 import { Button } from '../../components/Button';
 import '../../components/table.css';
+import './compareDialogs.css';
 
 const FAULT_OUTCOMES = parseFaultTable(measured);
 

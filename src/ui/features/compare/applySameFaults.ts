@@ -10,106 +10,74 @@ import {
 import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
-import type { Command, CommandAction, Result, Scenario } from '../../../scenario/types';
+import { msToUs } from '../../../scenario/timeUnits';
+import type { Command, Result, Scenario } from '../../../scenario/types';
+import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
 import {
   withElectableInitialLeader,
   retargetFaultsToClusterLeader,
 } from '../../../session/alignComparedClusterLeaders';
 import { createSession } from '../../../session/createSession';
-import type { CommandRecord, Session } from '../../../session/types';
-import { mapCommandToCluster } from './mapCommandToCluster';
+import { canApplyIntent, withRecordedIntents } from '../../../session/faultIntent';
+import type { Session } from '../../../session/types';
 import { CombinedSession } from './combinedSession';
-
-export interface ComparedCluster {
-  readonly scenario: Scenario;
-  readonly algorithm: Algorithm;
-}
 
 export interface ComparisonSetup {
   readonly together: CombinedSession;
   /** The time by which every cluster has had a leader. */
   readonly ledUs: Micros;
-  /**
-   * The number of faults and settings that were dropped because another cluster has no equivalent.
-   */
+  /** The number of faults and settings that were dropped because a cluster has no equivalent. */
   readonly leftOut: number;
 }
 
-function stripScheduling({
-  atMs: _at,
-  after: _after,
-  id: _id,
-  origin: _origin,
-  ...action
-}: Command): CommandAction {
-  return action;
-}
+const isManual = ({ origin }: Command): boolean => origin === 'hand';
 
-interface ReplaySource {
-  readonly run: Session;
-  /** The user's commands. `delayUs` shifts them to a later time. */
-  readonly manualCommands: readonly CommandRecord[];
-  readonly delayUs: Micros;
-  /**
-   * True if the original run was restarted, so the user's commands must be replayed in that run
-   * too.
-   */
-  readonly wasReopened: boolean;
-}
+const withScriptOnly = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  commands: (scenario.commands ?? []).filter((one) => !isManual(one)),
+});
 
-/**
- * Replays the user's commands in the other compared runs. Returns how many times a command had no
- * equivalent in another cluster.
- */
-function replayManualCommands(
-  { run, manualCommands, delayUs, wasReopened }: ReplaySource,
-  others: readonly Session[],
-): number {
+/** Repeats those of the user's commands that the cluster supports, `delayUs` later. */
+function addManualCommands(
+  { scenario, algorithm }: ComparedCluster,
+  commands: readonly Command[],
+  delayUs: Micros,
+): AdaptedScenario {
+  const run = createSession(scenario, algorithm, 0, () => []);
   let leftOut = 0;
-  for (const { command, outcome } of manualCommands) {
-    if (outcome === null) continue;
-    const us = outcome.us + delayUs;
-    if (wasReopened) run.seekUs(us);
-    else run.seekEvent(outcome.event);
-    const action = stripScheduling(command);
-    for (const other of others) {
-      other.seekUs(us);
-      const mapped = mapCommandToCluster(action, run, other);
-      if (mapped === null) leftOut++;
-      else other.act(mapped);
-    }
-    if (wasReopened) run.act(action);
+  for (const { atMs, after: _after, origin: _origin, ...intent } of commands) {
+    run.seekUs(msToUs(Number(atMs)) + delayUs);
+    if (canApplyIntent(intent, scenario, algorithm)) run.act(intent);
+    else leftOut++;
   }
-  return leftOut;
+  return { scenario: run.toScenario(), leftOut };
 }
 
 /**
- * Sets up the compared runs so that all get the same faults at the same time. If the faults must be
- * delayed until every cluster has a leader, the original run is restarted and its commands are
- * replayed.
+ * Sets up the compared runs so that all get the same faults at the same time. `run` is reopened if
+ * that changes it, or if it is given a new `setup`.
  */
 export function applySameFaultsToComparedRuns(
   run: Session,
   algorithm: Algorithm,
   others: readonly ComparedCluster[],
+  setup?: Scenario,
 ): Result<ComparisonSetup> {
-  const { scenario, playhead } = run;
-  const script = run.commands.filter(({ origin }) => origin === 'script');
-  const manualCommands = run.commands.filter(({ origin }) => origin === 'hand');
+  const { playhead } = run;
+  const recorded = withRecordedIntents(run);
+  const manual = (recorded.commands ?? []).filter(isManual);
+  const scenario = withScriptOnly(setup ?? recorded);
   const algorithms = [algorithm, ...others.map((other) => other.algorithm)];
   const given = copyFaultsFromFirstScenario(
-    [
-      { ...scenario, commands: script.map(({ command }) => command) },
-      ...others.map((other) => other.scenario),
-    ],
+    [scenario, ...others.map((other) => withScriptOnly(other.scenario))],
     algorithms,
     false,
   );
   const fits: AdaptedScenario[] = [];
   for (const [index, one] of given.entries()) {
-    const fit = adaptScenarioToAlgorithm(one, algorithms[index] as Algorithm);
+    const fit = adaptScenarioToAlgorithm(one, algorithms[index]!);
     if (!fit.ok) return fit;
-    const cluster = { scenario: fit.value.scenario, algorithm: algorithms[index] as Algorithm };
+    const cluster = { scenario: fit.value.scenario, algorithm: algorithms[index]! };
     const start =
       index === 0 ? cluster.scenario : withElectableInitialLeader(cluster, { scenario, algorithm });
     fits.push({ ...fit.value, scenario: start });
@@ -120,33 +88,36 @@ export function applySameFaultsToComparedRuns(
   );
   // If the scenario's faults were already delayed to wait for a leader, do not delay them again.
   const ownUs = getScenarioTimeShiftUs(scenario);
-  const firstUs = script.length > 0 ? ownUs : (manualCommands[0]?.us ?? ledUs);
+  const firstUs = scenario.commands?.length
+    ? ownUs
+    : manual[0]
+      ? msToUs(Number(manual[0].atMs))
+      : ledUs;
   const delayUs = firstUs < ledUs ? ledUs : 0;
   const shiftMs = (ownUs + delayUs) / 1000;
-  const [first, ...rest] = fits.map((fit) => {
-    const { shiftMs: _own, ...one } = fit.scenario;
-    return shiftMs === 0 ? one : { ...one, shiftMs };
-  });
-  const isNew = delayUs > 0 || scenario.untilMs !== undefined;
-  if (isNew) run.open(first as Scenario, algorithm);
-  const sessions = rest.map((one, index) => {
-    const other = { scenario: one, algorithm: algorithms[index + 1] as Algorithm };
-    const retargeted = retargetFaultsToClusterLeader(other, {
-      scenario: first as Scenario,
-      algorithm,
-    });
-    return createSession(retargeted, other.algorithm);
-  });
-  const unmatchedCount = replayManualCommands(
-    { run, manualCommands, delayUs, wasReopened: isNew },
-    sessions,
+  const [first, ...rest] = fits.map(({ scenario: { shiftMs: _, ...one } }, index) => ({
+    scenario: shiftMs === 0 ? one : { ...one, shiftMs },
+    algorithm: algorithms[index]!,
+  })) as [ComparedCluster, ...ComparedCluster[]];
+  // An unchanged run keeps each command's place among simultaneous events.
+  const { untilMs, ...endless } = recorded;
+  const isUnchanged = setup === undefined && delayUs === 0;
+  const own = isUnchanged
+    ? { scenario: endless, leftOut: 0 }
+    : addManualCommands(first, manual, delayUs);
+  if (!isUnchanged || manual.length > 0 || untilMs !== undefined) run.open(own.scenario, algorithm);
+  const copies = rest.map((other) =>
+    addManualCommands(
+      { ...other, scenario: retargetFaultsToClusterLeader(other, first) },
+      manual,
+      delayUs,
+    ),
   );
-  // Use fresh sessions, so that Undo stops where the comparison began.
-  const fresh = sessions.map((session, index) =>
-    createSession(session.toScenario(), algorithms[index + 1] as Algorithm),
-  );
-  const together = new CombinedSession([run, ...fresh]);
+  const together = new CombinedSession([
+    run,
+    ...copies.map((copy, index) => createSession(copy.scenario, rest[index]!.algorithm)),
+  ]);
   together.seekUs(playhead.us + delayUs);
-  const leftOut = fits.reduce((sum, fit) => sum + fit.leftOut, unmatchedCount);
+  const leftOut = [...fits, own, ...copies].reduce((sum, one) => sum + one.leftOut, 0);
   return { ok: true, value: { together, ledUs, leftOut } };
 }

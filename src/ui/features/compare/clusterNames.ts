@@ -55,7 +55,7 @@ export interface ComparedClusterName {
 
 export function getComparedClusterNames(runs: readonly NamedRun[]): readonly ComparedClusterName[] {
   const params = runs.map(getEffectiveParams);
-  return runs.map((run, index) => {
+  const names = runs.map((run, index) => {
     const { algorithm } = run;
     const texts = algorithm.presentation.texts.en;
     const algorithmName = getAlgorithmName(run.scenario);
@@ -98,5 +98,12 @@ export function getComparedClusterNames(runs: readonly NamedRun[]): readonly Com
       ),
       short: `${hasOtherVariant ? variantLabel : algorithmName}${mark} ${values}`.trim(),
     };
+  });
+  // Identical clusters are numbered.
+  return names.map(({ name, short }, index) => {
+    const count = names.slice(0, index + 1).filter((other) => other.name === name).length;
+    return count === 1
+      ? { name, short }
+      : { name: `${name} (${count})`, short: `${short} (${count})` };
   });
 }

@@ -12,7 +12,8 @@ import type {
   RunEndInfo,
   Session,
 } from '../../../session/types';
-import { mapCommandToCluster } from './mapCommandToCluster';
+import { canApplyIntent, recordIntent } from '../../../session/faultIntent';
+import { areBugTwins } from '../../../scenario/bugSettings';
 
 export class CombinedSession implements Session {
   readonly first: Session;
@@ -100,16 +101,14 @@ export class CombinedSession implements Session {
     this.first.forgetFrom(place);
   }
 
-  /**
-   * Applies the equivalent command to every run. If any run has no equivalent, applies nothing and
-   * returns null.
-   */
+  /** Applies the intent of an action on `run` to every run. If one cannot take it, applies nothing and returns null. */
   applyToAll(run: Session, command: CommandAction): readonly UserActionResult[] | null {
-    const commands = this.runs.map((other) =>
-      other === run ? command : mapCommandToCluster(command, run, other),
-    );
-    if (!commands.every((one) => one !== null)) return null;
-    return this.runs.map((other, index) => other.act(commands[index] as CommandAction));
+    const [first, second, third] = this.runs;
+    // A bug and its correct twin get the very same commands.
+    const areTwins = second && !third && areBugTwins(first!.scenario, second.scenario);
+    const intent = areTwins ? command : recordIntent(command, run);
+    if (!this.runs.every((one) => canApplyIntent(intent, one.scenario, one.algorithm))) return null;
+    return this.runs.map((one) => one.act(intent));
   }
 
   act(command: CommandAction): UserActionResult {

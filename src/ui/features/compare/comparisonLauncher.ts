@@ -7,6 +7,9 @@ import type { OpenCause } from '../../state/modes/modeTransitions';
 
 export const loadComparisonPage = () => import('./ComparisonPage');
 
+export const launchFiveWays = (app: App): void =>
+  void loadComparisonPage().then(({ compareAllFive }) => compareAllFive(app), notifyLoadFailed);
+
 /**
  * Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. By default,
  * the comparison completes a run that has just opened, and keeps that run's notices.

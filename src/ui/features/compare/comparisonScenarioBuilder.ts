@@ -32,10 +32,10 @@ import {
 
 /**
  * What to compare the open run with: another algorithm, variant or parameter value. `id` is the
- * entry ID, variant ID or parameter name.
+ * entry ID, variant ID or parameter name. Another algorithm may name a `variant` other than its entry's.
  */
 export type ComparisonChoice =
-  | { readonly of: 'algorithm' | 'variant'; readonly id: string }
+  | { readonly of: 'algorithm' | 'variant'; readonly id: string; readonly variant?: string }
   | { readonly of: 'param'; readonly id: string; readonly draft: ParamDraft };
 
 /** An exercise has an answer only under an algorithm and variant that support exercises. */
@@ -58,8 +58,8 @@ export function getDefaultComparisonChoice(
   run: Scenario,
   taken: readonly string[] = [],
 ): ComparisonChoice {
-  const others = ['bully', 'raft', 'zookeeper', 'ring'].filter((id) =>
-    listComparableEntries(run).some((entry) => entry.id === id),
+  const others = ['bully', 'raft', 'ring', 'successor-watch', 'chubby-voting', 'zookeeper'].filter(
+    (id) => listComparableEntries(run).some((entry) => entry.id === id),
   );
   const id = others.find((one) => !taken.includes(one)) ?? 'bully';
   return { of: 'algorithm', id };
@@ -149,7 +149,12 @@ export function buildComparisonScenario(
   run: Scenario,
   baseAlgorithm: Algorithm,
 ): Result<Scenario> {
-  const entry = getMenuEntry(choice.id);
+  const listed = getMenuEntry(choice.id);
+  const variant = choice.of === 'algorithm' ? choice.variant : undefined;
+  const entry =
+    variant === undefined
+      ? listed
+      : { ...listed, params: { ...getParamsForVariant(listed, variant), variant } };
   const target =
     choice.of === 'variant'
       ? { algorithm: run.algorithm, variant: choice.id }

@@ -8,8 +8,10 @@ import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
 import { seekSessionToPosition } from '../../../lessons';
-import { areBugTwins } from '../../../scenario/bugSettings';
-import type { Scenario } from '../../../scenario/types';
+import { getStatus } from '../../../measure/measureAtPlayhead';
+import { countChanges } from '../../../measure/statusHistory';
+import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
+import { getDetectionUs } from '../../../session/detectionTime';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -19,16 +21,14 @@ import type { App, ActiveComparison, ComparedCluster } from '../../state/context
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { generateSeed } from '../../lib/randomSeed';
-import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
-import type { ScenarioEdit } from '../../state/player/editScenario';
-import { editScenarioAndTopology } from '../../state/player/editScenario';
+import { editAllScenarios } from './openClusters';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createRunStores } from '../../state/stores/createRunStores';
 import { createComparisonControls } from './comparisonControls';
 import { getComparedClusterNames } from './clusterNames';
-import { haveAllClustersSettled } from './leaderRecoveryStatus';
+import { getComparisonTitle, summarizeComparison } from './summarizeComparison';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { CombinedSession } from './combinedSession';
@@ -62,6 +62,8 @@ interface ShowOptions {
   /** The additional runs, as originally passed in. */
   readonly others?: readonly ComparedRun[];
 }
+
+let shownCount = 0;
 
 /** Shows the comparison until it is closed or another run is opened. */
 function showComparison(
@@ -102,7 +104,8 @@ function showComparison(
     drawSeed: generateSeed,
     names: names.map(({ short }) => short),
     stores: first,
-    edit: (change) => void editAllScenarios(own, together, change),
+    edit: (change) =>
+      void editAllScenarios(now, change).then((all) => all && startComparison(own, all, 'revise')),
   });
   const sides = together.runs.map((session, index): ComparedCluster => {
     const controls = getControls(session);
@@ -122,10 +125,17 @@ function showComparison(
   };
   const cleanups = [...syncStages(sides), pauseWhenSettled(front, together), () => player.close()];
   const now: ActiveComparison = {
+    id: ++shownCount,
     own,
     sides,
     ledUs,
     combinedApp: front,
+    getTitle: () =>
+      getComparisonTitle(
+        together.first,
+        names.map(({ short }) => short),
+      ),
+    summarize: () => summarizeComparison(together.runs),
     leave,
     close: () => {
       for (const cleanUp of cleanups) cleanUp();
@@ -152,10 +162,21 @@ function showComparison(
   frames.invalidate();
 }
 
-/**
- * Pauses once every cluster has recovered from the last fault or cannot recover. The user can
- * resume playback.
- */
+/** True once every command has run, and no cluster's status has changed for as long as a failure can go undetected. */
+export function haveAllClustersSettled(runs: readonly Session[]): boolean {
+  const quietUs = Math.max(...runs.map(getDetectionUs));
+  return runs.every((run) => {
+    const { commands, statusChanges, playhead } = run;
+    const changeUs = statusChanges[countChanges(statusChanges, playhead.event) - 1]?.us ?? 0;
+    const ends = commands.map(
+      ({ command, us }) => us + (command.do === 'pause' ? 1000 * (command.forMs ?? 0) : 0),
+    );
+    if (ends.length === 0 || playhead.us < Math.max(changeUs, ...ends) + quietUs) return false;
+    return getStatus(run).working !== null || findWhyRunIsStuck(run) !== null;
+  });
+}
+
+/** The user can resume playback. */
 function pauseWhenSettled(
   { frames, stores, controls }: App,
   { runs }: CombinedSession,
@@ -195,64 +216,41 @@ function syncStages(sides: readonly ComparedCluster[]): readonly (() => void)[] 
   });
 }
 
-/** Applies a new seed or node count to all clusters and restarts them. */
-async function editAllScenarios(
+/** Runs the clusters under the faults of the open run. The first cluster replaces that run's setup. */
+export function startComparison(
   own: App,
-  { runs }: CombinedSession,
-  change: ScenarioEdit,
-): Promise<void> {
-  const [first, ...others] = await Promise.all(
-    runs.map(({ scenario }) => editScenarioAndTopology(scenario, change)),
-  );
-  if (first === undefined) return;
-  notifyOfScenarioEdit(own.session.scenario, first);
-  if (runs[0]?.commands.some(({ command }) => command.origin === 'hand'))
-    showNotice({ key: 'compare.faultsRemoved', values: {}, tone: 'info', way: null });
-  const [twin] = others;
-  const areTwins = others.length === 1 && twin !== undefined && areBugTwins(first, twin);
-  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstLeader', { cause: 'revise' });
-  if (!areTwins) return startComparison(own, others, 'revise');
-  // Twins keep their commands as written, because a bug may depend on the exact timing.
-  const algorithm = await own.runAccess.load(twin);
-  if (algorithm !== null)
-    await openRunsSideBySide(own, [{ scenario: twin, algorithm }], true, 'revise');
-  return own.controls.changed('edited');
-}
-
-/** Runs `scenarios` beside the open run, under the same faults. */
-export async function startComparison(
-  own: App,
-  scenarios: readonly Scenario[],
-  cause: OpenCause = 'open',
-): Promise<void> {
-  const { session, runAccess } = own;
-  const isStillOpen = watchOpenRun(own);
-  const loaded = await Promise.all([session.scenario, ...scenarios].map(runAccess.load));
-  const [algorithm, ...others] = loaded.filter((one) => one !== null);
-  if (algorithm === undefined || others.length < scenarios.length || !isStillOpen()) return;
-  own.controls.pause();
+  [first, ...others]: readonly ComparedRun[],
+  cause: OpenCause,
+): void {
+  const { session, controls, mode, stores } = own;
+  const { scenario, algorithm } = first!;
+  const isChanged = JSON.stringify(scenario) !== JSON.stringify(session.toScenario());
+  controls.pause();
   const compared = applySameFaultsToComparedRuns(
     session,
     algorithm,
-    others.map((other, index) => ({
-      algorithm: other,
-      scenario: scenarios[index] ?? session.scenario,
-    })),
+    others,
+    isChanged ? scenario : undefined,
   );
   if (!compared.ok) {
     const [problem] = compared.problems;
     const why = problem === undefined ? '' : `${problem.problem} ${problem.hint}`;
-    showNotice({ key: 'notice.runFailed', values: { why }, tone: 'alert', way: null });
-    return;
+    return showNotice({ key: 'notice.runFailed', values: { why }, tone: 'alert', way: null });
   }
   const { leftOut, together, ledUs } = compared.value;
-  const isExercise = session.scenario.timing === 'textbook';
-  if (!isExercise) together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
-  showComparison(own, compared.value, { playing: !isExercise && !prefersReducedMotion(), cause });
-  if (leftOut > 0) {
-    showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
+  const isExercise = scenario.timing === 'textbook';
+  if (isChanged) {
+    mode.send({ type: 'openRun', scenario, cause });
+    stores.view.setState({ positions: {} });
   }
-  own.controls.changed('edited');
+  if (!isExercise) together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
+  showComparison(own, compared.value, {
+    playing: cause === 'open' && !isExercise && !prefersReducedMotion(),
+    cause,
+  });
+  if (leftOut > 0)
+    showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
+  controls.changed(isChanged ? 'opened' : 'edited');
 }
 
 /**

@@ -5,7 +5,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { listDowntimeNotes } from '../../../session/downtimeNotes';
 import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { buildScenarioForResultRow } from '../../../lab/clusterComparison';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
@@ -22,7 +21,7 @@ import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';
 import { Table } from '../../components/Table';
 import { ExportButton } from '../notices/ExportButton';
-import { countRunsWithSkippedCommands, countRunsWithStrandedNode } from '../../../lab/statistics';
+import { countRunsWithSkippedCommands } from '../../../lab/statistics';
 import { downloadText } from '../../lib/download';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
@@ -56,7 +55,8 @@ async function openRun(
   row: ClusterComparisonRow,
 ) {
   pageStore.setState({ dialog: null });
-  const run = buildScenarioForResultRow(report.scenario, row);
+  // The metrics can reach beyond the row's end time.
+  const { untilMs: _, ...run } = buildScenarioForResultRow(report.scenario, row);
   if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
   controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
   const way = { key: 'batch.back', go: () => pageStore.setState({ dialog: 'batch' }) };
@@ -126,18 +126,13 @@ function ExperimentResults(): ReactNode {
   }
   if (failed !== null) return <p role="alert">{t('batch.failed', { why: failed })}</p>;
   const [first] = points;
-  const metrics = getExperimentMetrics(
-    points.map(({ report }) => report),
-    hasSeveralClusters(points),
-  );
+  const metrics = getExperimentMetrics(points.map(({ report }) => report));
   const metric = metrics.find((one) => one.id === id) ?? metrics[0];
   if (first === undefined || metric === undefined) return null;
-  const selection =
-    getDefaultElectionToMeasure(first.report.scenario) === 'fault' ? 'fault' : 'last';
-  const { scope } = metric;
-  const about =
-    scope === 'run' ? '' : t(`batch.figure.about.${scope === 'election' ? selection : scope}`);
-  const notes = listNotes(t, state, metric);
+  const hasFault = getDefaultElectionToMeasure(first.report.scenario) === 'fault';
+  const range = t(metric.builtIn && hasFault ? 'batch.range.fault' : 'batch.range.run');
+  const about = `${metric.builtIn?.definition ?? ''} ${range}`.trim();
+  const notes = listNotes(t, state);
   const faults = describeFaults(t, first.report.scenario);
   const chart = <ResultChart state={state} metric={metric} metrics={metrics} />;
   const { title, how } = getChartTexts(t, state, getMetricName(metric), metric, i18n.language);
@@ -156,7 +151,6 @@ function ExperimentResults(): ReactNode {
       <Notes state={state} notes={notes} />
       {chart}
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
-      {scope === 'comparison' && <p className="note">{t('batch.csv.compared')}</p>}
       <div className="row">
         <ExportButton
           label={t('batch.save')}
@@ -223,9 +217,7 @@ function ResultChart({ state: { over, points }, metric, metrics }: ResultChartPr
     );
   }
   // Use one scale for all clusters, so that they can be compared at a glance.
-  const values = points.flatMap(({ report }) =>
-    report.perRun.map((row) => metric.getValue(row) ?? 0),
-  );
+  const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
   const max = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   return (
     <>
@@ -284,38 +276,15 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
   );
 }
 
-/** Explains a changed setup, a sweep without effect and the runs that have no finite value, on the page and in an exported chart. */
-function listNotes(
-  t: TranslateFn,
-  { points, over, progress }: ExperimentState,
-  metric: ExperimentMetric,
-): readonly string[] {
-  const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
-  const count = values.filter((value) => value === null).length;
+/** Explains a changed setup and a sweep without effect, on the page and in an exported chart. */
+function listNotes(t: TranslateFn, { points, over, progress }: ExperimentState): readonly string[] {
   const skipped = points.reduce((sum, { report }) => sum + countRunsWithSkippedCommands(report), 0);
-  const leaderless = points.reduce(
-    (sum, { report }) => sum + report.measures.leaderlessMs.neverRecovered,
-    0,
-  );
   const isResized = over === 'nodes' && points[0]?.report.scenario.timing === 'textbook';
-  const stranded = [...new Set(points.map(({ name }) => name))].flatMap((name) => {
-    const runs = points
-      .filter((point) => point.name === name)
-      .reduce((sum, { report }) => sum + countRunsWithStrandedNode(report), 0);
-    return runs > 0 ? t('batch.stranded', { name, count: runs }) : [];
-  });
   return [
-    ...stranded,
     ...(points.some(({ isShuffled }) => isShuffled) ? [t('batch.shuffled')] : []),
-    ...new Set(
-      points.flatMap(({ report, algorithm }) => listDowntimeNotes(report.scenario, algorithm)),
-    ),
     ...(skipped > 0 ? [t('batch.skipped', { count: skipped })] : []),
     ...(isResized ? [t('batch.resized')] : []),
     ...(over !== null && progress === null ? listSweepHints(t, over, points) : []),
-    ...(values.includes(Infinity) ? [t('batch.never.note')] : []),
-    ...(leaderless > 0 ? [t('batch.leaderless', { count: leaderless })] : []),
-    ...(count > 0 ? [t('batch.survived', { count })] : []),
   ];
 }
 

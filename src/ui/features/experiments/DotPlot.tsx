@@ -10,7 +10,7 @@ import { wrapGreedily } from '../../../export/imageCaption';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ComparedClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
-import { findNearestDot, layoutDotPlot } from './dotPlotLayout';
+import { buildDotsPath, findNearestDot, layoutDotPlot } from '../../../scene/dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import {
@@ -69,12 +69,9 @@ export function DotPlot({ cluster, report, metric, max, hasCensored, onOpen }: P
   const axisPx = hasCensored ? Math.max(0, widthPx - NEVER_PX - NEVER_GAP_PX) : widthPx;
   const neverX = widthPx - NEVER_PX / 2;
   const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(axisPx / TICK_PX)));
-  const rows = useMemo(
-    () => report.perRun.filter((row) => metric.getValue(row) !== null),
-    [report, metric],
-  );
+  const rows = report.perRun;
   const layout = useMemo(() => {
-    const values = rows.map((row) => metric.getValue(row) ?? 0);
+    const values = rows.map(metric.getValue);
     const scale = scaleLinear([0, Math.max(1, max)], [0, Math.max(1, axisPx - 12)]).nice(ticks);
     const x = (value: number): number => (value === Infinity ? neverX : scale(value));
     // Runs that never recovered have no order, so their dots fill the width of their area.
@@ -90,7 +87,7 @@ export function DotPlot({ cluster, report, metric, max, hasCensored, onOpen }: P
   const describeDot = (place: number): string => {
     const one = rows[dots.dots[place]?.index ?? -1];
     if (one === undefined) return '';
-    const value = formatValue(metric.getValue(one) ?? 0);
+    const value = formatValue(metric.getValue(one));
     return t('batch.dot', { value, at: place + 1, count: rows.length, seed: one.seed });
   };
   const nearest = ({ clientX, clientY, currentTarget }: PointerEvent<SVGSVGElement>): number => {
@@ -123,18 +120,6 @@ export function DotPlot({ cluster, report, metric, max, hasCensored, onOpen }: P
     event.preventDefault();
     setChosen(Math.min(rows.length - 1, Math.max(0, Math.max(0, at) + step)));
   };
-  if (rows.length === 0 && !isRow) {
-    // Render the "no data" message as an SVG, so that it is exported too.
-    return (
-      <div className="batch__chart" ref={container}>
-        <svg className="batch__plot" height={AXIS_PX} role="img" aria-label={t('batch.none')}>
-          <text className="batch__empty" y={18}>
-            {t('batch.none')}
-          </text>
-        </svg>
-      </div>
-    );
-  }
   const countTicks = createTicks(0, dotsPx / dots.stepPx, isRow ? 2 : COUNT_TICKS).map((count) => ({
     y: dotsPx - count * dots.stepPx,
     label: formatNumber(count, 0, i18n.language),
@@ -175,11 +160,6 @@ export function DotPlot({ cluster, report, metric, max, hasCensored, onOpen }: P
             </text>
           ))}
         <g transform={`translate(${leftPx} ${TOP_PX})`}>
-          {rows.length === 0 && (
-            <text className="batch__empty" y={-10}>
-              {t('batch.none')}
-            </text>
-          )}
           <YAxis
             title={t(isRow ? 'batch.runs' : 'batch.axis.runs')}
             ticks={countTicks}
@@ -240,17 +220,6 @@ export function DotPlot({ cluster, report, metric, max, hasCensored, onOpen }: P
       )}
     </div>
   );
-}
-
-/** Draws all dots as one path, to avoid thousands of DOM elements. */
-function buildDotsPath(
-  dots: readonly { readonly x: number; readonly y: number }[],
-  radius: number,
-) {
-  const r = Math.max(0.75, radius - 0.5);
-  return dots
-    .map(({ x, y }) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`)
-    .join('');
 }
 
 interface PercentileMarkerProps {

@@ -3,7 +3,7 @@ import type { TFunction } from 'i18next';
 import type { Algorithm, Json } from '../../../engine/protocol';
 import type { DurationUnit } from '../../../i18n/formatDuration';
 import { getShownUnit } from '../../../i18n/timeUnit';
-import { FAULT_COMMANDS } from '../../../lab/selectElectionsToMeasure';
+import { FAULT_COMMANDS } from '../../../measure/metrics';
 import { findSweepHint } from '../../../lab/sweepHints';
 import { groupBy } from '../../../lib/groupBy';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
@@ -28,11 +28,7 @@ export function describeFaults(t: TFunction, { commands = [], timing }: Scenario
   const labels = commands
     .filter((command) => timing !== 'textbook' || !isStartCommand(command))
     .filter((command) => FAULT_COMMANDS.has(command.do) || RELATED_COMMANDS.includes(command.do))
-    .map((command) =>
-      command.do === 'restart' && command.node === 'rest'
-        ? t('batch.faults.restartAll')
-        : formatCommand(t, command),
-    );
+    .map((command) => formatCommand(t, command));
   if (labels.length === 0) return t('batch.faults.none');
   const more = labels.length - MAX_LISTED_COMMANDS;
   const listed =

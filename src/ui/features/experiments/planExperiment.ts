@@ -4,14 +4,17 @@ import { copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
 import { applySweepValueToScenario, isNodeCount } from '../../../lab/parseAndApplySweepValues';
 import { findSweptValueType } from '../../../lab/sweepSuggestions';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
-import type { Problem, Result, Scenario } from '../../../scenario/types';
+import type { Command, Problem, Result, Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validateScenario';
+import { isTiedToRun } from '../../../session/faultIntent';
 import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';
 
 export interface ExperimentCluster {
   readonly name: string;
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
+  /** Those of the scenario's commands that the user gave. */
+  readonly manualCommands?: readonly Command[];
 }
 
 export interface ExperimentRequest {
@@ -133,10 +136,20 @@ const copyFaults = (group: readonly ExperimentCluster[], vary: boolean): readonl
     vary,
   );
 
+const TIED_TO_RUN: Problem = {
+  path: 'commands',
+  problem: 'One of your actions is about a single message or event, which other seeds do not have.',
+  hint: 'Undo that action, or block the message type instead.',
+};
+
 /** Returns one group of clusters per sweep value, all under the same faults. */
 export function planExperiment(
   request: ExperimentRequest,
 ): Result<readonly (readonly PlannedCluster[])[]> {
+  const [first] = request.clusters;
+  // An exercise sends the same messages with every seed.
+  if (first?.manualCommands?.some(isTiedToRun) && first.scenario.timing !== 'textbook')
+    return { ok: false, problems: [TIED_TO_RUN] };
   const values = new Map(request.over?.values.map((value) => [JSON.stringify(value), value]));
   const groups: (readonly PlannedCluster[])[] = [];
   for (const value of request.over === null ? [null] : values.values()) {

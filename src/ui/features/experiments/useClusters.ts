@@ -1,38 +1,57 @@
 /** The clusters that "Run many times" measures. */
 import { useMemo } from 'react';
+import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
+import type { Command, Scenario } from '../../../scenario/types';
+import { withRecordedIntents } from '../../../session/faultIntent';
+import type { Session } from '../../../session/types';
 import { getAlgorithmName } from '../../state/context/algorithmName';
+import type { ComparedCluster } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import type { ExperimentCluster } from './planExperiment';
-import { buildSeedIndependentScript } from './seedIndependentScript';
+
+/** The user's commands become part of the script, which each run shifts by its own offset. */
+function getScript(session: Session): Scenario {
+  const scenario = withRecordedIntents(session);
+  const shiftUs = getScenarioTimeShiftUs(scenario);
+  const commands = (scenario.commands ?? []).map(({ origin, ...command }): Command => {
+    if (origin !== 'hand') return command;
+    return {
+      ...command,
+      atMs: Math.max(0, Math.round(1000 * Number(command.atMs)) - shiftUs) / 1000,
+    };
+  });
+  return { ...scenario, commands };
+}
+
+function getCluster(name: string, session: Session, scenario: Scenario): ExperimentCluster {
+  const manualCommands = session.commands.filter(({ origin }) => origin === 'hand');
+  return {
+    name,
+    algorithm: session.algorithm,
+    scenario,
+    manualCommands: manualCommands.map(({ command }) => command),
+  };
+}
+
+export const getComparedClusters = (
+  sides: readonly ComparedCluster[],
+): readonly ExperimentCluster[] =>
+  sides.map(({ name, app }) => {
+    // The delay that makes faults wait for a first leader depends on the seed.
+    const { shiftMs: _, ...scenario } = getScript(app.session);
+    return getCluster(name, app.session, scenario);
+  });
 
 /** Returns the open run and, in a comparison, the other clusters, which get the same faults. */
 export function useClusters(): readonly ExperimentCluster[] {
   const { session } = useApp();
   const sides = useComparison()?.sides;
-  // The dialog is modal, so the run's commands stay the same while it is open.
+  const { revision } = session;
   return useMemo(() => {
-    if (sides === undefined) {
-      const { algorithm } = session;
-      const name = getAlgorithmName(session.scenario);
-      return [
-        {
-          name,
-          algorithm,
-          scenario: { ...session.toScenario(), commands: buildSeedIndependentScript(session) },
-        },
-      ];
-    }
-    return sides.map(({ name, app }) => {
-      // Drop `shiftMs`, the delay that makes faults wait for a first leader. It depends on the seed,
-      // so it is recomputed for each run.
-      const { shiftMs: _, ...scenario } = app.session.toScenario();
-      const { algorithm } = app.session;
-      return {
-        name,
-        algorithm,
-        scenario: { ...scenario, commands: buildSeedIndependentScript(app.session) },
-      };
-    });
-  }, [session, sides]);
+    void revision;
+    if (sides === undefined)
+      return [getCluster(getAlgorithmName(session.scenario), session, getScript(session))];
+    return getComparedClusters(sides);
+  }, [session, sides, revision]);
 }

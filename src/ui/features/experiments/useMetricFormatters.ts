@@ -48,7 +48,8 @@ export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
   const { session } = useApp();
   // Results outlive their run, so the open run may have another workload.
   const { algorithm } = useStore(experimentStore, ({ clusters }) => clusters[0]) ?? session;
-  return ({ id, workloadMetric, unit }) => {
+  return ({ id, builtIn, workloadMetric, unit }) => {
+    if (builtIn) return builtIn.name;
     if (workloadMetric === null)
       return t(`batch.figure.${id}`, { context: getShownUnit(i18n.language) });
     const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {

@@ -26,14 +26,15 @@ function renderSvg(
   subject: ExportableView | 'comparison',
   style: { readonly look: ExportTheme; readonly transparent: boolean; readonly wide: boolean },
 ): string {
-  const sides = getComparison(app)?.sides ?? [];
+  const comparison = getComparison(app);
   if (subject === 'comparison') {
-    const runs = sides.map((side) => ({
-      name: side.short,
-      run: side.app.session,
-      stage: getStageViewSettings(side.app),
+    const { sides, getTitle, summarize } = comparison!;
+    const runs = sides.map(({ short, app: side }) => ({
+      name: short,
+      run: side.session,
+      stage: getStageViewSettings(side),
     }));
-    return renderComparisonSvg(runs, style);
+    return renderComparisonSvg({ runs, title: getTitle(), summary: summarize() }, style);
   }
   const { timelineWindow } = app.stores.time.getState();
   const size = app.gestures.port?.size();

@@ -10,7 +10,7 @@ import type {
   StateCondition,
 } from '../../../scenario/types';
 import { canEventConditionMatch } from '../../../session/findMatchingEvents';
-import { listMetricNames } from '../../../session/runMetrics';
+import { listMetricNames } from '../../../measure/released/lessonMetrics';
 import { isDurationGoal } from '../../../session/goalEvaluation';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import {

@@ -9,7 +9,7 @@ import { parseLessonSchema } from '../../../lessons/lessonSchema';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { createTestSession } from '../../../scene/testing/fixtures';
 import type { Goal } from '../../../scenario/types';
-import { listMetricNames } from '../../../session/runMetrics';
+import { listMetricNames } from '../../../measure/released/lessonMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';
 import { EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/clusterStateTimeRanges';

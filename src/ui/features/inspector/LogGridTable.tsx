@@ -8,7 +8,7 @@ import { listLogCells } from '../../../session/logGrid';
 import type { RunView } from '../../../session/types';
 import { Button } from '../../components/Button';
 import { Slider } from '../../components/Slider';
-import { getLeaderStatus } from './leaderStatus';
+import { getStatus as getClusterStatus } from '../../../measure/measureAtPlayhead';
 import { getTermTintStyle } from '../../lib/termTint';
 import '../../components/table.css';
 
@@ -59,10 +59,10 @@ export function LogGridTable({
   const last = first + columns - 1;
   const scrollTo = (index: number): void =>
     setChosenFirst(index >= maxFirst ? null : Math.max(1, index));
-  const { stale } = getLeaderStatus(run);
+  const { stale } = getClusterStatus(run);
   const getStatus = ({ node, isUp, isLeader }: LogRow): RowStatus => {
     if (!isLeader) return isUp ? null : 'down';
-    return stale.some((claim) => claim.node === node) ? 'staleLeader' : 'leader';
+    return stale.includes(node) ? 'staleLeader' : 'leader';
   };
   const statuses = new Set(rows.map(getStatus));
   const range = t('logs.window', { first, last, total: lastIndex });

@@ -1,14 +1,15 @@
-/** The Overview's first section: the leader, a split brain, and any stale leaders. */
+/** The Overview's first section: the cluster's status at the playhead. */
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { NodeId } from '../../../engine/protocol';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
-import { getCaptionTermLabelKey } from '../../../narration/electionRoundLabels';
-import { formatNameList } from '../../../narration/phraseFormat';
-import { useApp, useSessionTick } from '../../state/context/appContext';
-import type { NodeClaimingLeadership } from './leaderStatus';
-import { getLeaderStatus } from './leaderStatus';
 import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
+import { hasPrimary } from '../../../measure/clusterStatus';
+import { getStatus } from '../../../measure/measureAtPlayhead';
+import { getCaptionTermLabelKey } from '../../../narration/electionRoundLabels';
+import { listStatusParts } from '../../lib/labels/formatStatus';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 
 export function OverviewLeader(props: {
   /** Show the section only if several nodes claim leadership. */
@@ -17,43 +18,40 @@ export function OverviewLeader(props: {
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();
-  const { leaders, stale, unconfirmed } = getLeaderStatus(session);
-  if (props.onlyIfDisputed && leaders.length + stale.length + unconfirmed.length < 2) return null;
+  const { world, algorithm } = session;
+  const { working, conflicting, stale } = getStatus(session);
+  const claimants = world.candidates.filter((id) => world.node(id).belief.leader === id);
+  if (props.onlyIfDisputed && claimants.length < 2) return null;
   const attemptKey = getCaptionTermLabelKey(session);
-  const formatClaim = (node: string, attempt: number | null): string => {
-    if (attemptKey === null || attempt === null) return node;
-    const word = t(attemptKey, { ns: getAlgorithmI18nNamespace(session.algorithm) });
+  const formatClaim = (id: NodeId, node = id): string => {
+    const { attempt } = world.node(id).belief;
+    if (attemptKey === null || attempt === null || !claimants.includes(id)) return node;
+    const word = t(attemptKey, { ns: getAlgorithmI18nNamespace(algorithm) });
     return t('overview.claim', { node, word, attempt });
   };
-  // After a label such as "Leader:", a number needs no "node".
-  const describe = (claims: readonly NodeClaimingLeadership[], isSentence = false) => ({
-    nodes: formatNameList(
-      claims.map(({ node, attempt }) =>
-        formatClaim(isSentence ? formatNodeNames(node) : node, attempt),
-      ),
-    ),
-    count: claims.length,
-  });
-  const state = leaders.length === 0 ? 'none' : leaders.length === 1 ? 'one' : 'split';
-  const isUndisputed = stale.length + unconfirmed.length === 0;
-  const candidates = session.world.candidates.map((id) => session.world.node(id));
-  const known = candidates.filter(
-    ({ up, belief }) => up && belief.leader === leaders[0]?.node,
-  ).length;
+  const describeSupport = (): string => {
+    const leader = claimants.find((id) => !stale.includes(id));
+    if (leader === undefined) return t('overview.noClaim');
+    if (hasPrimary(session)) return t('overview.master', { node: formatClaim(leader) });
+    const known = world.candidates.filter((id) => world.node(id).belief.leader === leader).length;
+    const values = { known, count: world.candidates.length };
+    if (working !== null) return t('overview.support', values);
+    return capitalizeNodeName(
+      t('overview.unconfirmed', { node: formatClaim(leader, formatNodeNames(leader)) }),
+    );
+  };
+  const [title, ...details] = listStatusParts(t, session, formatClaim);
+  const state = conflicting.length > 0 ? 'split' : working === null ? 'none' : 'one';
+  // There is a second line in the usual states, so that the sections below do not move.
+  const lines = details.length > 0 || state === 'split' ? details : [describeSupport()];
   return (
     <div className="overview__leader" data-state={state}>
       {state === 'split' && <TriangleAlert size={22} aria-hidden />}
       <div>
-        <h3>{t(`overview.leader.${state}`, describe(leaders, state === 'split'))}</h3>
-        {/* This second line is always reserved in the usual states, so that the sections below do not move. */}
-        {isUndisputed && state === 'none' && <p>{t('overview.noClaim')}</p>}
-        {isUndisputed && state === 'one' && (
-          <p>{t('overview.support', { known, count: candidates.length })}</p>
-        )}
-        {stale.length > 0 && <p>{t('overview.stale', describe(stale))}</p>}
-        {unconfirmed.length > 0 && (
-          <p>{capitalizeNodeName(t('overview.unconfirmed', describe(unconfirmed, true)))}</p>
-        )}
+        <h3>{title}</h3>
+        {lines.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
       </div>
     </div>
   );

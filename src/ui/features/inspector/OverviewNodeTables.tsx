@@ -14,7 +14,8 @@ import { toggleNodeSelection } from '../../state/actions/clusterShortcutHandlers
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
-import { getLeaderStatus } from './leaderStatus';
+import { getStatus } from '../../../measure/measureAtPlayhead';
+import { isShownAsLeader } from '../../../scene/buildNodeMarks';
 import type { NodeTable } from './buildOverviewNodeTables';
 import { buildNodeTables } from './buildOverviewNodeTables';
 import '../../components/table.css';
@@ -70,9 +71,9 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     ...variables.map((name) => t(getColumnKey(name), { ns, defaultValue: name })),
     ...(hasLeader ? [t('overview.follows')] : []),
   ];
-  const { leaders, stale } = getLeaderStatus(session);
-  const isLeader = (id: NodeId): boolean => leaders.some(({ node }) => node === id);
-  const isStale = (id: NodeId): boolean => stale.some(({ node }) => node === id);
+  const isLeader = (id: NodeId): boolean => isShownAsLeader(session, id);
+  const isStale = (id: NodeId): boolean =>
+    session.world.node(id).candidate && getStatus(session).stale.includes(id);
   // In an exercise, "starting" would read as "starts the election".
   const describeBeforeStart = (id: NodeId): string => {
     if (!hasRounds(session)) return t('stage.node.starting');

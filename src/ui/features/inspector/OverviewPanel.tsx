@@ -1,6 +1,6 @@
 /**
- * The Overview panel: the leader, the election, the nodes and their logs at the playhead, for any
- * algorithm. In a question, the answer replaces the leader and the election. Any other run with an
+ * The Overview panel: the leader, the metrics, the nodes and their logs at the playhead, for any
+ * algorithm. In a question, the answer replaces the leader and the metrics. Any other run with an
  * answer has it in a collapsed section.
  */
 import type { ReactNode } from 'react';
@@ -16,12 +16,12 @@ import { CourseInvitation } from '../syllabus/CourseInvitation';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { CollapsedAnswer, OverviewAnswer } from './OverviewAnswerSection';
-import { OverviewElection } from './OverviewElectionSection';
 import { OverviewFormulas } from './OverviewFormulasSection';
 import { OverviewLeader } from './OverviewLeaderSection';
 import { OverviewLogs } from './OverviewLogsSection';
 import { OverviewNodes } from './OverviewNodeTables';
 import { OverviewSafetyChip } from './OverviewSafetyChip';
+import { OverviewTotals } from './OverviewTotalsSection';
 import './overview.css';
 
 registerUiTranslations(exerciseAnswerTexts);
@@ -51,7 +51,7 @@ export function OverviewPanel(): ReactNode {
         <OverviewLogs>
           {isExercise && <OverviewFormulas />}
           <OverviewNodes />
-          {!isExercise && <OverviewElection />}
+          {!isExercise && <OverviewTotals />}
           {!isExercise && <OverviewFormulas />}
         </OverviewLogs>
       </Fragment>

@@ -1,26 +1,34 @@
 /** Hooks for the leader bar's width, time span, layout and animated elements. */
 import type { RefObject } from 'react';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
-import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
+import { countChanges } from '../../../measure/statusHistory';
 import { CachedSvgElement, roundToTenth } from '../../../render/cachedSvgElements';
-import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
-import {
-  getLeaderBarSpanUs,
-  buildLeaderBarLayout,
-} from '../../../scene/leader-bar/leaderBarLayout';
-import type { LeaderBarLayout } from '../../../scene/leader-bar/leaderBarTypes';
+import type { LeaderBarFormatters } from '../../../render/leader-bar/StatusBar';
+import { getLeaderBarSpanUs } from '../../../scene/leader-bar/leaderBarLayout';
+import { getBarEndUs } from '../../../scene/leader-bar/statusBarLayout';
 import { hasRounds } from '../../../narration/rounds';
 import type { RunView } from '../../../session/types';
+import { formatLeaderBarAxisTick, formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
 
-/**
- * A leader bar segment this wide fits any label. Narrower segments are checked again each time they
- * grow by `LABEL_CHECK_STEP_PX`.
- */
-const MAX_LABEL_PX = 112;
+/** The labels are fitted again whenever the playhead has moved this far. */
 const LABEL_CHECK_STEP_PX = 16;
+
+export function useLeaderBarFormatters(): LeaderBarFormatters {
+  const { t, i18n } = useTranslation();
+  const say = usePhraseFormatter(useApp().session.algorithm);
+  const { language } = i18n;
+  return {
+    t: (key, values = {}) => t(key, values),
+    say,
+    instant: (us) => formatTime(us, language),
+    axis: (us, lastUs) => formatLeaderBarAxisTick(us, lastUs, language),
+  };
+}
 
 /**
  * Tracks an element's width in px. Returns 0 until the element has been laid out, because measuring
@@ -43,19 +51,19 @@ export function useElementWidth(element: RefObject<HTMLElement | null>): number 
  * Returns the time span that the leader bar shows. It doubles when the run outgrows it, and shrinks
  * only when another run is opened.
  */
-export function useVisibleTimeSpan(): number {
+export function useVisibleTimeSpan(initialUs?: number): number {
   const { session, frames, stores } = useApp();
   const fail = useThrowToBoundary();
   const opened = useStore(stores.player, (state) => state.opened);
   useLayoutEffect(() => {
     const updateSpan = (): void => {
       const now = stores.span.getState();
-      const us = getLeaderBarSpanUs(session.frontier.us, hasRounds(session));
+      const us = getLeaderBarSpanUs(session.frontier.us, hasRounds(session), initialUs);
       if (now.opened !== opened || us > now.us) stores.span.setState({ opened, us });
     };
     updateSpan();
     return frames.on('after', updateSpan, fail);
-  }, [session, frames, stores, opened, fail]);
+  }, [session, frames, stores, opened, fail, initialUs]);
   return useStore(stores.span, ({ us }) => us);
 }
 
@@ -66,78 +74,48 @@ export function useVisibleTimeSpan(): number {
 const THROTTLE_FACT_COUNT = 2000;
 const THROTTLE_MS = 250;
 
-/** An exercise ends as its leader is established. Nothing changes after that, so its answer fills the rest of the bar. */
-function getKnownUs(run: RunView, spanUs: number): number {
-  const isSettled = hasRounds(run) && run.ended?.reason === 'quiet';
-  return isSettled && run.playhead.event >= run.frontier.event ? spanUs : run.frontier.us;
-}
-
-/** Recomputes the layout only when the run produces something new to show. */
-export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLayout {
-  const { session, frames } = useApp();
+/** Returns a key that changes when the bars of these runs have something new to show. */
+export function useBarChangeKey(runs: readonly RunView[], spanUs: number, widthPx: number): string {
+  const { frames } = useApp();
   const fail = useThrowToBoundary();
   const [changeKey, setChangeKey] = useState('');
   useEffect(() => {
     let lastKey = '';
     let lastUpdateMs = -Infinity;
+    const getKey = (run: RunView): unknown => [
+      run.revision,
+      run.facts.length,
+      run.ended?.us,
+      countChanges(run.statusChanges, run.playhead.event),
+      Math.floor(((getBarEndUs(run, spanUs) / spanUs) * widthPx) / LABEL_CHECK_STEP_PX),
+    ];
     return frames.on(
       'after',
       ({ wallMs }) => {
-        const { revision, facts, leadershipPeriods, elections, ended } = session;
-        // A label appears once the bar segment for a leader, or for a period without one, is wide
-        // enough to hold it.
-        const last = leadershipPeriods[leadershipPeriods.length - 1];
-        const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
-        const visiblePx = Math.min(
-          MAX_LABEL_PX,
-          ((getKnownUs(session, spanUs) - sinceUs) / spanUs) * widthPx,
-        );
-        const widthStep = Math.floor(visiblePx / LABEL_CHECK_STEP_PX);
-        const now = [
-          revision,
-          facts.length,
-          leadershipPeriods.length,
-          elections.length,
-          ended?.us,
-          widthStep,
-        ].join();
-        if (now === lastKey) return false;
+        const key = runs.map(getKey).join();
+        if (key === lastKey) return false;
+        const isLong = runs.some(({ facts }) => facts.length > THROTTLE_FACT_COUNT);
         // Request another frame, which will apply the throttled update.
-        if (facts.length > THROTTLE_FACT_COUNT && wallMs - lastUpdateMs < THROTTLE_MS) return true;
-        lastKey = now;
+        if (isLong && wallMs - lastUpdateMs < THROTTLE_MS) return true;
+        lastKey = key;
         lastUpdateMs = wallMs;
-        setChangeKey(now);
+        setChangeKey(key);
         return false;
       },
       fail,
     );
-  }, [session, frames, spanUs, widthPx, fail]);
-  return useMemo(() => {
-    // `changeKey` only signals that the run has new data. The data itself is read from the session.
-    void changeKey;
-    return buildLeaderBarLayout({
-      leadershipPeriods: session.leadershipPeriods,
-      selfBeliefs: session.selfBeliefs,
-      canBothLead: (leadershipPeriods) => isSplitBrain(session, leadershipPeriods),
-      moments: getKeyEventMarkers(session),
-      spanUs,
-      frontierUs: getKnownUs(session, spanUs),
-      widthPx,
-      hasRounds: hasRounds(session),
-      nodes: session.world.candidates,
-    });
-  }, [session, changeKey, spanUs, widthPx]);
+  }, [runs, frames, spanUs, widthPx, fail]);
+  return changeKey;
 }
 
-/** Returns refs for the three SVG elements that the frame loop moves directly. */
-export function usePlayheadRefs(spanUs: number, widthPx: number) {
+/** Returns refs for the clipping rectangle and the playhead, which the frame loop moves directly. */
+export function usePlayheadRefs(runs: readonly RunView[], spanUs: number, widthPx: number) {
   const { session, frames } = useApp();
   const fail = useThrowToBoundary();
-  const known = useRef<SVGRectElement>(null);
-  const pale = useRef<SVGRectElement>(null);
+  const shown = useRef<SVGRectElement>(null);
   const head = useRef<SVGGElement>(null);
   useEffect(() => {
-    const [knownRect, paleRect, headGroup] = [known, pale, head].map(
+    const [shownRect, headGroup] = [shown, head].map(
       ({ current }) => current && new CachedSvgElement(current),
     );
     return frames.on(
@@ -145,13 +123,11 @@ export function usePlayheadRefs(spanUs: number, widthPx: number) {
       () => {
         const scale = widthPx / spanUs;
         const at = Math.min(widthPx, session.playhead.us * scale);
-        const end = Math.min(widthPx, getKnownUs(session, spanUs) * scale);
-        knownRect?.set('width', end);
-        paleRect?.set('x', at).set('width', widthPx - at);
+        shownRect?.set('width', Math.min(...runs.map((run) => getBarEndUs(run, spanUs))) * scale);
         headGroup?.set('transform', `translate(${roundToTenth(at)} 0)`);
       },
       fail,
     );
-  }, [session, frames, spanUs, widthPx, fail]);
-  return { known, pale, head };
+  }, [session, runs, frames, spanUs, widthPx, fail]);
+  return { shown, head };
 }

@@ -7,7 +7,7 @@ import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
 import type { NodeId } from '../../../engine/protocol';
 import type { EventCondition, Goal } from '../../../scenario/types';
 import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
-import { listMetricNames } from '../../../session/runMetrics';
+import { listMetricNames } from '../../../measure/released/lessonMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';
 import type { LessonScenePreview } from './simulateScenePreview';
 

@@ -1,6 +1,7 @@
 /** The items of the algorithm menu: five cards, the other algorithms by group, and the user's own. */
-import { Code, PenLine } from 'lucide-react';
+import { Code, Columns3, PenLine } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { menuGroups } from '../../../scenario/algorithmCatalog';
 import { MenuSection } from '../../components/Menu';
@@ -8,6 +9,7 @@ import { chooseAlgorithm, getChosenEntryId } from '../../state/actions/chooseAlg
 import { openProgramEditor } from '../../state/actions/editorActions';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { launchFiveWays } from '../compare/comparisonLauncher';
 import { ALGORITHM_PICTURES } from './algorithmPictures';
 import { PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import './algorithmMenu.css';
@@ -17,24 +19,32 @@ export function AlgorithmMenuItems(): ReactNode {
   const app = useApp();
   return (
     <>
-      {menuGroups.map(({ name: group, algorithms }) => (
-        <PageMenuChoices
-          key={group}
-          label={group}
-          choices={algorithms.map(({ id, name, summary }) => ({
-            id,
-            label: name,
-            description: summary,
-            picture: ALGORITHM_PICTURES[id],
-          }))}
-          selected={getChosenEntryId(app)}
-          onSelect={(id) =>
-            chooseAlgorithm(
-              app,
-              algorithms.find((entry) => entry.id === id)!,
-            )
-          }
-        />
+      {menuGroups.map(({ name: group, algorithms }, index) => (
+        <Fragment key={group}>
+          <PageMenuChoices
+            label={group}
+            choices={algorithms.map(({ id, name, summary }) => ({
+              id,
+              label: name,
+              description: summary,
+              picture: ALGORITHM_PICTURES[id],
+            }))}
+            selected={getChosenEntryId(app)}
+            onSelect={(id) =>
+              chooseAlgorithm(
+                app,
+                algorithms.find((entry) => entry.id === id)!,
+              )
+            }
+          />
+          {index === 0 && (
+            <PageMenuItem
+              label={t('algorithms.compare')}
+              icon={Columns3}
+              onAction={() => launchFiveWays(app)}
+            />
+          )}
+        </Fragment>
       ))}
       <MenuSection label={t('algorithms.own')}>
         <PageMenuItem

@@ -1,11 +1,21 @@
 /** The items of the menus that act on the open run: Nodes, Analyze and More faults. */
-import { ChartLine, Hammer, ListOrdered, MousePointer2, Unplug, ZoomIn } from 'lucide-react';
+import {
+  ChartLine,
+  CirclePlay,
+  Hammer,
+  ListOrdered,
+  MousePointer2,
+  Unplug,
+  ZoomIn,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MAX_NODES } from '../../../scenario/limits';
 import { MenuSection, Submenu } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
+import { getQuickAction } from '../../state/player/quickNodeActions';
 import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -59,11 +69,41 @@ export function AnalyzeMenuItems(): ReactNode {
   );
 }
 
+/** The faults that mean the same in every cluster. */
+function ComparedFaultMenuItems(): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls } = useApp();
+  const paused = session.world.ids.filter((id) => session.world.node(id).paused);
+  return (
+    <>
+      {(['cutOff', 'pause'] as const).map(getQuickAction).map((action) => (
+        <PageMenuItem
+          key={action.id}
+          label={t(`menus.leader.${action.id}`)}
+          icon={action.icon}
+          disabledReason={action.appliesTo(session, null) ? null : t('faults.noLeader')}
+          onAction={() => controls.intervene(action, null)}
+        />
+      ))}
+      {paused.length > 0 && (
+        <PageMenuItem
+          label={t('menus.resume')}
+          icon={CirclePlay}
+          onAction={() => controls.act({ do: 'resume', node: paused })}
+        />
+      )}
+      <PageActionMenuItem action="knife" />
+      <PageActionMenuItem action="network" />
+    </>
+  );
+}
+
 export function FaultMenuItems(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const isChoosing = useStore(stores.view, ({ panel }) => panel === 'choosing');
   const isHeld = session.world.holding.length > 0;
+  if (useComparison() !== null) return <ComparedFaultMenuItems />;
   return (
     <>
       <PageActionMenuItem action="knife" />

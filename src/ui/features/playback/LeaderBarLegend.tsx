@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/keyEvent';
 import { KeyEventIcon } from '../../../render/leader-bar/KeyEventIcon';
-import { BAND_RADIUS } from '../../../render/leader-bar/LeaderBarBody';
+import { BAND_RADIUS } from '../../../render/leader-bar/StatusBar';
 import { LEADER_BAR_SYMBOLS } from '../../../scene/leader-bar/leaderBarLayout';
 import { timeNavigationTexts } from '../../../i18n/en/timeNavigation';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -19,10 +19,7 @@ const BANDS: readonly (readonly [string, ReactNode])[] = [
   ['period', <LeadershipSample key="period" y={2} height={16} name="n3" />],
   [
     'two',
-    <g key="two">
-      <LeadershipSample y={2} height={8} name="" />
-      <LeadershipSample y={10} height={8} name="" />
-    </g>,
+    <rect key="two" className="strip__conflict" y={2} width={WIDTH} height={16} rx={BAND_RADIUS} />,
   ],
   [
     'gap',
@@ -35,18 +32,9 @@ const BANDS: readonly (readonly [string, ReactNode])[] = [
       <rect x={18} y={2} width={8} height={16} fill="url(#strip-pattern-crowd)" />
     </g>,
   ],
-  [
-    'pale',
-    <g key="pale">
-      <LeadershipSample y={2} height={16} name="" />
-      <rect className="strip__pale" x={WIDTH / 2} width={WIDTH / 2} height={20} />
-      <line className="strip-key__head" x1={WIDTH / 2} x2={WIDTH / 2} y2={20} />
-    </g>,
-  ],
 ];
 
 const LINES: readonly (readonly [string, ReactNode])[] = [
-  ['believes', <rect key="on" className="strip__belief" y={8} width={WIDTH} height={3} />],
   ['window', <path key="window" className="strip-key__window" d="M6 16 V5 H38 V16" />],
   [
     'loop',
@@ -67,7 +55,7 @@ function LeadershipSample(props: {
   return (
     <>
       <rect {...box} className="strip__period" rx={BAND_RADIUS} />
-      <text className="strip__name" x={6} y={props.y + 12.5}>
+      <text className="strip__name" fontSize={14} x={6} y={props.y + 12.5}>
         {props.name}
       </text>
     </>

@@ -213,12 +213,18 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   );
 }
 
-/** `banner` is shown above the drawing. */
-export function ClusterStage({ banner }: { readonly banner?: ReactNode }): ReactNode {
+interface ClusterStageProps {
+  /** Shown above the drawing. */
+  readonly banner?: ReactNode;
+  /** A compared cluster has no legend, and a bare one no labels either. It must not change while mounted. */
+  readonly compared?: 'labeled' | 'bare';
+}
+
+export function ClusterStage({ banner, compared }: ClusterStageProps): ReactNode {
   const { stores } = useApp();
   const svg = useRef<SVGSVGElement>(null);
   const { t } = useTranslation();
-  const stage = useStage(svg);
+  const stage = useStage(svg, compared === 'bare');
   const { sceneStore } = stage;
   const isPartitionTool = useStore(stores.tool, (store) => store.tool === 'knife');
   const selected = useStore(stores.selection, (store) => store.node);
@@ -243,7 +249,7 @@ export function ClusterStage({ banner }: { readonly banner?: ReactNode }): React
         />
         <Overlays stage={stage} />
       </div>
-      <StageLegend sceneStore={sceneStore} words={stage.words} />
+      {compared === undefined && <StageLegend sceneStore={sceneStore} words={stage.words} />}
     </div>
   );
 }

@@ -21,6 +21,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { describeNeighbors } from '../../lib/labels/describeNeighbors';
+import { formatStatus } from '../../lib/labels/formatStatus';
 import { describeRecords } from './describeRecords';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
@@ -65,7 +66,6 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
   const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
   useSessionTick();
   const { playhead, world, ended } = session;
-  const leaders = world.leaderships.map(({ node }) => node).join(', ');
   const time = formatTime(playhead.us, i18n.language);
   const held = world.holding.length > 0;
   // A lesson cuts its run short, for example until the question is answered.
@@ -79,9 +79,7 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
     >
       <p>
         {t('stage.twin.now', { time, event: playhead.event })} {t(`stage.twin.${state}`)}{' '}
-        {leaders === ''
-          ? t('stage.twin.leaderless')
-          : t('stage.twin.leaders', { nodes: leaders, count: world.leaderships.length })}
+        {formatStatus(t, session)}.
       </p>
       <ul aria-label={t('stage.twin')}>
         {getNodeSummaries(session).map((node) => (

@@ -3,7 +3,7 @@
  * the simulation state directly, so that it works even if drawing fails.
  */
 import type { NodeView } from '../../../engine/protocol';
-import { isDiskWiped } from '../../../scene/buildNodeMarks';
+import { isDiskWiped, isShownAsLeader } from '../../../scene/buildNodeMarks';
 import type { NodeDrawingData } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
@@ -16,7 +16,7 @@ function summarizeNode(run: RunView, node: NodeView): NodeSummary {
   const { world, algorithm, playhead } = run;
   const { presentation } = algorithm;
   const { id, up } = node;
-  const seated = up && world.leaderships.some((leadership) => leadership.node === id);
+  const seated = isShownAsLeader(run, id);
   const badge = up
     ? (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state)
     : null;

@@ -74,6 +74,7 @@ interface MutableStageState {
   width: number;
   height: number;
   unit: number;
+  isBare: boolean;
   stroke: readonly Point[] | null;
   hovered: readonly NodeId[];
   publishedMs: number;
@@ -99,6 +100,7 @@ function getCurrentView(
     zoom,
     named: a === undefined || b !== undefined ? named : [...named, a],
     present,
+    isBare: mutable.isBare,
     chooseLayout: getLessonLayout(stores) && stores.lesson.getState().active?.chooseLayout,
     selected: node,
     gathered: partitionGroup,
@@ -179,7 +181,7 @@ function startZoomTracking(app: App, port: StageHandle): () => void {
   };
 }
 
-export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
+export function useStage(svg: RefObject<SVGSVGElement | null>, isBare: boolean): StageHandles {
   const app = useApp();
   const { t } = useTranslation();
   const words = useMemo(() => createAlgorithmTranslator(t, () => app.session.algorithm), [t, app]);
@@ -189,6 +191,7 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     width: 0,
     height: 0,
     unit: 1,
+    isBare,
     stroke: null,
     hovered: [],
     publishedMs: 0,

@@ -8,7 +8,11 @@ export function formatCommand(t: TFunction, command: Command): string {
   const formatTargets = (targets: CommandTargets): string =>
     [targets]
       .flat()
-      .map((one) => (ROLES.includes(one) ? t(`whom.${one}`) : one))
+      .map((one) => {
+        const [role, rank] = one.split(':');
+        if (rank !== undefined) return t(`whom.ranked.${role}`, { rank });
+        return ROLES.includes(one) ? t(`whom.${one}`) : one;
+      })
       .join(', ');
   const values: { [name: string]: string } = {};
   if ('node' in command) values['nodes'] = formatTargets(command.node);

@@ -5,6 +5,7 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
+import type { ComparisonSummary } from '../../../scene/leader-bar/comparisonSummary';
 import type { Playhead, Session } from '../../../session/types';
 import type { ModeStore } from '../modes/modeStore';
 import type { ClosableComparison, PageId } from '../modes/modeTransitions';
@@ -57,6 +58,11 @@ export interface ComparedCluster {
 }
 
 export interface ActiveComparison extends ClosableComparison {
+  /** Tells this comparison from the one that it replaced. */
+  readonly id: number;
+  readonly getTitle: () => string;
+  /** Describes the clusters at the playhead. */
+  readonly summarize: () => ComparisonSummary;
   /** The `App` of the main run. Unlike `combinedApp`, it acts on that run only. */
   readonly own: App;
   /** The compared clusters. The first one is the main run. */

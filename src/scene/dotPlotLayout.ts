@@ -72,3 +72,14 @@ export function findNearestDot({ dots }: DotPlotLayout, x: number, y: number): n
   });
   return best;
 }
+
+/** Draws all dots as one path, to avoid thousands of DOM elements. */
+export function buildDotsPath(
+  dots: readonly { readonly x: number; readonly y: number }[],
+  radius: number,
+): string {
+  const r = Math.max(0.75, radius - 0.5);
+  return dots
+    .map(({ x, y }) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`)
+    .join('');
+}

@@ -2,13 +2,10 @@
  * Named metrics of a run at any playhead position, both built-in and workload-specific. Over a time
  * range, a counter reports its increase and a gauge reports its final value.
  */
-import type { Micros } from '../engine/protocol';
-import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
-import {
-  computeMultipleEffectiveLeadersUs,
-  computeSplitBrainUs,
-} from '../measure/released/splitBrainTime';
-import type { Playhead, RunView, TraceView } from './types';
+import type { Micros } from '../../engine/protocol';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
+import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './splitBrainTime';
+import type { Playhead, RunView, TraceView } from '../../session/types';
 
 /** The run data needed to compute metrics. */
 export type RunDataForMetrics = Pick<

@@ -1,0 +1,183 @@
+/** Draws one row per compared cluster on a shared time axis. It uses no hooks, so that image export can reuse it. */
+import { median, scaleLinear } from 'd3';
+import type { ReactNode, Ref } from 'react';
+import type { Micros } from '../../engine/protocol';
+import { buildDotsPath, layoutDotPlot } from '../../scene/dotPlotLayout';
+import { estimateTextWidth } from '../../scene/fontMetrics';
+import type { FaultMarker, OutageDots } from '../../scene/leader-bar/comparisonSummary';
+import { layOutTimeAxis } from '../../scene/leader-bar/leaderBarLayout';
+import type { StatusBarLayout } from '../../scene/leader-bar/statusBarLayout';
+import { LeaderBarTimeAxis } from './LeaderBarBody';
+import { LeaderBarPatterns } from './LeaderBarPatterns';
+import type { LeaderBarFormatters } from './StatusBar';
+import { StatusBar } from './StatusBar';
+
+/** The page's table has the same heights. */
+export const CHART_HEAD_PX = 40;
+export const CHART_ROW_PX = 34;
+const AXIS_PX = 26;
+const BAR_PX = 28;
+const FONT_PX = 16;
+const NEVER_PX = 90;
+
+export const getChartHeightPx = (rows: number): number =>
+  CHART_HEAD_PX + rows * CHART_ROW_PX + AXIS_PX;
+
+const getRowY = (row: number): number =>
+  CHART_HEAD_PX + row * CHART_ROW_PX + (CHART_ROW_PX - BAR_PX) / 2;
+
+interface ChartProps {
+  readonly widthPx: number;
+  readonly words: LeaderBarFormatters;
+}
+
+const renderTracks = (rows: readonly unknown[], widthPx: number, dy: number): ReactNode =>
+  rows.map((_, row) => (
+    <line
+      key={row}
+      className="strip__base"
+      x1={0}
+      x2={widthPx}
+      y1={getRowY(row) + dy}
+      y2={getRowY(row) + dy}
+    />
+  ));
+
+interface BarsProps extends ChartProps {
+  readonly bars: readonly StatusBarLayout[];
+  readonly faults: readonly FaultMarker[];
+  readonly spanUs: Micros;
+  /** The rectangle that hides what follows the playhead. The page moves it through `ref`. */
+  readonly shown: {
+    readonly id: string;
+    readonly width: number;
+    readonly ref?: Ref<SVGRectElement>;
+  };
+}
+
+export function ComparisonBars({
+  bars,
+  faults,
+  spanUs,
+  widthPx,
+  words,
+  shown,
+}: BarsProps): ReactNode {
+  const bottom = getRowY(bars.length);
+  const getX = (us: Micros): number => (us / spanUs) * widthPx;
+  const visible = faults.filter(({ us }) => us <= spanUs);
+  return (
+    <>
+      <LeaderBarPatterns />
+      <clipPath id={shown.id}>
+        <rect ref={shown.ref} x={0} y={0} width={shown.width} height={bottom} />
+      </clipPath>
+      {renderTracks(bars, widthPx, BAR_PX / 2)}
+      <g clipPath={`url(#${shown.id})`}>
+        {bars.map((bar, row) => (
+          <g key={row} data-row={row}>
+            <StatusBar
+              bar={bar}
+              y={getRowY(row)}
+              height={BAR_PX}
+              words={words}
+              fontPx={FONT_PX}
+              isBrief
+            />
+          </g>
+        ))}
+      </g>
+      {visible.map(({ us, label, isPending }, at) => {
+        const [x, next] = [getX(us), visible[at + 1]];
+        const labelPx = estimateTextWidth(label, FONT_PX, true) + 8;
+        // A label goes to the right of its line. The first one may also go to the left.
+        const isRight = x + labelPx <= (next ? getX(next.us) : widthPx);
+        return (
+          <g
+            key={at}
+            className={isPending ? 'strip__fault strip__fault--pending' : 'strip__fault'}
+            data-tip={label}
+          >
+            <line x1={x} x2={x} y1={CHART_HEAD_PX - 24} y2={bottom - 4} />
+            {(isRight || (at === 0 && labelPx <= x)) && (
+              <text
+                x={isRight ? x + 6 : x - 6}
+                y={CHART_HEAD_PX - 9}
+                fontSize={FONT_PX}
+                textAnchor={isRight ? 'start' : 'end'}
+              >
+                {label}
+              </text>
+            )}
+          </g>
+        );
+      })}
+      <LeaderBarTimeAxis ticks={layOutTimeAxis(spanUs, widthPx)} y={bottom + 14} words={words} />
+    </>
+  );
+}
+
+/** The playhead at x = 0. Its child is the text with the time. */
+export function ComparisonPlayhead({
+  rows,
+  children,
+}: {
+  readonly rows: number;
+  readonly children: ReactNode;
+}): ReactNode {
+  const bottom = getRowY(rows);
+  return (
+    <>
+      <line x1={0} x2={0} y1={CHART_HEAD_PX} y2={bottom} />
+      <g transform={`translate(0 ${bottom + 14})`}>
+        <rect x={-42} y={-15} width={84} height={21} rx={10} />
+        {children}
+      </g>
+    </>
+  );
+}
+
+export function ComparisonDots({
+  dots,
+  widthPx,
+  words,
+}: ChartProps & { readonly dots: OutageDots }): ReactNode {
+  const { title, valuesMs, neverLabel } = dots;
+  const all = valuesMs.flat();
+  const axisPx = all.includes(Infinity) ? Math.max(1, widthPx - NEVER_PX) : widthPx;
+  const spanMs = 1.05 * Math.max(1, ...all.filter(Number.isFinite));
+  const scale = scaleLinear([0, spanMs], [0, axisPx]);
+  const neverX = widthPx - NEVER_PX / 2;
+  const place = (ms: number, index: number): number =>
+    ms === Infinity ? neverX + ((index % 8) - 3.5) * 8 : scale(ms);
+  const axisY = getRowY(valuesMs.length) + 14;
+  return (
+    <>
+      <text className="strip__nobody" y={CHART_HEAD_PX - 9} fontSize={FONT_PX} fontWeight={700}>
+        {title}
+      </text>
+      {renderTracks(valuesMs, axisPx, BAR_PX)}
+      {valuesMs.map((values, row) => {
+        const layout = layoutDotPlot(values, place, BAR_PX);
+        const middle = median(values) ?? Infinity;
+        return (
+          <g key={row} transform={`translate(0 ${getRowY(row)})`}>
+            <path
+              className="strip__dots"
+              d={buildDotsPath(layout.dots, Math.max(2.5, layout.radius))}
+            />
+            {Number.isFinite(middle) && (
+              <rect className="strip__median" x={scale(middle) - 1} width={2} height={BAR_PX + 2} />
+            )}
+          </g>
+        );
+      })}
+      <LeaderBarTimeAxis ticks={layOutTimeAxis(1000 * spanMs, axisPx)} y={axisY} words={words} />
+      {axisPx < widthPx && (
+        <text className="strip__tick" x={neverX} y={axisY} textAnchor="middle">
+          {neverLabel}
+        </text>
+      )}
+    </>
+  );
+}

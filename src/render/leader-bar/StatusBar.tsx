@@ -1,0 +1,141 @@
+/** Draws one cluster's status over time. It uses no hooks, so that image export can reuse it. */
+import type { ReactNode } from 'react';
+import type { Micros, TranslatablePhrase } from '../../engine/protocol';
+import { formatFullList } from '../../lib/formatNameList';
+import { estimateTextWidth } from '../../scene/fontMetrics';
+import type { BarSegment, StatusBarLayout } from '../../scene/leader-bar/statusBarLayout';
+
+export const BAND_RADIUS = 4;
+const PADDING = 8;
+const ICON_PX = 22;
+
+/** Translation and time formatting functions for the leader bar's text. */
+export interface LeaderBarFormatters {
+  readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
+  readonly say: (phrase: TranslatablePhrase) => string;
+  readonly instant: (us: Micros) => string;
+  readonly axis: (us: Micros, lastUs: Micros) => string;
+}
+
+interface Props {
+  readonly bar: StatusBarLayout;
+  readonly y: number;
+  readonly height: number;
+  readonly words: LeaderBarFormatters;
+  readonly fontPx?: number;
+  /** Labels only name the nodes. */
+  readonly isBrief?: boolean;
+}
+
+const SEGMENT_CLASSES = {
+  leader: 'strip__period',
+  outage: 'strip__gap',
+  conflict: 'strip__conflict',
+};
+const LABEL_CLASSES = {
+  leader: 'strip__name',
+  outage: 'strip__nobody',
+  conflict: 'strip__name strip__name--conflict',
+};
+
+export const WARNING_PATH = 'M0 -7 8 7H-8Z M0 -2V2 M0 4.5V4.6';
+const HOLLOW_CROWN_PATH = 'M-8 -4 -4 0 0 -6 4 0 8 -4 6 6H-6Z';
+
+export function StatusBar({
+  bar,
+  y,
+  height,
+  words,
+  fontPx = 14,
+  isBrief = false,
+}: Props): ReactNode {
+  const { t, instant } = words;
+  const describe = ({ kind, nodes }: BarSegment): string =>
+    t(`strip.status.${kind === 'leader' ? bar.leaderWord : kind}`, {
+      nodes: formatFullList(nodes),
+    });
+  const getTip = (segment: BarSegment): string => {
+    const { fromUs, toUs } = segment;
+    const values = { status: describe(segment), from: instant(fromUs) };
+    return toUs === null
+      ? t('strip.since', values)
+      : t('strip.during', { ...values, to: instant(toUs), span: instant(toUs - fromUs) });
+  };
+  const measure = (text: string): number => estimateTextWidth(text, fontPx, true) + 2 * PADDING;
+  const getLabel = (segment: BarSegment): string => {
+    const brief = segment.kind === 'outage' ? t('strip.none') : formatFullList(segment.nodes);
+    const labels = isBrief && segment.kind !== 'outage' ? [brief] : [describe(segment), brief];
+    return labels.find((label) => measure(label) - PADDING <= segment.shownWidth) ?? '';
+  };
+  const middle = y + height / 2;
+  const text = { y: middle + 0.34 * fontPx, fontSize: fontPx };
+  const renderStale = (stale: BarSegment): ReactNode => {
+    const label = t('strip.stale', {
+      nodes: formatFullList(stale.nodes),
+      count: stale.nodes.length,
+    });
+    const leader = bar.segments.findLast(({ kind, x }) => kind === 'leader' && x <= stale.x);
+    const fromX = Math.max(stale.x, leader ? leader.x + measure(getLabel(leader)) : 0);
+    const x = stale.x + stale.shownWidth - measure(label) - ICON_PX + PADDING;
+    return (
+      x >= fromX && (
+        <g key={stale.x} className="strip__stale">
+          <path d={HOLLOW_CROWN_PATH} transform={`translate(${x + 8} ${middle}) rotate(-20)`} />
+          <text x={x + ICON_PX} {...text}>
+            {label}
+          </text>
+        </g>
+      )
+    );
+  };
+  return (
+    <>
+      {bar.segments.map((segment) => (
+        <rect
+          key={segment.fromUs}
+          className={SEGMENT_CLASSES[segment.kind]}
+          {...{ x: segment.x, y, width: segment.width, height, rx: BAND_RADIUS }}
+          data-tip={getTip(segment)}
+        />
+      ))}
+      {bar.strips.map((strip) => (
+        <rect
+          key={strip.fromUs}
+          className="strip__conflict"
+          {...{ x: strip.x, y: y + height - 5, width: strip.width, height: 5 }}
+          data-tip={getTip(strip)}
+        />
+      ))}
+      {bar.crowds.map(({ x, width, count }) => (
+        <g key={x} data-tip={t('strip.crowd', { count })}>
+          <rect className="strip__crowd" {...{ x, y, width, height }} />
+          <rect {...{ x, y, width, height }} fill="url(#strip-pattern-crowd)" />
+        </g>
+      ))}
+      <g pointerEvents="none">
+        {bar.segments.map((segment) => {
+          const { kind, x, shownWidth, fromUs } = segment;
+          const label = getLabel(segment);
+          const hasIcon = kind === 'conflict' && shownWidth >= measure(label) + ICON_PX;
+          return (
+            label !== '' && (
+              <g key={fromUs}>
+                <text className={LABEL_CLASSES[kind]} x={x + PADDING} {...text}>
+                  {label}
+                </text>
+                {hasIcon && (
+                  <path
+                    className="strip__warning"
+                    d={WARNING_PATH}
+                    transform={`translate(${x + measure(label) + 6} ${middle})`}
+                  />
+                )}
+              </g>
+            )
+          );
+        })}
+        {bar.stale.map(renderStale)}
+      </g>
+    </>
+  );
+}

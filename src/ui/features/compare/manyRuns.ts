@@ -1,0 +1,53 @@
+/** "Run 100 times": repeats the comparison with other seeds. Its results are shown until the comparison changes. */
+import { createStore } from 'zustand/vanilla';
+import type { BatchStatisticsReport } from '../../../lab/statistics';
+import type { RunView } from '../../../session/types';
+import { showNotice } from '../../state/stores/noticeStore';
+import { experimentStore, runExperiment } from '../experiments/experimentStore';
+import type { ExperimentCluster } from '../experiments/planExperiment';
+
+export const RUN_COUNT = 100;
+
+interface ManyRuns {
+  readonly runs: readonly RunView[];
+  readonly revision: number;
+  /** Null until the runs have finished. */
+  readonly reports: readonly BatchStatisticsReport[] | null;
+}
+
+export const manyRunsStore = createStore<{ readonly shown: ManyRuns | null }>(() => ({
+  shown: null,
+}));
+
+export const showBars = (): void => manyRunsStore.setState({ shown: null });
+
+export function findManyRuns(runs: readonly RunView[]): ManyRuns | null {
+  const { shown } = manyRunsStore.getState();
+  return shown?.runs.at(-1) === runs.at(-1) && shown?.revision === runs[0]!.revision ? shown : null;
+}
+
+export async function runManyTimes(
+  runs: readonly RunView[],
+  clusters: readonly ExperimentCluster[],
+): Promise<void> {
+  const shown = { runs, revision: runs[0]!.revision, reports: null };
+  manyRunsStore.setState({ shown });
+  await runExperiment({
+    clusters,
+    runs: RUN_COUNT,
+    randomizeFaultTimes: true,
+    checkProperties: false,
+    over: null,
+  });
+  if (manyRunsStore.getState().shown !== shown) return;
+  const { clusters: measured, points, problems, failed } = experimentStore.getState();
+  const reports = points.map(({ report }) => report);
+  const isComplete =
+    measured === clusters &&
+    reports.length === runs.length &&
+    reports.every(({ perRun }) => perRun.length === RUN_COUNT);
+  manyRunsStore.setState({ shown: isComplete ? { ...shown, reports } : null });
+  const why = failed ?? (problems[0] && `${problems[0].problem} ${problems[0].hint}`);
+  if (why !== undefined)
+    showNotice({ key: 'compare.runsFailed', values: { why }, tone: 'alert', way: null });
+}

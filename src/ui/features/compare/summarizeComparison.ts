@@ -1,0 +1,114 @@
+/** Collects what the page and the exported slide say about a comparison. */
+import i18next from 'i18next';
+import type { TFunction } from 'i18next';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { formatDuration } from '../../../i18n/formatDuration';
+import { readAfterFault } from '../../../lab/statistics';
+import { METRICS } from '../../../measure/metrics';
+import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_SEED } from '../../../scenario/defaultSettings';
+import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
+import { findSharedDetectionMs, listDetectionParamNames } from '../../../scenario/matchedDetection';
+import type { Command } from '../../../scenario/types';
+import type { ComparisonSummary } from '../../../scene/leader-bar/comparisonSummary';
+import { isExercise } from '../../../session/exerciseAnswer';
+import type { RunView } from '../../../session/types';
+import { formatCommand } from '../../lib/labels/formatCommand';
+import { describeNetworkLinkSettings } from '../actions/describeLinkSettings';
+import { describeClusters, groupHeadings } from './clusterHeadings';
+import { findFirstFaultUs, listAnswers, listStatistics, listTotals } from './comparisonTotals';
+import { RUN_COUNT, findManyRuns } from './manyRuns';
+
+function formatFault(t: TFunction, command: Command): string {
+  const isCutOff = command.do === 'partition' && command.groups.join('|') === 'leader|rest';
+  const hitsLeader =
+    (command.do === 'crash' || command.do === 'pause') && String(command.node) === 'leader';
+  return isCutOff || hitsLeader ? t(`compare.fault.${command.do}`) : formatCommand(t, command);
+}
+
+const listFaults = ({ commands, scenario }: RunView): RunView['commands'] =>
+  commands
+    .filter(
+      ({ command }) =>
+        command.do !== 'request' && !(isExercise(scenario) && isStartCommand(command)),
+    )
+    .toSorted((a, b) => a.us - b.us);
+
+/** A comparison without a name is named after its only fault, or else after its clusters. */
+export function getComparisonTitle(first: RunView, names: readonly string[]): string {
+  const [fault, second] = listFaults(first);
+  if (first.scenario.name !== undefined) return first.scenario.name;
+  return fault && !second
+    ? formatFault(i18next.t, fault.command)
+    : i18next.t('compare.names', { names });
+}
+
+export const formatSilence = (ms: number): string =>
+  formatDuration(ms, ms < 1000 ? 'ms' : 's', 'en').replace(/\.?0+ s$/, ' s');
+
+export function describeDetection(t: TFunction, runs: readonly RunView[]): string {
+  const ms = findSharedDetectionMs(runs);
+  if (ms === null) return t('compare.detection.own');
+  const isForAll = runs.every((run) => listDetectionParamNames(run).length > 0);
+  return t(isForAll ? 'compare.detection.all' : 'compare.detection.some', {
+    time: formatSilence(ms),
+  });
+}
+
+function describeSettings(t: TFunction, runs: readonly RunView[]): string {
+  const { scenario, world } = runs[0]!;
+  const links = describeNetworkLinkSettings({
+    delayMs: DEFAULT_NETWORK_DELAY_MS,
+    ...scenario.network,
+  });
+  const nodes = t('compare.nodes', { count: world.candidates.length });
+  if (isExercise(scenario)) return `${nodes} · ${t('compare.exercise.timing')}`;
+  return [
+    nodes,
+    t('compare.detection', { value: describeDetection(t, runs) }),
+    t('compare.links', { value: links.map(({ key, values }) => t(key, { ...values })).join(', ') }),
+    t('compare.seed', { seed: scenario.seed ?? DEFAULT_SEED }),
+  ].join(' · ');
+}
+
+export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary {
+  const { t, language } = i18next;
+  const first = runs[0]!;
+  const clusters = describeClusters(t, runs, language);
+  const faultUs = findFirstFaultUs(runs);
+  const times = {
+    from: formatTime(faultUs ?? 0, language),
+    to: formatTime(first.playhead.us, language),
+  };
+  const summary: ComparisonSummary = {
+    clusters,
+    groups: groupHeadings(clusters),
+    columns: (isExercise(first.scenario) ? listAnswers : listTotals)(t, runs, language),
+    range: t(
+      faultUs === null || isExercise(first.scenario)
+        ? 'compare.range.start'
+        : 'compare.range.fault',
+      times,
+    ),
+    settings: describeSettings(t, runs),
+    faults: listFaults(first).map(({ command, us, outcome }) => {
+      const isPending = outcome === null || outcome.event >= first.playhead.event;
+      const label = formatFault(t, command);
+      return { us, isPending, label: isPending ? t('compare.fault.next', { label }) : label };
+    }),
+    dots: null,
+  };
+  const reports = findManyRuns(runs)?.reports;
+  if (!reports) return summary;
+  return {
+    ...summary,
+    columns: listStatistics(t, reports, language),
+    range: t(summary.faults.length > 0 ? 'compare.range.seeds' : 'compare.range.starts', {
+      count: RUN_COUNT,
+    }),
+    dots: {
+      title: t('compare.dots', { name: METRICS.outageMs.name, count: RUN_COUNT }),
+      valuesMs: reports.map(({ perRun }) => perRun.map((row) => readAfterFault(row, 'outageMs'))),
+      neverLabel: t('compare.never'),
+    },
+  };
+}
