@@ -8,6 +8,7 @@ import { getBox, getCenter } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { chooseOption } from '../support/select';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -26,18 +27,15 @@ test('compared exercises show their own answers, also from the link', async ({ p
     }),
   );
   await comparison.start('Hirschberg-Sinclair (bidirectional)', 'Franklin');
-  await expect(comparison.status).toBeEmpty();
+  await expect(comparison.status).toContainText('Election in progress');
   await page.keyboard.press('ArrowRight');
   await comparison.showAnswers.click();
   const expectAnswers = async (): Promise<void> => {
-    await expect(comparison.verdict('Ring: Hirschberg-Sinclair (bidirectional)')).toHaveText(
-      'Winner: 8',
-    );
+    await expect(comparison.status).toHaveText(/^Winner: 8: [^.]*Franklin\.$/);
     const names = ['Chang-Roberts', 'Hirschberg-Sinclair', 'Franklin'];
     const rows = await Promise.all(names.map((name) => comparison.readMetrics(name)));
     expect(rows.map((row) => parseNumber(row['Messages']))).toEqual([44, 72, 40]);
     expect(rows.map((row) => parseNumber(row['Time in message delays']))).toEqual([16, 30, 17]);
-    await expect(comparison.table).not.toContainText('detection');
   };
   await expectAnswers();
   await expect.poll(() => conclave.getLinkInUrl()?.beside?.[0]?.at?.event).toBeGreaterThan(72);
@@ -48,7 +46,7 @@ test('compared exercises show their own answers, also from the link', async ({ p
 });
 
 test(
-  'one crash hits both leaders, the faster recovery is marked, and the link restores the comparison',
+  'one crash hits both leaders, and the link restores the comparison',
   FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -67,20 +65,12 @@ test(
     await expect(comparison.nodes('Raft', `${raft}: crashed`)).toBeVisible();
     await expect(comparison.nodes('Bully', `${bully}: crashed`)).toBeVisible();
 
-    // Raft elects its next leader before Bully does.
     await page.keyboard.press('n');
-    await expect(comparison.verdict('Raft')).toHaveText(/First with a leader: \d+ ms/);
-    await expect(comparison.verdict('Bully')).toHaveText(/No leader for \d+ ms/);
-    await expect(comparison.leader('Raft')).toHaveCount(1);
-    await expect(comparison.leader('Bully')).toHaveCount(0);
     await page.keyboard.press('n');
+    await expect(comparison.line('Raft')).toHaveText(new RegExp(`replaced ${raft}`));
     await expect(comparison.leader('Bully')).toHaveCount(1);
-    await expect(async () => {
-      const [ofRaft, ofBully] = (await readBoth()).map((row) => row['Time without a leader']);
-      expect(parseNumber(ofRaft)).toBeLessThan(parseNumber(ofBully));
-      expect(ofRaft).toContain('Best');
-      expect(ofBully).not.toContain('Best');
-    }).toPass();
+    for (const row of await readBoth())
+      expect(parseNumber(row['No working leader'])).toBeGreaterThan(0);
 
     // An action on a node in one cluster also applies to its counterpart in the other.
     await comparison.pauseLeader('Bully');
@@ -117,10 +107,8 @@ test(
     // Speed up playback to keep the test short.
     for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
     await conclave.play();
-    await expect(comparison.status).toHaveText(
-      /^Raft: First with a leader: \d+ ms\. The election started after \d+ ms and .* Bully: Has a leader: [\d,]+ ms downtime/,
-    );
     await conclave.expectPlaying(false);
+    await expect(comparison.status).toHaveText('One active leader: Raft and Bully.');
     const ms = await conclave.ms();
     await conclave.play();
     await expect.poll(() => conclave.ms(), 'playback can be resumed').toBeGreaterThan(ms);
@@ -146,39 +134,91 @@ test(
   },
 );
 
-for (const [name, viewport] of [
-  ['a phone', { width: 390, height: 844 }],
-  ['a laptop', { width: 1280, height: 800 }],
-] as const) {
-  test.describe(name, () => {
-    test.use({ viewport });
-
-    test(
-      'the recovery status is not covered and does not shift the layout',
-      FULL,
-      async ({ page }) => {
-        const conclave = new ConclavePage(page);
-        const comparison = new ComparisonPage(conclave);
-        await conclave.open();
-        await comparison.start(null, null);
-        const getMiddle = async () => getCenter(await getBox(comparison.nodes('Raft', /^n1:/))).y;
-        const before = await getMiddle();
-        await page.keyboard.press('c');
-        await page.keyboard.press('n');
-        const verdict = comparison.verdict('Raft');
-        await expect(verdict).toContainText('First with a leader');
-        const covered = await verdict.evaluate((one) => {
-          const { left, top, width, height } = one.getBoundingClientRect();
-          return [0.05, 0.5, 0.95].filter((at) => {
-            const hit = document.elementFromPoint(left + at * width, top + height / 2);
-            return hit === null || !(one.contains(hit) || hit.contains(one));
-          });
-        });
-        await expect(verdict).toBeVisible();
-        expect(covered).toEqual([]);
-        // The symbols drawn around a node change its bounding box by a few pixels.
-        expect(Math.abs((await getMiddle()) - before), 'no cluster moves').toBeLessThan(4);
-      },
-    );
+test('Compare all five opens before the partition, which splits three of them', async ({
+  page,
+}) => {
+  const conclave = new ConclavePage(page);
+  const comparison = new ComparisonPage(conclave);
+  await conclave.open();
+  await comparison.openAllFive();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Leader cut off');
+  await expect(comparison.status).toHaveText(/^One active leader: Bully, .* Raft\.$/);
+  await conclave.expectPlaying(false);
+  const getMiddle = async () => getCenter(await getBox(comparison.line('Raft')));
+  const before = await getMiddle();
+  for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
+  await conclave.play();
+  await conclave.expectPlaying(false);
+  await expect(comparison.status).toHaveText(
+    'Two active leaders: Bully, Ring, and Successor watch. One active leader: Chubby voting and Raft.',
+  );
+  expect(await getMiddle(), 'no cluster moves').toEqual(before);
+  expect(await comparison.readMetrics('Raft')).toMatchObject({
+    'No working leader': '309 ms',
+    'Two active leaders': '0 ms',
   });
-}
+
+  await conclave.button('Run 100 times').click();
+  await expect(page.getByRole('img', { name: /^No working leader in 100 runs/ })).toBeVisible({
+    timeout: 30_000,
+  });
+  expect((await comparison.readMetrics('Bully'))['Two active leaders']).toBe('100 runs');
+  await conclave.button('Heal').click();
+  await expect(conclave.button('Run 100 times'), 'an action brings the bars back').toBeVisible();
+});
+
+test('changing a comparison keeps its clusters and its fault', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const comparison = new ComparisonPage(conclave);
+  const expectClusters = async (...names: string[]): Promise<void> => {
+    await expect(comparison.table.getByRole('rowheader')).toHaveText(
+      names.map((name) => new RegExp(name)),
+    );
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Leader cut off');
+  };
+  await conclave.open();
+  await comparison.openAllFive();
+  await conclave.button('Remove Bully').click();
+  await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft');
+
+  await conclave.button('5 nodes each').click();
+  await page.getByRole('menuitemradio', { name: '7 nodes', exact: true }).click();
+  await expect(comparison.nodes('Raft', /^n\d:/)).toHaveCount(7);
+  await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft');
+
+  await conclave.button('Add cluster').click();
+  await chooseOption(conclave.dialog.getByRole('combobox', { name: 'Compare with' }), 'Paxos');
+  await chooseOption(conclave.dialog.getByRole('combobox', { name: 'Variant' }), 'multi');
+  await conclave.button('Add Paxos').click();
+  await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft', 'Paxos');
+
+  await conclave.button('Failure detection: 300 ms for all').click();
+  await page.getByRole('menuitemradio', { name: '1.2 s for all' }).click();
+  await expect(conclave.button('Failure detection: 1.2 s for all')).toBeVisible();
+  await expect
+    .poll(() => conclave.getLinkInUrl()?.beside?.[3]?.scenario.params)
+    .toMatchObject({ variant: 'multi', heartbeatMs: 500 });
+  await conclave.reopenFromUrl();
+  await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft', 'Paxos');
+
+  // A fault before the partition replaces it.
+  await conclave.button('Crash leader').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Leader crashed');
+});
+
+test.describe('a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 } });
+
+  test('shows every bar, and the tapped row’s cluster with its totals', FULL, async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const comparison = new ComparisonPage(conclave);
+    await conclave.open();
+    await comparison.openAllFive();
+    await expect(comparison.clusters.filter({ visible: true })).toHaveAccessibleName('Bully');
+    await comparison.table.getByRole('button', { name: 'Raft' }).click();
+    await expect(comparison.clusters.filter({ visible: true })).toHaveAccessibleName('Raft');
+    await expect(comparison.cluster('Raft').getByRole('term')).toHaveCount(3);
+    await expect(comparison.nodes('Raft', /^n1:/)).toBeInViewport();
+    await expect(page.getByRole('slider')).toBeInViewport({ ratio: 1 });
+  });
+});

@@ -9,27 +9,36 @@ export class ComparisonPage {
   readonly exit: Locator;
   /** What screen readers are told about the clusters' results. */
   readonly status: Locator;
+  readonly clusters: Locator;
   readonly table: Locator;
   readonly showAnswers: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
     const { page } = conclave;
     this.exit = page.getByRole('button', { name: 'Exit comparison' });
-    this.status = page.getByRole('status', { name: 'Recovery status' });
+    this.status = page.getByRole('status', { name: 'Status of the clusters' });
+    this.clusters = page.locator('.compare__cluster');
     this.table = page.getByRole('table');
-    this.showAnswers = this.table.getByRole('button', { name: 'Show the answers' });
+    this.showAnswers = page.getByRole('button', { name: 'Show the answers' });
   }
 
-  /** Compares the open run with one or two choices, given by their labels. Null keeps the default. */
+  /** Compares the open run with one or more choices, given by their labels. Null keeps the default. */
   async start(...choices: readonly (string | null)[]): Promise<void> {
-    const { page, dialog, stage } = this.conclave;
+    const { page, dialog } = this.conclave;
     await page.keyboard.press('v');
-    if (choices.length > 1) await this.conclave.button('Add a third cluster').click();
+    for (const _ of choices.slice(1)) await this.conclave.button('Add another cluster').click();
     for (const [at, label] of choices.entries())
       if (label !== null)
         await chooseOption(dialog.getByRole('combobox', { name: 'Compare with' }).nth(at), label);
     await dialog.getByRole('button', { name: /^Compare .* with/ }).click();
-    await expect(stage).toHaveCount(choices.length + 1);
+    await expect(this.clusters).toHaveCount(choices.length + 1);
+  }
+
+  async openAllFive(): Promise<void> {
+    const { page } = this.conclave;
+    await page.getByRole('button', { name: /^Algorithm/ }).click();
+    await page.getByRole('menuitem', { name: 'Compare all five' }).click();
+    await expect(this.clusters).toHaveCount(5);
   }
 
   cluster(name: string): Locator {
@@ -55,8 +64,9 @@ export class ComparisonPage {
     await this.cluster(cluster).getByRole('button', { name: 'Pause', exact: true }).click();
   }
 
-  verdict(cluster: string): Locator {
-    return this.cluster(cluster).locator('.compare__verdict');
+  /** The sentence below a cluster. */
+  line(cluster: string): Locator {
+    return this.cluster(cluster).locator('.compare__line');
   }
 
   /** Returns a cluster's row in the table, keyed by column heading. */

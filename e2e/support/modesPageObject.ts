@@ -35,7 +35,7 @@ export class ModesPage {
   constructor(readonly conclave: ConclavePage) {
     const { page } = conclave;
     this.exitComparison = new ComparisonPage(conclave).exit;
-    this.comparedClusters = page.locator('.compare__head');
+    this.comparedClusters = page.locator('.compare__cluster');
     this.comparedNames = this.comparedClusters.getByRole('heading', { level: 2 });
     this.closeLessonEditor = conclave.button('Close the editor and keep the lesson');
     this.overviewTab = conclave.details.getByRole('tab', { name: 'Overview' });

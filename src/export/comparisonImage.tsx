@@ -89,7 +89,7 @@ function renderGroup(
   const hasRule = estimateTextWidth(heading, 26, true) + estimateTextWidth(rule, 18) + 48 <= width;
   return (
     <g key={start} transform={`translate(${x} ${CARDS_Y})`}>
-      <rect {...{ width, height }} rx={12} fill="var(--surface)" stroke="var(--line)" />
+      <rect {...{ width, height }} rx={12} fill="var(--ground)" stroke="var(--line)" />
       <path
         d={`M0 ${HEADING_PX}V12a12 12 0 0 1 12 -12H${width - 12}a12 12 0 0 1 12 12V${HEADING_PX}Z`}
         fill={soft}
@@ -126,7 +126,7 @@ function renderTable({ runs, summary }: ComparisonSlide, width: number): ReactNo
         height={getChartHeightPx(runs.length) + 8}
         y={-4}
         rx={12}
-        fill="var(--surface)"
+        fill="var(--ground)"
         stroke="var(--line)"
       />
       {runs.map(({ name }, row) => (
@@ -248,14 +248,14 @@ export function drawClusterComparisonImage(
     </g>,
   );
   for (const [index, { run, stage }] of runs.entries()) {
-    const size = { width: sidePx - GAP, height: cardPx - HEADING_PX - NAME_PX - linesPx };
+    const size = { width: sidePx - 2 * GAP, height: cardPx - HEADING_PX - NAME_PX - linesPx };
     const options = { ...stage, isBare: runs.length > MAX_LABELED_CLUSTERS };
     const drawn = paintStageToSvg(
       run,
       createStaticSceneOptions(createExportTextFormatter(run), size, options),
     ).shape;
     delete drawn.attribs['viewBox'];
-    const transform = `translate(${MARGIN + index * sidePx} ${CARDS_Y + HEADING_PX + NAME_PX})`;
+    const transform = `translate(${MARGIN + index * sidePx + GAP / 2} ${CARDS_Y + HEADING_PX + NAME_PX})`;
     appendSvgNode(shape, 'g', { class: 'stage-svg', transform }).appendChild(drawn);
   }
   return { shape, width, height, title, text: settings };

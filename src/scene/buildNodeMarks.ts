@@ -394,7 +394,7 @@ export function buildNodeDrawingData(
     badge,
     ring,
     plate: buildNodeValueMark(decorations, getValueName),
-    place: queue?.place ?? 0,
+    place: view.isBare ? 0 : (queue?.place ?? 0),
     label: null,
     // The caption may be about something else, such as a whole round.
     isActing: context.actor === node.id && view.named?.[0] === node.id,

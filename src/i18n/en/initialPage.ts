@@ -103,7 +103,7 @@ export const initialPageTexts = {
   'strip.status.primary': 'Primary: {{nodes}}',
   'strip.status.outage': METRICS.outageMs.name,
   'strip.status.conflict': 'Active leaders: {{nodes}}',
-  'strip.none': 'None',
+  'strip.none': 'Outage',
   'strip.stale_one': 'Stale leader: {{nodes}}',
   'strip.stale_other': 'Stale leaders: {{nodes}}',
   'strip.since': '{{status}}, since {{from}}',

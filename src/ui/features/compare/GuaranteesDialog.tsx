@@ -32,7 +32,7 @@ function getColumnName({ scenario, algorithm }: RunView): string {
 
 const ASPECTS = ['safe', 'stable'] as const;
 
-const MARK_ICONS = { yes: Check, partly: Check, no: X, unmeasured: Minus } as const;
+const MARK_ICONS = { yes: Check, no: X, unmeasured: Minus } as const;
 
 /**
  * Picks the icon for one aspect of a fault's outcome. `outcome` is a cell of the measured fault
@@ -41,8 +41,7 @@ const MARK_ICONS = { yes: Check, partly: Check, no: X, unmeasured: Minus } as co
 function getMark(outcome: string, aspect: (typeof ASPECTS)[number]): keyof typeof MARK_ICONS {
   if (outcome === 'unmeasured') return outcome;
   if (aspect === 'stable') return /[Sf]/.test(outcome) ? 'no' : 'yes';
-  if (outcome.includes('V')) return 'no';
-  return /[bB]/.test(outcome) ? 'partly' : 'yes';
+  return /[VB]/.test(outcome) ? 'no' : 'yes';
 }
 
 export function GuaranteesDialog(): ReactNode {
@@ -131,11 +130,6 @@ function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): Rea
             return (
               <td key={`${clusters[index]} ${aspect}`} data-mark={mark} data-aspect={aspect}>
                 <Icon size={20} strokeWidth={3} aria-hidden />
-                {mark === 'partly' && (
-                  <span className="promises__star" aria-hidden>
-                    *
-                  </span>
-                )}
                 <span className="visually-hidden">{t(`promises.${mark}`)}</span>
               </td>
             );

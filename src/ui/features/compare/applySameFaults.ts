@@ -80,7 +80,9 @@ export function applySameFaultsToComparedRuns(
     const cluster = { scenario: fit.value.scenario, algorithm: algorithms[index]! };
     const start =
       index === 0 ? cluster.scenario : withElectableInitialLeader(cluster, { scenario, algorithm });
-    fits.push({ ...fit.value, scenario: start });
+    // Nothing is lost if a cluster elects its first leader, because the faults wait for that.
+    const electsOwn = !start.initial && Object.keys(one.initial ?? {}).join() === 'leader';
+    fits.push({ scenario: start, leftOut: fit.value.leftOut - Number(electsOwn) });
   }
   const ledUs = findTimeWhenAllClustersHaveLeader(
     fits.map((fit) => fit.scenario),

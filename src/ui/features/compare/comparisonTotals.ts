@@ -113,7 +113,7 @@ export function listStatistics(
 ): readonly TotalsColumn[] {
   const getMedians = (id: MetricId): TotalsColumn => ({
     id,
-    name: t('compare.median', { name: METRICS[id].name }),
+    name: t(`compare.median.${id}`),
     definition: METRICS[id].definition,
     cells: formatCells(
       t,

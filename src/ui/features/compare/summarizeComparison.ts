@@ -43,7 +43,7 @@ export function getComparisonTitle(first: RunView, names: readonly string[]): st
 }
 
 export const formatSilence = (ms: number): string =>
-  formatDuration(ms, ms < 1000 ? 'ms' : 's', 'en').replace(/\.?0+ s$/, ' s');
+  formatDuration(ms, ms < 1000 ? 'ms' : 's', 'en');
 
 export function describeDetection(t: TFunction, runs: readonly RunView[]): string {
   const ms = findSharedDetectionMs(runs);

@@ -99,7 +99,7 @@ function getCurrentView(
     positions,
     zoom,
     named: a === undefined || b !== undefined ? named : [...named, a],
-    present,
+    present: present && !mutable.isBare,
     isBare: mutable.isBare,
     chooseLayout: getLessonLayout(stores) && stores.lesson.getState().active?.chooseLayout,
     selected: node,
@@ -110,6 +110,10 @@ function getCurrentView(
     words,
   };
 }
+
+/** A bare drawing in a narrower column is scaled down, so that its nodes do not touch. */
+const BARE_WIDTH_PX = 200;
+const MIN_BARE_SCALE = 0.7;
 
 /** Paints on every frame. Returns a function that stops painting. */
 function startPainting(
@@ -123,7 +127,10 @@ function startPainting(
 ): () => void {
   const { session, frames, stores } = app;
   const measure = (): void => {
-    const unit = getStageScale(svg.clientWidth);
+    const fit = mutable.isBare
+      ? Math.max(MIN_BARE_SCALE, svg.clientWidth / BARE_WIDTH_PX)
+      : Infinity;
+    const unit = Math.min(fit, getStageScale(svg.clientWidth));
     mutable.unit = unit;
     mutable.width = svg.clientWidth / unit;
     mutable.height = svg.clientHeight / unit;
