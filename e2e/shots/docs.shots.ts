@@ -112,10 +112,11 @@ const SCREENS: Record<string, (conclave: ConclavePage, page: Page) => Promise<un
     await new WhatIfPage(conclave).findCounterexample('What if a vote is not written to disk?');
     await conclave.button('Side by side').waitFor();
   },
-  async compare(conclave, page) {
-    await openPageInClusterState(page, 'raft', 'crashed', 5);
-    await new ComparisonPage(conclave).start('Bully');
-    await page.keyboard.press('n');
+  async compare(conclave) {
+    await conclave.open();
+    await new ComparisonPage(conclave).openAllFive();
+    await conclave.play();
+    await expect(conclave.button('Play')).toBeVisible({ timeout: 60_000 });
   },
   async 'lesson-editor'(conclave, page) {
     await openPageInClusterState(page, 'raft', 'crashed', 5);

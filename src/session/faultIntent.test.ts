@@ -1,89 +1,81 @@
-/** Tests that manual commands from one run mean the same under another seed. */
+/** Tests that a user's actions mean the same in a run with another leader. */
 import { beforeEach, expect, it } from 'vitest';
-import { algorithm } from '../../../algorithms/raft/index';
-import { loadProperties } from '../../../properties/registry';
-import { createSession } from '../../../session/createSession';
-import type { Session } from '../../../session/types';
-import { buildSeedIndependentScript } from './seedIndependentScript';
+import { algorithm } from '../algorithms/raft/index';
+import { algorithm as bully } from '../algorithms/bully/index';
+import { createSession } from './createSession';
+import { canApplyIntent, withRecordedIntents } from './faultIntent';
+import type { Session } from './types';
+
+const open = (scenario) => createSession(scenario, algorithm, 0, () => []);
 
 let session: Session;
-let leader: string;
-let others: readonly string[];
+const [leader, ...others] = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-beforeEach(async () => {
-  await loadProperties('raft');
-  session = createSession({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, algorithm);
+beforeEach(() => {
+  session = open({ v: 2, algorithm: 'raft', nodes: 5, initial: { leader } });
   session.seekUs(1_000_000);
-  leader = session.world.leaderships[0]?.node ?? '';
-  others = session.world.ids.filter((id) => id !== leader);
 });
 
-it('replaces the leader\'s ID with "leader", and with "crashed" when it is restarted', () => {
+/** Returns the targets of each action in a run that n3 leads. */
+function repeatElsewhere(from = session): readonly (readonly string[])[] {
+  const other = open({ ...withRecordedIntents(from), initial: { leader: 'n3' } });
+  other.seekUs(5_000_000);
+  return other.commands.map(({ outcome }) => outcome!.targets);
+}
+
+it('restarts the node that was crashed as the leader, not one that crashed later', () => {
   session.act({ do: 'crash', node: leader });
+  session.act({ do: 'crash', node: others[0] });
   session.seekUs(2_000_000);
   session.act({ do: 'restart', node: leader });
-  expect(buildSeedIndependentScript(session)).toEqual([
-    { atMs: 1000, do: 'crash', node: 'leader' },
-    { atMs: 2000, do: 'restart', node: 'crashed' },
-  ]);
+  expect(repeatElsewhere()).toEqual([['n3'], ['n1'], ['n3']]);
 });
 
-it('restarts the crashed leader after the Crash and Restart buttons', () => {
-  session.act({ do: 'crash', node: 'leader' });
-  session.seekUs(2_000_000);
-  session.act({ do: 'restart', node: [leader] });
-  expect(buildSeedIndependentScript(session)[1]).toMatchObject({ do: 'restart', node: 'crashed' });
-});
-
-it('resumes the paused leader after the Pause and Repair buttons', () => {
+it('resumes the paused leader after it has been replaced', () => {
   session.act({ do: 'pause', node: 'leader' });
   session.seekUs(1_600_000);
   session.act({ do: 'resume', node: [leader] });
-  expect(buildSeedIndependentScript(session)).toEqual([
-    { atMs: 1000, do: 'pause', node: 'leader', forMs: 600 },
+  expect(repeatElsewhere()).toEqual([['n3'], ['n3']]);
+});
+
+it('keeps the sizes of a partition, and the leader’s side', () => {
+  session.act({
+    do: 'partition',
+    groups: [
+      [leader, others[2]],
+      [others[0], others[1], others[3]],
+    ],
+  });
+  expect(withRecordedIntents(session).commands).toMatchObject([
+    { groups: [['leader', 'follower:3'], ['rest']] },
   ]);
 });
 
-it('does not restart a node that crashed later in place of the leader', () => {
-  session.act({ do: 'crash', node: leader });
-  session.act({ do: 'crash', node: others[0]! });
-  session.act({ do: 'restart', node: leader });
-  expect(buildSeedIndependentScript(session)[2]).toMatchObject({ do: 'restart', node: leader });
-});
-
-it('keeps other node IDs and the size of a partition', () => {
-  const [one = '', two = '', ...rest] = others;
-  session.act({ do: 'crash', node: two });
-  session.act({ do: 'partition', groups: [[leader, one], rest] });
-  expect(buildSeedIndependentScript(session)).toMatchObject([
-    { do: 'crash', node: two },
-    { do: 'partition', groups: [['leader', 'any'], ['rest']] },
-  ]);
-});
-
-it("preserves the duration of the leader's pause", () => {
-  session.act({ do: 'pause', node: leader });
-  session.seekUs(1_600_000);
-  session.act({ do: 'resume', node: leader });
-  expect(buildSeedIndependentScript(session)).toEqual([
-    { atMs: 1000, do: 'pause', node: 'leader', forMs: 600 },
-  ]);
-});
-
-it('restarts whichever nodes are down if the user restarted all of them', () => {
-  session.act({ do: 'crash', node: leader });
-  session.act({ do: 'crash', node: others[0]! });
-  session.act({ do: 'restart', node: [leader, others[0]!] });
+it('leaves the run itself unchanged', () => {
+  session.act({ do: 'crash', node: [others[1], leader] });
   session.seekUs(2_000_000);
-  const commands = buildSeedIndependentScript(session);
-  const other = createSession({ ...session.scenario, seed: 'other', commands }, session.algorithm);
-  other.seekUs(2_000_000);
-  expect(commands[2]).toMatchObject({ node: 'rest' });
-  expect(other.world.ids.filter((id) => !other.world.node(id).up)).toEqual([]);
+  session.act({ do: 'restart', node: others[1] });
+  session.seekUs(3_000_000);
+  const copy = open(withRecordedIntents(session));
+  copy.seekUs(3_000_000);
+  expect(copy.statusChanges).toEqual(session.statusChanges);
+  expect(copy.commands.map(({ outcome }) => outcome)).toEqual(
+    session.commands.map(({ outcome }) => outcome),
+  );
 });
 
-it('gives the same script for a shared run that has not been played yet', () => {
+it('converts a link that has not been played yet', () => {
   session.act({ do: 'crash', node: leader });
-  const opened = createSession(session.toScenario(), session.algorithm);
-  expect(buildSeedIndependentScript(opened)).toMatchObject([{ do: 'crash', node: 'leader' }]);
+  const opened = open(session.toScenario());
+  expect(repeatElsewhere(opened)).toEqual([['n3']]);
+  expect(opened.frontier.us).toBe(0);
+});
+
+it.each([
+  [{ do: 'crash', node: 'follower:2' }, true],
+  [{ do: 'drop', message: 'n1>n2#3' }, false],
+  [{ do: 'block', types: ['RequestVote'] }, false],
+  [{ do: 'crash', node: 'store-leader' }, false],
+])('says whether Bully can take %j', (intent, isPossible) => {
+  expect(canApplyIntent(intent, { v: 2, algorithm: 'bully', nodes: 5 }, bully)).toBe(isPossible);
 });

@@ -9,8 +9,7 @@ import { textContent } from 'domutils';
 import { parseDocument } from 'htmlparser2';
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { createStore } from 'zustand';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import type { RunReport } from '../../cli/runReport';
 import { runCli } from '../../cli/testing/runCli';
@@ -43,11 +42,10 @@ import type { Command, Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import { applySameFaultsToComparedRuns } from '../features/compare/applySameFaults';
-import { ComparisonTable } from '../features/compare/ComparisonTable';
-import { ClusterRecoveryStatus } from '../features/compare/RecoveryStatus';
+import { summarizeComparison } from '../features/compare/summarizeComparison';
 import { getExperimentMetrics } from '../features/experiments/experimentMetrics';
 import { OverviewAnswer } from '../features/inspector/OverviewAnswerSection';
-import type { ActiveComparison, App } from '../state/context/appContext';
+import type { App } from '../state/context/appContext';
 import { AppContext } from '../state/context/appContext';
 import { createModeStore } from '../state/modes/modeStore';
 import { createRunStores } from '../state/stores/createRunStores';
@@ -68,10 +66,7 @@ interface Shown {
 beforeAll(() => {
   initTranslations(initialPageTexts, narrationTexts);
   registerUiTranslations({ ...exerciseAnswerTexts, ...compareTexts });
-  // The leader bars in the comparison table choose their layout by the window's width.
-  vi.stubGlobal('window', { innerWidth: 1366 });
 });
-afterAll(() => void vi.unstubAllGlobals());
 
 function createApp(session: Session): App {
   const stores = createRunStores();
@@ -118,29 +113,14 @@ function readComparison({ scenario, algorithm }: Exercise): readonly Shown[] {
     { scenario: other, algorithm },
   ]);
   if (!compared.ok) throw new Error(JSON.stringify(compared.problems));
-  const { together, ledUs } = compared.value;
+  const { together } = compared.value;
   together.seekUs(1_000_000);
-  const sides = together.runs.map((run, at) => ({
-    name: `${at}`,
-    short: `${at}`,
-    app: createApp(run),
+  const { clusters, columns } = summarizeComparison(together.runs);
+  return clusters.map(({ heading }, at) => ({
+    winner: findWinner(/^(?:Winner|Leader at the end): (.+)/, heading),
+    total: toNumber(columns[0]?.cells[at]?.text),
+    time: toNumber(columns[1]?.cells[at]?.text),
   }));
-  const comparison = { sides, ledUs } as unknown as ActiveComparison;
-  const mode = createStore(() => ({ kind: 'comparison', comparison }));
-  const app = { ...sides[0]?.app, mode } as unknown as App;
-  const table = render(app, <ComparisonTable now={comparison} />);
-  const headings = readTexts('thead tr > *', table);
-  return sides.map((_, at) => {
-    const cells = readTexts(`tbody tr:nth-child(${at + 1}) > *`, table);
-    const readCell = (heading: string): number =>
-      toNumber(/[\d.,]+/.exec(cells[headings.indexOf(heading)] ?? '')?.[0]);
-    const [verdict] = readTexts('p', render(app, <ClusterRecoveryStatus index={at} />));
-    return {
-      winner: findWinner(/^(?:Winner|Leader at the end): (.+)/, verdict),
-      total: readCell('Messages'),
-      time: readCell('Time in message delays'),
-    };
-  });
 }
 
 /** Reads the two metrics that Run many times offers first. Every exercise here has a numeric seed. */
@@ -319,7 +299,7 @@ it('names the second leader of a partitioned exercise everywhere', async () => {
     await readCli(scenario, ...compare),
   ])
     expect(shown).toMatch(/Node n[14] also considers itself the leader/);
-  expect(text).toMatch(/Split-brain time +Lasts forever/);
+  expect(text).toMatch(/Two active leaders +.*did not end/);
 });
 
 /** Fills in the form at random. Every second exercise also gets a fault, and perhaps a second election. */

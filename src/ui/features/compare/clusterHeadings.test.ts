@@ -1,37 +1,92 @@
-/** Tests the verdicts beside a run with a bug and its correct twin. */
-import type { TFunction } from 'i18next';
-import { expect, it } from 'vitest';
+/** Tests what a comparison says about each cluster, and over which range it adds up. */
+import { beforeAll, expect, it } from 'vitest';
+import { compareTexts } from '../../../i18n/en/compare';
+import { initialPageTexts } from '../../../i18n/en/initialPage';
+import { initTranslations, registerUiTranslations } from '../../../i18n/initTranslations';
+import { narrationTexts } from '../../../narration/narrationTexts';
 import { switchBugOff } from '../../../scenario/bugSettings';
+import { CUT_OFF_LEADER, FIVE_WAYS } from '../../../scenario/fiveWaysComparison';
+import { withDetection } from '../../../scenario/matchedDetection';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
-import { formatVerdicts } from './RecoveryStatus';
+import { summarizeComparison } from './summarizeComparison';
 
-const BUGGY: Scenario = {
-  v: 2,
-  algorithm: 'ring',
-  nodes: 3,
-  seed: '9655',
-  bug: 'forwards-every-id',
-  network: { fifo: true },
-  commands: [{ atMs: 63.838, origin: 'hand', do: 'crash', node: 'leader' }],
-  untilMs: 1114,
-};
+beforeAll(() => {
+  initTranslations(initialPageTexts, narrationTexts);
+  registerUiTranslations(compareTexts);
+});
 
-it('does not say that a property holds before the correct twin violates it', async () => {
+async function open(scenarios: readonly Scenario[], detectionMs?: number) {
   const runs = await Promise.all(
-    [BUGGY, switchBugOff(BUGGY)].map(async (scenario) =>
-      createSession(
-        scenario,
-        (await loadAlgorithmWithProperties('ring', undefined, scenario.bug))!,
-      ),
-    ),
+    scenarios.map(async (scenario) => {
+      const algorithm = await loadAlgorithmWithProperties(
+        scenario.algorithm,
+        undefined,
+        scenario.bug,
+      );
+      return createSession(
+        detectionMs ? withDetection({ scenario, algorithm }, detectionMs) : scenario,
+        algorithm,
+      );
+    }),
   );
-  const getVerdictAt = (us: number) => {
-    for (const run of runs) run.seekUs(us);
-    return formatVerdicts(runs, 0, ((key: string) => key) as TFunction, 'en')[1]?.text;
+  return (ms: number) => {
+    for (const run of runs) run.seekUs(1000 * ms);
+    return summarizeComparison(runs);
   };
-  expect(getVerdictAt(100_000)).toBe('compare.bug.unconfirmed');
-  runs[1]!.seekUs(1_114_000);
-  expect(getVerdictAt(100_000)).toBe('compare.bug.later');
+}
+
+it('groups the five by their status, and says the same after computing ahead', async () => {
+  const summarizeAt = await open(
+    FIVE_WAYS.map((one) => ({ ...one, commands: [{ atMs: 300, ...CUT_OFF_LEADER }] })),
+    300,
+  );
+  const early = summarizeAt(400);
+  expect(early.groups).toMatchObject([{ heading: 'No working leader', rule: '', size: 5 }]);
+  const { groups, clusters, columns, settings, range } = summarizeAt(1100);
+  expect(groups).toMatchObject([
+    { heading: 'Two active leaders', rule: 'No majority needed', size: 3 },
+    { heading: 'One active leader', rule: 'Majority needed', size: 2 },
+  ]);
+  expect(clusters.map(({ line }) => line).slice(2)).toEqual([
+    'n4 and n5 can both act',
+    'n3 leads, n5 stepped down',
+    'n5 is stale and cannot act',
+  ]);
+  expect(columns[1].cells.map(({ isAlarming }) => isAlarming)).toEqual([
+    true,
+    true,
+    true,
+    false,
+    false,
+  ]);
+  expect(settings).toContain('Failure detection: 300 ms for all');
+  expect(range).toMatch(/at 300.ms, to 1,100.ms/);
+  expect(summarizeAt(400)).toEqual(early);
+});
+
+it('names long detection times in seconds', async () => {
+  expect((await open(FIVE_WAYS, 30_000))(0).settings).toMatch(/30.s for all/);
+});
+
+it('does not reveal that the correct twin of a bug violates the property later', async () => {
+  const buggy: Scenario = {
+    v: 2,
+    algorithm: 'ring',
+    nodes: 3,
+    seed: '9655',
+    bug: 'forwards-every-id',
+    network: { fifo: true },
+    commands: [{ atMs: 63.838, origin: 'hand', do: 'crash', node: 'leader' }],
+    untilMs: 1114,
+  };
+  const summarizeAt = await open([buggy, switchBugOff(buggy)]);
+  const { clusters } = summarizeAt(100);
+  expect(clusters.map(({ heading }) => heading)).toEqual([
+    expect.stringMatching(/is violated/),
+    expect.stringMatching(/^No violation .* so far/),
+  ]);
+  summarizeAt(1114);
+  expect(summarizeAt(100).clusters).toEqual(clusters);
 });

@@ -10,12 +10,7 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import type { ComparisonSetup } from './applySameFaults';
-import { computeComparisonMetricColumns } from './comparisonMetrics';
-import {
-  getFastestRecoveryFlags,
-  haveAllClustersSettled,
-  computeLeaderRecoveries,
-} from './leaderRecoveryStatus';
+import { haveAllClustersSettled } from './startComparison';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
@@ -87,9 +82,9 @@ describe('a manual command', () => {
     const [{ node: leader } = { node: '' }] = run.world.leaderships;
     run.act({ do: 'crash', node: leader });
     run.seekUs(4_000_000);
-    const hash = run.hashAt();
+    const changes = [...run.statusChanges];
     const all = compare(run, 'bully');
-    expect(run.hashAt()).toBe(hash);
+    expect(run.statusChanges).toEqual(changes);
     expect(getFirstCrashes(all).map((fact) => fact?.us)).toEqual([2_000_000, 2_000_000]);
     expect(all.together.runs.map(({ playhead }) => playhead.us)).toEqual([4_000_000, 4_000_000]);
   });
@@ -138,101 +133,16 @@ describe('the playhead', () => {
   });
 });
 
-describe('comparison metrics', () => {
-  it('count from when all clusters had a leader, and mark the lowest', () => {
-    const all = compare(raft({ commands: [CRASH] }), 'bully');
-    const { together, ledUs } = all;
-    together.seekUs(ledUs);
-    const at = (metric: string) =>
-      computeComparisonMetricColumns(together.runs, ledUs).find(
-        (column) => column.metric === metric,
-      );
-    expect(at('leaderlessMs')).toMatchObject({ values: [0, 0], best: [false, false] });
-    together.seekUs(ledUs + 4_000_000);
-    const [raftMs, bullyMs] = at('leaderlessMs')?.values ?? [];
-    expect(raftMs).toBeGreaterThan(0);
-    expect(bullyMs).toBeGreaterThan(raftMs ?? Infinity);
-    expect(at('leaderlessMs')?.best).toEqual([true, false]);
-    expect(at('messages')?.best).toEqual([false, true]);
-  });
-
-  it('do not reward a low message count in a leaderless cluster', () => {
-    const { together, ledUs } = compare(raft({ commands: [CRASH] }), 'bully');
-    together.seekUs(ledUs + 4_000_000);
-    const [, bully] = together.runs;
-    together.seekUs((bully?.leadershipPeriods.at(-1)?.fromUs ?? NaN) - 1);
-    const messages = computeComparisonMetricColumns(together.runs, ledUs).find(
-      ({ metric }) => metric === 'messages',
-    );
-    const [ofRaft, ofBully] = messages?.values ?? [];
-    expect(bully?.world.leaderships).toEqual([]);
-    expect(ofBully).toBeLessThan(ofRaft ?? 0);
-    expect(messages?.best).toEqual([false, false]);
-  });
-});
-
-describe('recovery from a fault', () => {
-  const statesAt = ({ together, ledUs }: ComparisonSetup, us: number) => {
-    together.seekUs(us);
-    const all = computeLeaderRecoveries(together.runs, ledUs);
-    return {
-      states: all.map(({ state }) => state),
-      first: getFastestRecoveryFlags(all),
-      over: haveAllClustersSettled(together.runs),
-    };
+it.each([
+  ['a leader is replaced', { do: 'pause', node: 'leader' }],
+  ['too few nodes remain', { do: 'crash', node: ['leader', 'follower:1', 'follower:2'] }],
+])('settles some time after %s, but not while the fault may be undetected', (_, fault) => {
+  const { together, ledUs } = compare(raft(), 'bully');
+  together.seekUs(ledUs + 200_000);
+  together.act(fault);
+  const isSettledAt = (us: number): boolean => {
+    together.seekUs(ledUs + us);
+    return haveAllClustersSettled(together.runs);
   };
-
-  it('marks the fastest cluster and ends once all have a leader', () => {
-    const all = compare(raft(), 'bully', 'zookeeper');
-    const { together, ledUs } = all;
-    const crashUs = ledUs + 200_000;
-    expect(statesAt(all, crashUs)).toMatchObject({ states: ['steady', 'steady', 'steady'] });
-    together.act({ do: 'crash', node: 'leader' });
-    const none = [false, false, false];
-    const without = ['without', 'without', 'without'];
-    expect(statesAt(all, crashUs + 50_000)).toEqual({ states: without, first: none, over: false });
-    const raftLeads = ['again', 'without', 'without'];
-    const first = [true, false, false];
-    expect(statesAt(all, crashUs + 500_000)).toEqual({ states: raftLeads, first, over: false });
-    const allLead = ['again', 'again', 'again'];
-    expect(statesAt(all, crashUs + 2_000_000)).toEqual({ states: allLead, first, over: true });
-    const [ofRaft, ofBully, ofService] = computeLeaderRecoveries(together.runs, ledUs);
-    // Bully checks its leader only periodically, so detection takes most of its recovery time.
-    expect(ofBully?.soughtUs).toBeGreaterThan(ofRaft?.soughtUs ?? Infinity);
-    for (const { us, soughtUs } of [ofRaft!, ofBully!]) {
-      expect(soughtUs).toBeGreaterThan(0);
-      expect(soughtUs).toBeLessThan(us);
-    }
-    expect(ofService).toMatchObject({ soughtUs: null, isServed: true });
-  });
-
-  it('times the next election if the first leader crashes in the instant that it wins', () => {
-    const { together, ledUs } = compare(raft(), 'bully');
-    together.seekUs(ledUs);
-    together.act({ do: 'crash', node: 'leader' });
-    together.seekUs(ledUs + 2_000_000);
-    const { facts, leadershipPeriods } = together.runs[0]!;
-    expect(leadershipPeriods[0]).toMatchObject({ fromUs: ledUs, toUs: ledUs });
-    const attempt = facts.find(({ fact, us }) => fact === 'attempt' && us > ledUs)!;
-    expect(computeLeaderRecoveries(together.runs, ledUs)[0]?.soughtUs).toBe(attempt.us - ledUs);
-  });
-
-  it('does not end while the fault may still be undetected', () => {
-    const all = compare(raft(), 'bully');
-    const { together, ledUs } = all;
-    together.seekUs(ledUs + 200_000);
-    together.act({ do: 'pause', node: 'leader' });
-    expect(statesAt(all, ledUs + 210_000).over).toBe(false);
-  });
-
-  it('is reported as impossible when too few nodes remain', () => {
-    const all = compare(raft(), 'bully');
-    const { together, ledUs } = all;
-    together.seekUs(ledUs + 200_000);
-    together.act({ do: 'crash', node: ['leader', 'follower', 'any'] });
-    const { states, first, over } = statesAt(all, ledUs + 3_000_000);
-    expect(states).toEqual(['never', 'again']);
-    expect(first).toEqual([false, true]);
-    expect(over).toBe(true);
-  });
+  expect([210_000, 4_000_000].map(isSettledAt)).toEqual([false, true]);
 });

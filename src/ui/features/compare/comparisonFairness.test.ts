@@ -1,15 +1,12 @@
-/**
- * Tests that compared clusters start in reachable states, get equivalent faults, and are ranked
- * consistently.
- */
+/** Tests that compared clusters start in reachable states, and get equivalent faults and failure detection. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { computeComparisonMetricColumns, getEstimatedDetectionMs } from './comparisonMetrics';
-import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
+import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
+import { chooseDetectionMs } from './changeComparison';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', initial: { leader: 'n1' } };
@@ -85,154 +82,34 @@ describe('the initial leader', () => {
   });
 });
 
-describe('medals and verdicts', () => {
-  it('count the time for which a partitioned leader keeps its session', async () => {
-    const { together, ledUs, other } = await compare(
-      { ...RAFT, commands: [{ atMs: 400, do: 'partition', groups: [['leader'], ['rest']] }] },
-      { algorithm: 'zookeeper', params: { careful: true } },
-    );
-    together.seekUs(600_000);
-    expect(computeComparisonMetricColumns(together.runs, ledUs)[0]?.best[1]).toBe(false);
-    together.seekUs(3_000_000);
-    const all = computeLeaderRecoveries(together.runs, ledUs);
-    expect(all[1]!.heldUs + all[1]!.us).toBe(
-      other.leadershipPeriods.at(-1)!.fromUs - other.commands[0]!.us,
-    );
-    expect(getFastestRecoveryFlags(all)).toEqual([true, false]);
-  });
-
-  it.each([
-    ['ring', { do: 'partition', groups: [['leader'], ['rest']] }, 'cutOff'],
-    ['paxos', { do: 'partition', groups: [['leader'], ['rest']] }, 'cutOff'],
-    ['franklin', { do: 'pause', node: 'leader', forMs: 9000 }, 'paused'],
-  ] as const)(
-    'do not rank %s while it keeps an unavailable leader',
-    async (algorithm, fault, cause) => {
-      const commands = [{ atMs: 400, ...fault }];
-      const { together, ledUs } = await compare(
-        { v: 2, algorithm: 'raft', nodes: 5, commands },
-        { algorithm },
-      );
-      together.seekUs(5_000_000);
-      expect(computeLeaderRecoveries(together.runs, ledUs)).toMatchObject([
-        { state: 'again', unavailable: null },
-        { unavailable: { cause }, isUnsafe: false },
-      ]);
-      const columns = computeComparisonMetricColumns(together.runs, ledUs);
-      expect(columns.filter(({ best }) => best[1])).toEqual([]);
-    },
-  );
-
-  it('do not rank a ring whose election stays stalled after the partition has healed', async () => {
-    const commands = [
-      { atMs: 400, do: 'partition', groups: [['leader'], ['rest']] },
-      { atMs: 3000, do: 'heal' },
-    ] as const;
-    const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'ring' });
-    together.seekUs(9_000_000);
-    expect(computeLeaderRecoveries(together.runs, ledUs)[1]?.unavailable).toEqual({
-      cause: 'abandoned',
-      count: 4,
-    });
-  });
-
-  it('give a cluster in split brain no medal, and show that it has not recovered', async () => {
-    const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
-    together.seekUs(5_000_000);
-    const columns = computeComparisonMetricColumns(together.runs, ledUs);
-    expect(columns.filter(({ best }) => best[1])).toEqual([]);
-    expect(columns.find(({ metric }) => metric === 'splitAuthorityMs')).toMatchObject({
-      best: [true, false],
-      ongoing: [false, true],
-    });
-    const all = computeLeaderRecoveries(together.runs, ledUs);
-    expect(all.map(({ state }) => state)).toEqual(['again', 'split']);
-    together.seekUs(300_000);
-    expect(computeLeaderRecoveries(together.runs, ledUs).map(({ isUnsafe }) => isUnsafe)).toEqual([
-      false,
-      false,
-    ]);
-  });
-
-  it('show nothing before the first event', async () => {
-    const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
-    together.seekUs(1_000_000);
-    together.seekEvent(0);
-    expect(
-      computeComparisonMetricColumns(together.runs, ledUs).filter(
-        ({ values }) => values[0] !== null,
-      ),
-    ).toEqual([]);
-    expect(computeLeaderRecoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
-      'steady',
-      'steady',
-    ]);
-  });
-
-  it('go to the first cluster that recovers, at the instant it does', async () => {
-    const commands = [{ atMs: 500, do: 'crash', node: 'leader' }] as const;
-    const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
-    together.seekUs(3_000_000);
-    together.seekUs(together.leadershipPeriods.at(-1)?.fromUs ?? NaN);
-    expect(getFastestRecoveryFlags(computeLeaderRecoveries(together.runs, ledUs))).toEqual([
-      true,
-      false,
-    ]);
-    expect(computeComparisonMetricColumns(together.runs, ledUs)[0]?.best).toEqual([true, false]);
-  });
-
-  it('use the total downtime of the table after several outages', async () => {
-    const commands = [500, 3000].map((atMs) => ({ atMs, do: 'crash', node: 'leader' }) as const);
-    const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
-    together.seekUs(6_000_000);
-    const all = computeLeaderRecoveries(together.runs, ledUs);
-    const [downtime] = computeComparisonMetricColumns(together.runs, ledUs);
-    expect(all.map(({ outages }) => outages)).toEqual([2, 2]);
-    expect(all.map(({ totalUs }) => totalUs / 1000)).toEqual(downtime?.values);
-    expect(getFastestRecoveryFlags(all)).toEqual(downtime?.best);
-    expect(getFastestRecoveryFlags(all)).toContain(true);
-  });
+it.each([
+  [[{}], { algorithm: 'bully' }, 300],
+  [[{}], { algorithm: 'etcd' }, 3000],
+  [[{}], { algorithm: 'floodmax' }, null],
+  [[{ params: { heartbeatMs: 20 } }], { algorithm: 'bully' }, null],
+  [[{}, { algorithm: 'bully' }], { algorithm: 'ring' }, null],
+  [
+    [{ params: { electionTimeoutMs: [300, 450], heartbeatMs: 125 } }],
+    { algorithm: 'consul' },
+    30_000,
+  ],
+])('beside %j, adding %j matches failure detection at %s ms', async (existing, added, ms) => {
+  const loadAll = (all) => Promise.all(all.map((changes) => load({ ...RAFT, ...changes })));
+  expect(chooseDetectionMs(await loadAll(existing), await loadAll([added]))).toBe(ms);
 });
 
-describe('the recovery status', () => {
-  async function readAt(ms: number, changes: Partial<Scenario>) {
-    const { scenario, algorithm } = await load({ ...RAFT, ...changes });
-    const run = createSession(scenario, algorithm);
-    run.seekUs(ms * 1000);
-    return { ...computeLeaderRecoveries([run], 0)[0], detectionMs: getEstimatedDetectionMs(run) };
+it('never gives up on a cluster whose votes keep splitting', { tags: ['full'] }, async () => {
+  for (let seed = 1; seed <= 30; seed++) {
+    const { scenario, algorithm } = await load({
+      ...RAFT,
+      seed: String(seed),
+      params: { electionTimeoutMs: [150, 155] },
+      commands: [{ atMs: 100, do: 'crash', node: 'n1' }],
+    });
+    const run = createSession(scenario, algorithm, 0, () => []);
+    for (let ms = 200; ms <= 4000; ms += 200) {
+      run.seekUs(1000 * ms);
+      expect(findWhyRunIsStuck(run), `seed ${seed} at ${ms} ms`).toBeNull();
+    }
   }
-  const crash = (atMs: number) => ({ atMs, do: 'crash', node: 'leader' }) as const;
-
-  it.each([
-    ['paxos', null],
-    ['floodmax', null],
-    ['ring', 1050],
-  ])('estimates the detection time of %s as %s', async (algorithm, ms) => {
-    const loaded = await load({ v: 2, algorithm, nodes: 5 });
-    expect(getEstimatedDetectionMs(createSession(loaded.scenario, loaded.algorithm))).toBe(ms);
-  });
-
-  it('waits for the timeouts of the nodes themselves', async () => {
-    const nodes = ['n1', 'n2', 'n3'].map((id) => ({
-      id,
-      params: { electionTimeoutMs: [5000, 6000] },
-    }));
-    expect(await readAt(4000, { nodes, commands: [crash(100)] })).toMatchObject({
-      state: 'without',
-      detectionMs: 6000,
-    });
-  });
-
-  it('counts an outage from its first instant', async () => {
-    expect(await readAt(2000, { commands: [crash(100), crash(2000)] })).toMatchObject({
-      outages: 2,
-      us: 0,
-      soughtUs: null,
-    });
-  });
-
-  it('sees an election that began before the outage', async () => {
-    const commands = [{ atMs: 99, do: 'timeout', node: 'n2' } as const, crash(100)];
-    expect(await readAt(101, { commands })).toMatchObject({ soughtUs: 0 });
-  });
 });

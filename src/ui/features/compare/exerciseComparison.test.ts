@@ -12,7 +12,7 @@ import { computeExerciseAnswer } from '../../../session/exerciseAnswer';
 import { runToEnd } from '../../../session/runToEnd';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { getComparedClusterNames } from './clusterNames';
-import { computeComparisonMetricColumns, getEstimatedDetectionMs } from './comparisonMetrics';
+import { listAnswers } from './comparisonTotals';
 import type { ComparisonChoice } from './comparisonScenarioBuilder';
 import {
   buildComparisonScenario,
@@ -63,17 +63,15 @@ it('compares three ring algorithms by their messages and rounds', async () => {
   );
   expect(ledUs).toBe(0);
   together.seekUs(999);
-  expect(computeComparisonMetricColumns(runs, ledUs)[0]).toMatchObject({
-    values: [8, 16, 16],
-    best: [false, false, false],
-  });
+  const readTable = () =>
+    listAnswers(String, runs, 'en').map(({ cells }) => cells.map(({ text }) => Number(text)));
+  expect(readTable()[0]).toEqual([8, 16, 16]);
   seekToAllAnswers(together);
   expect(together.playhead.us).toBe(30_000);
-  expect(computeComparisonMetricColumns(runs, ledUs)).toMatchObject([
-    { metric: 'electionMessages', values: [44, 72, 40], best: [false, false, true] },
-    { metric: 'duration', values: [16, 30, 17], best: [true, false, false] },
+  expect(readTable()).toEqual([
+    [44, 72, 40],
+    [16, 30, 17],
   ]);
-  expect(runs.map(getEstimatedDetectionMs)).toEqual([null, null, null]);
   expect(getComparedClusterNames(runs).map(({ name }) => name)).toEqual([
     'Ring: Chang-Roberts',
     'Ring: Hirschberg-Sinclair (bidirectional)',
@@ -131,15 +129,13 @@ it.each<[string, string, Partial<ExerciseValues>, readonly string[]]>([
   ['bully', 'franklin', CRASHED_LEADER, ['ring', 'up']],
   ['bully', 'zookeeper-fle', CRASHED_LEADER, ['allStart']],
   ['raft', 'paxos', { ...CRASHED_LEADER, logs: { 1: '1 1', 5: '1 1' } }, ['state']],
-])('ranks %s and %s on %j only if nothing differs', async (algorithm, id, values, keys) => {
+])('says how %s and %s differ on %j', async (algorithm, id, values, keys) => {
   const { scenario } = await buildWithForm({ ...values, algorithm });
   const together = await compare(scenario, { of: 'algorithm', id });
   seekToAllAnswers(together);
   const { first, runs } = together;
   expect(listExerciseDifferences(first, runs[1]!).map(({ key }) => key)).toEqual(keys);
   expect(computeExerciseAnswer(runs[1]!)?.total).toBeGreaterThan(0);
-  const medals = computeComparisonMetricColumns(runs, 0).flatMap(({ best }) => best);
-  expect(medals.includes(true)).toBe(keys.length === 0);
 });
 
 it('offers only algorithms and variants that can solve an exercise', () => {

@@ -1,38 +1,10 @@
-/** Tests the Overview's leader status and node tables against real runs. */
+/** Tests the Overview's node tables against real runs. */
 import { describe, expect, it } from 'vitest';
 import {
   loadAllAlgorithmVariants,
   runScenarioDocument,
 } from '../../../session/testing/runScenarioDocument';
-import { getLeaderStatus } from './leaderStatus';
 import { buildNodeTables } from './buildOverviewNodeTables';
-
-const PARTITIONED = {
-  nodes: 5,
-  initial: { leader: 'n5' },
-  commands: [{ atMs: 100, do: 'partition', groups: [['n5'], ['rest']] }],
-  untilMs: 3000,
-};
-
-describe('the leader status', () => {
-  it('names the isolated Raft leader as stale, but only after its successor is elected', async () => {
-    const session = await runScenarioDocument({ algorithm: 'raft', ...PARTITIONED });
-    const { leaders, stale, unconfirmed } = getLeaderStatus(session);
-    expect(leaders).toHaveLength(1);
-    expect(leaders[0]?.node).not.toBe('n5');
-    expect([stale, unconfirmed]).toMatchObject([[{ node: 'n5' }], []]);
-    session.seekUs(50_000);
-    expect(getLeaderStatus(session)).toMatchObject({ leaders: [{ node: 'n5' }], stale: [] });
-  });
-
-  it('lists both leaders of a split brain in Bully', async () => {
-    const { leaders, stale } = getLeaderStatus(
-      await runScenarioDocument({ algorithm: 'bully', ...PARTITIONED }),
-    );
-    expect(leaders.map(({ node }) => node).toSorted()).toEqual(['n4', 'n5']);
-    expect(stale).toEqual([]);
-  });
-});
 
 describe('the node tables', async () => {
   it('keep only the persistent state of a crashed node', async () => {

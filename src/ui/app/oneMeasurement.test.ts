@@ -1,0 +1,71 @@
+/**
+ * Compare, Run many times and the CLI report the same numbers, for every algorithm.
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import { algorithmRegistry } from '../../algorithms/registry';
+import { runCli } from '../../cli/testing/runCli';
+import { generateSwarmTrial } from '../../fuzz/swarmFuzzing';
+import { runScenarioBatch } from '../../lab/batchRunner';
+import { buildScenarioForResultRow, runComparisonBatch } from '../../lab/clusterComparison';
+import { buildBatchStatisticsReport } from '../../lab/statistics';
+import { listSeeds } from '../../lib/testing/testDepth';
+import { measureFromFirstFault, measureRun } from '../../measure/measureAtPlayhead';
+import { loadScenarioAlgorithm } from '../../scenario/loadWorkload';
+import type { Scenario } from '../../scenario/types';
+import { createSession } from '../../session/createSession';
+import { listTotals } from '../features/compare/comparisonTotals';
+import { getExperimentMetrics } from '../features/experiments/experimentMetrics';
+
+const t = (key: string) => key;
+
+function playTo(scenario, algorithm, ms) {
+  const run = createSession(scenario, algorithm, 0, () => []);
+  run.seekUs(Math.round(1000 * ms));
+  return run;
+}
+
+it.each(algorithmRegistry)('in random runs of $id', async ({ load }) => {
+  const { algorithm } = await load();
+  for (const seed of listSeeds(3)) {
+    const trial = generateSwarmTrial(algorithm, seed).scenario;
+    const scenario = { ...trial, seed: String(seed), untilMs: Math.min(trial.untilMs, 20_000) };
+    const run = playTo(scenario, algorithm, scenario.untilMs);
+    const { outageMs, twoActiveLeadersMs } = measureRun(run);
+    const { rows } = runScenarioBatch(
+      { scenario, firstSeed: seed, runs: 1, election: 'first' },
+      algorithm,
+    );
+    const { ongoing, ...afterFault } = measureFromFirstFault(run);
+    expect(rows[0], `batch, seed ${seed}`).toMatchObject({
+      outageMs,
+      twoActiveLeadersMs,
+      afterFault: { ...afterFault, ongoing },
+    });
+    const { stdout } = await runCli(['run', 'a.json'], { 'a.json': scenario });
+    expect(JSON.parse(stdout), `CLI, seed ${seed}`).toMatchObject({ outageMs, twoActiveLeadersMs });
+  }
+});
+
+it.each<[string, Partial<Scenario>]>([
+  ['etcd', { commands: [{ atMs: 100, do: 'pause', node: 'leader' }] }],
+  [
+    'raft',
+    { workload: { kind: 'payments' }, commands: [{ atMs: 100, do: 'crash', node: 'leader' }] },
+  ],
+])('each column of a comparison with %s has a chart that measures the same', async (id, setup) => {
+  const scenario: Scenario = { v: 2, algorithm: id, nodes: 3, ...setup };
+  const algorithm = await loadScenarioAlgorithm(scenario);
+  const [{ rows }] = runComparisonBatch({ scenarios: [scenario], firstSeed: 1, runs: 1 }, [
+    algorithm,
+  ]);
+  const { untilMs, ...endless } = buildScenarioForResultRow(scenario, rows[0]);
+  const run = playTo(endless, algorithm, rows[0].shiftMs + untilMs + 100);
+  const metrics = getExperimentMetrics([{ ...buildBatchStatisticsReport(rows, 1), scenario }]);
+  const totals = measureFromFirstFault(run);
+  expect(totals.outageMs).toBeGreaterThan(100);
+  for (const column of listTotals(t, [run], 'en'))
+    expect(metrics.find((one) => one.id === column.id).getValue(rows[0]), column.id).toBe(
+      totals[column.id] ?? Number(column.cells[0].text),
+    );
+});
