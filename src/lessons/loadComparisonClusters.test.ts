@@ -68,6 +68,7 @@ describe("a scene's comparison cluster", () => {
       runs: [],
       problems: ['scenes[0].beside[1].params.heartbeatMs'],
     });
-    expect((await loadComparisons([], BULLY, BULLY, BULLY)).problems).toEqual(['scenes[0].beside']);
+    const tooMany = Array.from({ length: 6 }, () => BULLY);
+    expect((await loadComparisons([], ...tooMany)).problems).toEqual(['scenes[0].beside']);
   });
 });
