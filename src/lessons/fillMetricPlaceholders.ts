@@ -1,5 +1,5 @@
 /**
- * Fills placeholders in lesson text with metrics from the run: `{{downtimeMs}}` becomes `287 ms`.
+ * Fills placeholders in lesson text with metrics from the run: `{{outageMs}}` becomes `287 ms`.
  * Reading the values from the run keeps the text consistent with what actually happened.
  */
 import type { Micros, NodeId } from '../engine/protocol';

@@ -3,6 +3,8 @@
  * range, a counter reports its increase and a gauge reports its final value.
  */
 import type { Micros } from '../../engine/protocol';
+import { METRICS } from '../metrics';
+import { RUN_START } from '../statusHistory';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './splitBrainTime';
 import type { Playhead, RunView, TraceView } from '../../session/types';
@@ -15,6 +17,7 @@ export type RunDataForMetrics = Pick<
   | 'leadershipPeriods'
   | 'elections'
   | 'selfBeliefs'
+  | 'statusChanges'
   | 'trace'
   | 'world'
   | 'step'
@@ -24,7 +27,7 @@ export type RunDataForMetrics = Pick<
 interface RunMetric {
   /** A user-facing description of the metric. */
   readonly words: string;
-  /** The text that follows a value, as in `20 messages` or `500 ms without a leader`. */
+  /** The text that follows a value, as in `20 messages` or `3 crashes`. */
   readonly amount: string;
   /** Computes the metric from the start of the run to the given position. */
   readonly at: (run: RunDataForMetrics, position: Playhead) => number;
@@ -38,6 +41,15 @@ function clipRecordsTo<R extends { readonly fromUs: Micros; readonly toUs: Micro
   return records
     .filter(({ fromUs }) => fromUs < us)
     .map((record) => ({ ...record, toUs: Math.min(record.toUs ?? us, us) }));
+}
+
+/** Reads a duration that the leader bar shows. Neither duration counts messages. */
+function createStatusDuration(id: 'outageMs' | 'twoActiveLeadersMs'): RunMetric['at'] {
+  return ({ statusChanges, facts }, to) =>
+    METRICS[id].measure(
+      { statusChanges, facts, countElectionMessages: () => 0 },
+      { from: RUN_START, to },
+    );
 }
 
 function createFactCounter(kind: 'crashed' | 'seated'): RunMetric['at'] {
@@ -72,28 +84,17 @@ function countSendsBefore(run: RunDataForMetrics, { event }: Playhead): number {
   return end - countDuplicatesBefore(run, end);
 }
 
-/** The built-in metrics, available for every run. */
+/** The built-in metrics, available for every run, in the order in which editors offer them. */
 export const RUN_METRICS = {
-  leaderlessMs: {
-    words: 'time without a leader',
-    amount: 'without a leader',
-    at: ({ leadershipPeriods }, { us }) =>
-      sumSpansInRange(findLeaderlessSpans(clipRecordsTo(leadershipPeriods, us), us), 0, us) / 1000,
+  outageMs: {
+    words: 'time without a working leader',
+    amount: 'without a working leader',
+    at: createStatusDuration('outageMs'),
   },
-  splitBrainMs: {
-    words: 'time during which two or more nodes believed they were the leader',
-    amount: 'of split brain',
-    at: ({ selfBeliefs }, { us }) => computeSplitBrainUs(clipRecordsTo(selfBeliefs, us), us) / 1000,
-  },
-  splitAuthorityMs: {
-    words: 'time during which two or more leaders could both act',
+  twoActiveLeadersMs: {
+    words: 'time with two or more active leaders',
     amount: 'with two active leaders',
-    at: ({ leadershipPeriods, algorithm }, { us }) =>
-      computeMultipleEffectiveLeadersUs(
-        clipRecordsTo(leadershipPeriods, us),
-        algorithm.leadershipRule,
-        us,
-      ) / 1000,
+    at: createStatusDuration('twoActiveLeadersMs'),
   },
   elections: {
     words: 'elections started',
@@ -108,6 +109,28 @@ export const RUN_METRICS = {
   },
   crashes: { words: 'crashes', amount: 'crashes', at: createFactCounter('crashed') },
   messages: { words: 'messages sent', amount: 'messages', at: countSendsBefore },
+  // Stored lessons depend on these values, which can differ from the leader bar.
+  leaderlessMs: {
+    words: 'time without an established leader',
+    amount: 'without an established leader',
+    at: ({ leadershipPeriods }, { us }) =>
+      sumSpansInRange(findLeaderlessSpans(clipRecordsTo(leadershipPeriods, us), us), 0, us) / 1000,
+  },
+  splitBrainMs: {
+    words: 'time during which two or more nodes believed they were the leader',
+    amount: 'with two nodes that believe they lead',
+    at: ({ selfBeliefs }, { us }) => computeSplitBrainUs(clipRecordsTo(selfBeliefs, us), us) / 1000,
+  },
+  splitAuthorityMs: {
+    words: 'time during which two or more established leaders could both act',
+    amount: 'with two established leaders',
+    at: ({ leadershipPeriods, algorithm }, { us }) =>
+      computeMultipleEffectiveLeadersUs(
+        clipRecordsTo(leadershipPeriods, us),
+        algorithm.leadershipRule,
+        us,
+      ) / 1000,
+  },
 } as const satisfies Readonly<Record<string, RunMetric>>;
 
 export type RunMetricName = keyof typeof RUN_METRICS;

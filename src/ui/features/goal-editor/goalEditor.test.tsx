@@ -129,7 +129,7 @@ describe('a goal', () => {
       ['a node', 'crashes', 'for the 1st time', '2.5 ms'],
     ],
     [{ figure: 'messages', atLeast: 20 }, ['at least', '20', 'messages']],
-    [{ figure: 'leaderlessMs', atMost: 500 }, ['at most', '500 ms', 'without a leader']],
+    [{ figure: 'outageMs', atMost: 500 }, ['at most', '500 ms', 'without a working leader']],
     [{ figure: 'crashes', atLeast: 1, atMost: 2 }, ['between', '1', '2', 'crashes']],
     [{ figure: 'crashes' }, ['any number of', 'crashes']],
     [

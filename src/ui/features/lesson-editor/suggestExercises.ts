@@ -34,7 +34,7 @@ const MAX_IDLE_WAIT_MS = 3_000;
 const PLACEHOLDERS = {
   leader: '{{leader}}',
   lengthMs: '{{lengthMs}}',
-  leaderlessMs: '{{leaderlessMs}}',
+  outageMs: '{{outageMs}}',
 };
 
 const LEADER_ESTABLISHED: EventCondition = { when: 'seated' };
@@ -124,9 +124,9 @@ function createNodeOptions(
   ];
 }
 
-/** Creates three answer options, each a fixed range for the time without a leader. */
+/** Creates three answer options, each a fixed range for the time without a working leader. */
 function createDurationOptions(translate: TranslateFn): readonly AnswerOption[] {
-  const figure = 'leaderlessMs';
+  const figure = 'outageMs';
   const because = translate('ready.length.because', PLACEHOLDERS);
   return [
     { text: translate('ready.length.short'), right: { figure, atMost: 99.999 }, because },
