@@ -98,7 +98,7 @@ const lockServiceScenarios = defineScenarios(base, {
       when: 'applies',
       rule: 'CL2',
       node: 'c2',
-      say: 'c1 stopped working when its local lease expired, long before c2 acquired the lock. There were never two primaries.',
+      say: 'c1 stopped acting as the primary when its local lease expired, long before c2 acquired the lock. There were never two active primaries.',
     },
     scenario: {
       commands: [
@@ -110,7 +110,7 @@ const lockServiceScenarios = defineScenarios(base, {
   'jeopardy-safe': {
     title: 'Outage within the grace period',
     description:
-      'There is no master for 4.4 s, so the clients’ local leases expire and their sessions are in jeopardy. A new master is elected within the grace period, and the sessions are safe again.',
+      'With no master, the clients’ local leases expire and their sessions are in jeopardy. A new master is elected within the grace period, and the sessions are safe again. There is no working primary for 4.5 s.',
     highlight: {
       when: 'applies',
       rule: 'CS7',
@@ -121,7 +121,7 @@ const lockServiceScenarios = defineScenarios(base, {
   'jeopardy-expired': {
     title: 'Outage longer than the grace period',
     description:
-      'There is no master for 5.8 s, which is longer than the grace period. The clients lose their sessions and the lock.',
+      'The cell has no master for longer than the grace period, so the clients lose their sessions and the lock. There is no working primary for 9 s.',
     highlight: {
       when: 'applies',
       rule: 'CS8',

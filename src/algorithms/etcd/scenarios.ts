@@ -180,7 +180,7 @@ export const scenarios = defineScenarios(base, {
   fenced: {
     title: 'Fenced write from a stale leader',
     description:
-      'The leader’s lease expires during a pause, but it still believes it is the leader. Its next write is conditional on the create revision of a deleted key, so etcd rejects the write. Only then does the stale leader step down.',
+      'The leader’s lease expires during a pause, but it still believes it is the leader. Its next write is conditional on the create revision of a deleted key, so etcd rejects the write. Only then does the old leader step down.',
     highlight: {
       when: 'applies',
       rule: 'PR3',
@@ -298,7 +298,7 @@ export const scenarios = defineScenarios(base, {
       rule: 'raft:C1',
       node: 's3',
       afterMs: 6000,
-      say: 'The database has been rebuilt from the Raft log, and n1 is still the leader.',
+      say: 'The database has been rebuilt from the Raft log, so n1 is the working leader again.',
     },
     scenario: {
       seed: '3',

@@ -114,7 +114,7 @@ export const scenarios = defineScenarios(base, {
   stubborn: {
     title: 'Stale leader after a partition',
     description:
-      'By default, a partitioned leader keeps acting as leader until its client library declares the session expired, after 800 ms. By then the next candidate has taken over, and only the fencing token identifies the stale leader. Turn on “careful” to make the leader step down as soon as it is disconnected, which prevents the split brain.',
+      'By default, a partitioned leader keeps acting as leader until its client library declares the session expired, after 800 ms. By then the next candidate has taken over, and only the fencing token identifies the old leader. Turn on “careful” to make the leader step down as soon as it is disconnected, which prevents the split brain.',
     highlight: {
       when: 'rivals',
       node: 'n5',
@@ -151,13 +151,13 @@ export const scenarios = defineScenarios(base, {
   'store-leader': {
     title: 'Ensemble leader crash',
     description:
-      'The crash closes the ensemble leader’s connections, so the other servers start an election immediately. The new ensemble leader resets every session timeout, so no session expires and the same candidate remains the leader.',
+      'The crash closes the ensemble leader’s connections, so the other servers start an election immediately. The new ensemble leader resets every session timeout, so no session expires. There is no working leader during the election, and then the same candidate resumes.',
     highlight: {
       when: 'applies',
       rule: 'EL1',
       node: 'n3',
       afterMs: 2000,
-      say: 'The ensemble has a new leader and no session has expired, so n3 is still the leader.',
+      say: 'The ensemble has a new leader and no session has expired, so n3 is the working leader again.',
     },
     scenario: {
       params: { replicas: 3, sessionTimeoutMs: 1000 },

@@ -1,0 +1,36 @@
+/** Checks that the times in lesson texts are those of the leader bar. */
+import { expect, it } from 'vitest';
+import { measureRun } from '../measure/measureAtPlayhead';
+import { evaluateGoal } from '../session/goalEvaluation';
+import { findPlaceholderNames } from './fillMetricPlaceholders';
+import { loadBuiltInLesson, loadLessonCatalog, loadPracticeCatalog } from './lessonCatalog';
+import { finishSceneDryRun } from './sceneDryRun';
+
+const RELEASED_TIMES = new Set(['downtimeMs', 'leaderlessMs', 'splitBrainMs', 'splitAuthorityMs']);
+
+it('built-in texts use no time that can differ from the leader bar', async () => {
+  for (const { id, scenes } of [...(await loadLessonCatalog()), ...(await loadPracticeCatalog())]) {
+    const names = findPlaceholderNames(JSON.stringify(scenes));
+    expect(
+      names.filter((name) => RELEASED_TIMES.has(name)),
+      id,
+    ).toEqual([]);
+  }
+});
+
+it('ZooKeeper’s partition states the outage and the overlap that follows it', async () => {
+  const dryRun = finishSceneDryRun((await loadBuiltInLesson('zookeeper')).scenes[2]!);
+  const { run, from, until, scene } = dryRun;
+  const { outageMs, twoActiveLeadersMs } = measureRun(run, from!, until!);
+  expect([outageMs, twoActiveLeadersMs].map(Math.round)).toEqual([488, 160]);
+  expect(dryRun.fill(scene.scene.ask!.options![1]!.because!)).toMatch(
+    /no working leader for 488 ms.*two active leaders for 160 ms/,
+  );
+  const goal = { figure: 'twoActiveLeadersMs', atLeast: 100 };
+  expect(Math.round(evaluateGoal(run, goal, from!, until!).at!.us / 1000)).toBe(1588);
+});
+
+it('the released times keep their values where the leader bar differs', async () => {
+  const dryRun = finishSceneDryRun((await loadBuiltInLesson('kubernetes')).scenes[2]!);
+  expect(dryRun.fill('{{outageMs}}, {{downtimeMs}}, {{leaderlessMs}}')).toBe('3 s, 1 s, 1 s');
+});
