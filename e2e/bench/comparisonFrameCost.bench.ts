@@ -1,13 +1,26 @@
-/** Measures the frame cost of two and three side-by-side clusters, relative to a single cluster. */
+/**
+ * Measures a frame of Compare all five during its elections, relative to one cluster's first election.
+ * If BENCH_BASELINE is the `dist` folder of another build, that build draws the one cluster.
+ */
+import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
-import { expect, test } from '../support/playwrightFixtures';
-import { openForPlayback, warmUpAndMeasure } from './frameTiming';
-import { reportTime } from './report';
+import { test } from '../support/playwrightFixtures';
+import {
+  BASELINE,
+  measurePlayback,
+  openBaseline,
+  openForPlayback,
+  playFrames,
+  WARM_UP_FRAMES,
+} from './frameTiming';
+import { reportResult, reportTime } from './report';
+
+const ROUNDS = 3;
 
 test.use({ serviceWorkers: 'block' });
 
-test('compared clusters cost no more than separate ones', async ({ context }) => {
+test('five compared clusters cost less than separate ones', async ({ browser, page }) => {
   test.slow();
   const link = await createShareLink({
     v: 2,
@@ -16,22 +29,22 @@ test('compared clusters cost no more than separate ones', async ({ context }) =>
     seed: '3',
     view: { pace: 50 },
   });
-  const measureMs = async (clusters: number): Promise<number> => {
-    const page = await context.newPage();
-    const conclave = new ConclavePage(page);
-    await openForPlayback(page, `./${link}`);
-    if (clusters > 1) {
-      await page.keyboard.press('v');
-      if (clusters > 2) await conclave.button('Add a third cluster').click();
-      await page.getByRole('button', { name: /^Compare Raft with/ }).click();
-      await expect(conclave.stage).toHaveCount(clusters);
-      await conclave.pause();
-    }
-    const { totalMs } = await warmUpAndMeasure(page);
-    await page.close();
-    return totalMs;
-  };
-  const singleMs = await measureMs(1);
-  reportTime('frame/2 clusters', await measureMs(2), singleMs, 2);
-  reportTime('frame/3 clusters', await measureMs(3), singleMs, 2.5);
+  const single = await browser.newPage();
+  if (BASELINE) await openBaseline(single, link);
+  else await openForPlayback(single, `./${link}`);
+  await openForPlayback(page, `./${link}`);
+  const conclave = new ConclavePage(page);
+  await new ComparisonPage(conclave).openAllFive();
+  await conclave.button(/^Speed/).click();
+  await page.getByRole('menuitemradio', { name: /^20× slower/ }).click();
+  for (const one of [single, page]) await playFrames(one, WARM_UP_FRAMES);
+  let [fiveMs, singleMs] = [0, 0];
+  for (let round = 1; round <= ROUNDS; round++) {
+    const [five, one] = [await measurePlayback(page), await measurePlayback(single)];
+    reportResult(`frame/5 clusters, to one, pair ${round}`, five.totalMs / one.totalMs, '');
+    fiveMs += five.totalMs / ROUNDS;
+    singleMs += one.totalMs / ROUNDS;
+  }
+  await single.close();
+  reportTime('frame/5 clusters', fiveMs, singleMs, 4);
 });

@@ -2,18 +2,21 @@
  * Measures the frames of Raft's first election and the heartbeats after it. If BENCH_BASELINE is the
  * `dist` folder of another build, the two builds take turns to draw the same moments.
  */
-import type { AddressInfo } from 'node:net';
-import { resolve } from 'node:path';
 import type { Page } from 'playwright/test';
-import { serve } from '../../scripts/lib/staticServer.mjs';
 import { expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import type { FrameCost } from './frameTiming';
-import { measurePlayback, openForPlayback, playFrames, WARM_UP_FRAMES } from './frameTiming';
+import {
+  BASELINE,
+  measurePlayback,
+  openBaseline,
+  openForPlayback,
+  playFrames,
+  WARM_UP_FRAMES,
+} from './frameTiming';
 import { measureReferenceFrameMs } from './references';
 import { reportResult, reportTime } from './report';
 
-const BASELINE = process.env['BENCH_BASELINE'];
 const ROUNDS = 3;
 /** A rule that restyles the whole page raises the share to more than half. */
 const MAX_STYLE_SHARE = 0.2;
@@ -29,14 +32,6 @@ const readDrawnUs = async (page: Page): Promise<number> =>
 const average = (costs: readonly FrameCost[], part: keyof FrameCost): number =>
   costs.reduce((sum, cost) => sum + cost[part], 0) / costs.length;
 
-async function openBuild(page: Page, folder: string, link: string): Promise<Page> {
-  const server = await serve(resolve(folder), { host: '127.0.0.1', port: 0 });
-  page.on('close', () => server.close());
-  await openForPlayback(page, `http://127.0.0.1:${(server.address() as AddressInfo).port}/${link}`);
-  await playFrames(page, WARM_UP_FRAMES);
-  return page;
-}
-
 for (const nodes of [5, 50] as const) {
   test(`an election among ${nodes} nodes`, async ({ browser, page }) => {
     test.slow();
@@ -50,7 +45,8 @@ for (const nodes of [5, 50] as const) {
     });
     await openForPlayback(page, `./${link}`);
     await playFrames(page, WARM_UP_FRAMES);
-    const baseline = BASELINE ? await openBuild(await browser.newPage(), BASELINE, link) : null;
+    const baseline = BASELINE ? await openBaseline(await browser.newPage(), link) : null;
+    if (baseline) await playFrames(baseline, WARM_UP_FRAMES);
     const ours: FrameCost[] = [];
     const theirs: FrameCost[] = [];
     for (let round = 1; round <= ROUNDS; round++) {

@@ -1,5 +1,8 @@
 /** Measures the CPU time that the main thread spends on a frame. */
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
 import type { Page } from 'playwright/test';
+import { serve } from '../../scripts/lib/staticServer.mjs';
 
 export interface FrameCost {
   /** Script, style, layout and paint. */
@@ -31,6 +34,16 @@ export async function openForPlayback(page: Page, url: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Promise.all([page.waitForResponse(/printingAndOfflineSetup/), page.goto(url)]);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+}
+
+/** The `dist` folder of another build to compare with. */
+export const BASELINE = process.env['BENCH_BASELINE'];
+
+export async function openBaseline(page: Page, link: string): Promise<Page> {
+  const server = await serve(resolve(BASELINE!), { host: '127.0.0.1', port: 0 });
+  page.on('close', () => server.close());
+  await openForPlayback(page, `http://127.0.0.1:${(server.address() as AddressInfo).port}/${link}`);
+  return page;
 }
 
 /** Returns the cost per frame of `draw`, which must draw `MEASURED_FRAMES` frames. */

@@ -153,14 +153,33 @@ describe('compare', () => {
       neverRecovered: 2,
     });
     expect(clusters[0]?.perRun[0]?.compared?.splitBrainMs).toBeGreaterThan(5000);
-    expect(said).toContain('halves.json: There was split brain at the end in 2 of 2');
+    expect(said).toContain('halves.json: There were two active leaders at the end in 2 of 2');
     expect(said).toMatch(
-      /^Note: The commands in halves\.json.*\nhalves\.json: The cluster did not recover/,
+      /^Note: The commands in halves\.json.*\nhalves\.json: There was no working leader at the end/,
     );
   });
 
+  it('compares six clusters with the same failure detection', async () => {
+    const { clusters } = await compare(
+      'raft.json',
+      ...Array(5).fill('bully.json'),
+      '--runs',
+      '1',
+      '--detection',
+      '600',
+    );
+    expect(clusters).toHaveLength(6);
+    expect(clusters[0]?.scenario.params).toMatchObject({ electionTimeoutMs: [600, 900] });
+    expect(clusters[5]?.scenario.params).toMatchObject({ pingEveryMs: 500 });
+  });
+
   it.each([
-    [['bully.json'], 1, /^'compare' requires 2 to 3 scenarios, but got 1\.$/],
+    [
+      ['raft.json', 'etcd/pause', '--runs', '1', '--detection', '300'],
+      1,
+      /^etcd\/pause cannot detect a failure in 300 ms\. Try --detection 3000/,
+    ],
+    [['bully.json'], 1, /^'compare' requires 2 to 6 scenarios, but got 1\.$/],
     [['bully.json', 'raft.json'], 1, /^'compare' requires --runs/],
     [
       ['named.json', 'raft.json', '--runs', '2'],
@@ -214,7 +233,7 @@ describe('sweep', () => {
     expect(JSON.parse(out)).toMatchObject({
       points: [{ measures: { splitBrainMs: { p50: null, neverRecovered: 2 } } }],
     });
-    expect(said).toContain('loss=0: There was split brain at the end in 2 of 2 runs.');
+    expect(said).toContain('loss=0: There were two active leaders at the end in 2 of 2 runs.');
   });
 
   it('reports percentiles for each value of nodes, loss or a parameter', async () => {

@@ -69,7 +69,7 @@ it('labels the leaders on the leader bar and explains its symbols', async () => 
   const texts = extractTexts(
     renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject: 'strip' }),
   );
-  expect(texts.filter((one) => / was the leader$/.test(one)).length).toBeGreaterThan(0);
+  expect(texts.filter((one) => /^Leader: n\d$/.test(one)).length).toBeGreaterThan(0);
   expect(texts).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));
 });
 

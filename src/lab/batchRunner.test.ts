@@ -67,10 +67,9 @@ const QUIET: Scenario = {
 
 /** Builds the expected rows from a full session of the same run. */
 function getSessionRows(scenario: Scenario, algorithm: Algorithm, seed: string): readonly object[] {
-  const { traceHash, leaderlessMs, splitBrainMs, elections } = buildRunSummary(
-    runToEnd({ ...scenario, seed }, algorithm, () => []),
-  );
-  const runTotals = { seed, traceHash, leaderlessMs, splitBrainMs };
+  const { traceHash, outageMs, twoActiveLeadersMs, leaderlessMs, splitBrainMs, elections } =
+    buildRunSummary(runToEnd({ ...scenario, seed }, algorithm, () => []));
+  const runTotals = { seed, traceHash, outageMs, twoActiveLeadersMs, leaderlessMs, splitBrainMs };
   return elections.map(({ protocolMessages: _onlyInRun, ...election }) => ({
     ...runTotals,
     ...election,
@@ -97,7 +96,13 @@ describe('batch runner', () => {
     const expected = SEEDS.flatMap((seed) => getSessionRows(scenario, algorithm, seed));
     expect(expected.length).toBeGreaterThan(SEEDS.length);
     const actual = rows(scenario, algorithm, 'all').map(
-      ({ outcome: _outcome, neverRecovered: _cut, ...row }) => row,
+      ({
+        outcome: _outcome,
+        neverRecovered: _cut,
+        afterFault: _afterFault,
+        ongoing: _ongoing,
+        ...row
+      }) => row,
     );
     expect(actual).toEqual(expected);
   });

@@ -7,7 +7,7 @@ import { runToEnd } from '../session/runToEnd';
 import { runScenarioBatch } from './batchRunner';
 import { formatBatchResultsCsv } from './resultsCsv';
 
-it('writes the answer for each seed at the end of its CSV row', () => {
+it('writes the answer for each seed in its CSV row', () => {
   const scenario: Scenario = { v: 2, algorithm: 'itai-rodeh', nodes: 4, timing: 'textbook' };
   const expected = ['1', '2', '3', '4', '5', '6'].map((seed) => {
     const answer = computeExerciseAnswer(runToEnd({ ...scenario, seed }, algorithm, () => []));
@@ -16,8 +16,13 @@ it('writes the answer for each seed at the end of its CSV row', () => {
   expect(new Set(expected).size).toBeGreaterThan(1);
   const job = { scenario, firstSeed: 1, runs: 6, election: 'last' } as const;
   const lines = formatBatchResultsCsv(runScenarioBatch(job, algorithm).rows);
-  expect(lines.map((line) => line.split(',').slice(-3).join())).toEqual([
-    'answerWinner,answerTotal,answerDuration',
-    ...expected,
-  ]);
+  const at = lines[0]!.split(',').indexOf('answerWinner');
+  expect(
+    lines.map((line) =>
+      line
+        .split(',')
+        .slice(at, at + 3)
+        .join(),
+    ),
+  ).toEqual(['answerWinner,answerTotal,answerDuration', ...expected]);
 });

@@ -107,7 +107,7 @@ describe('runLab', () => {
       },
     ]);
     expect(line).toBe(
-      '1,x,1,,,,0,"a ""b"", c",0,0,,7,noLeader,never recovered,,never recovered,complete',
+      '1,x,1,,,,0,"a ""b"", c",0,0,,7,noLeader,never recovered,,never recovered,complete,,,,,,,,',
     );
   });
 });

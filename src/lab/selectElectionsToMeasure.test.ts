@@ -11,7 +11,8 @@ import type { Command, Scenario } from '../scenario/types';
 import { runScenarioBatch } from './batchRunner';
 import type { ElectionResultRow } from './batchRunner';
 import { buildBatchStatisticsReport } from './statistics';
-import { FAULT_COMMANDS, getDefaultElectionToMeasure } from './selectElectionsToMeasure';
+import { FAULT_COMMANDS } from '../measure/metrics';
+import { getDefaultElectionToMeasure } from './selectElectionsToMeasure';
 import type { ElectionToMeasure } from './selectElectionsToMeasure';
 
 const withCommands = (...commands: readonly Command[]): Scenario => ({

@@ -101,10 +101,10 @@ describe('comparison links', () => {
   });
 
   it('reject too many clusters', () => {
-    const others = ['bully', 'ring', 'paxos'].map(scenario);
+    const others = ['bully', 'ring', 'paxos', 'raft', 'etcd', 'omega'].map(scenario);
     expect(encodeShareLink(content(...others))).toMatchObject({
       ok: false,
-      problems: [{ path: 'beside', hint: 'Use at most 2.' }],
+      problems: [{ path: 'beside', hint: 'Use at most 5.' }],
     });
   });
 });

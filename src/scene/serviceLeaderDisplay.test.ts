@@ -44,20 +44,23 @@ const CONFLICTING_LEADER_CASES = [
 
 describe('two nodes that believe they lead', () => {
   it.each(CONFLICTING_LEADER_CASES)(
-    "%s, %s: fills the real leader's crown and strikes through the stale leader's token",
+    "%s, %s: fills the crowns of those that can act, and strikes through the old leader's token",
     async (...at) => {
       const [algorithm, preset, ms] = at;
       const scene = buildSceneAt(await loadPresetSession(algorithm, preset), ms);
       const crowns = scene.nodes.filter(({ glyph }) => glyph === 'crown');
-      expect(crowns.map(({ seated, plate }) => [seated, plate?.spent]).sort()).toEqual([
-        [false, true],
-        [true, false],
-      ]);
-      const [named] = crowns.filter(({ seated }) => seated);
+      const [named, old] = [false, true].map((spent) =>
+        crowns.find(({ plate }) => plate?.spent === spent),
+      );
+      expect([crowns.length, named?.seated, old?.seated]).toEqual([2, true, preset !== 'pause']);
       const ring = named?.ring;
       expect(ring?.kind === 'lease' && ring.service !== null && ring.danger === null).toBe(true);
       expect(buildStageLegend(scene).legend).toEqual(
-        expect.arrayContaining(['leader', 'claims', 'spent', 'lease']),
+        expect.arrayContaining([
+          'spent',
+          'lease',
+          ...(preset === 'pause' ? ['leader', 'claims'] : []),
+        ]),
       );
     },
   );

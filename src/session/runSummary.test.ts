@@ -9,14 +9,13 @@ import type { Algorithm } from '../engine/protocol';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
-import { runToEnd } from './runToEnd';
 import {
-  getSummaryExitCode,
-  computeOverlapUs,
   computeMultipleEffectiveLeadersUs,
+  computeOverlapUs,
   computeSplitBrainUs,
-  buildRunSummary,
-} from './runSummary';
+} from '../measure/released/splitBrainTime';
+import { runToEnd } from './runToEnd';
+import { getSummaryExitCode, buildRunSummary } from './runSummary';
 import type { Summary } from './runSummary';
 import type { LeadershipPeriod } from './types';
 

@@ -88,15 +88,7 @@ describe('the glossary', () => {
     ]) {
       expect([...used]).toContain(id);
     }
-    for (const id of [
-      'rank',
-      'failureDetector',
-      'partition',
-      'lost',
-      'splitVote',
-      'claim',
-      'disk',
-    ]) {
+    for (const id of ['rank', 'failureDetector', 'partition', 'lost', 'claim', 'disk']) {
       expect([...used], id).toContain(id);
     }
   });
