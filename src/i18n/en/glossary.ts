@@ -76,7 +76,7 @@ export const glossaryTexts = {
 
   'term.election.name': 'election',
   'term.election.text':
-    'The process of choosing a leader. An election lasts from the loss of one leader until the next is established, and it can take several rounds.',
+    'The process of choosing a leader. An election can take several rounds.',
 
   'term.electionRestriction.name': 'election restriction',
   'term.electionRestriction.text':
@@ -256,7 +256,7 @@ export const glossaryTexts = {
 
   'term.staleLeader.name': 'stale leader',
   'term.staleLeader.text':
-    'A node that still believes it is the leader although it has been replaced or has lost its majority, typically after a partition or a pause.',
+    'A node that still believes it is the leader but cannot act, because it is paused, its lease has expired or it can no longer get a majority.',
 
   'term.staleRead.name': 'stale read',
   'term.staleRead.text':
