@@ -11,14 +11,14 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as ring } from '../algorithms/ring/index';
 import { algorithmRegistry } from '../algorithms/registry';
 import { qualifyRaftLeaderInCaption } from '../algorithms/shared/qualifyRaftLeaderInCaption';
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, Step, TranslatablePhrase } from '../engine/protocol';
 import { pinRegressionTrials } from '../fuzz/testing/pinRegressionTrials';
+import { mapValues } from '../lib/mapValues';
 import {
   defineCaptionAccuracyTests,
   defineCaptionAccuracyTest,
   verifyCaptionsOfRandomRuns,
 } from './testing/captionAccuracySuite';
-import type { CaptionTransform } from './testing/verifyTrialCaptions';
 import { verifyTrialCaptions } from './testing/verifyTrialCaptions';
 
 /** Removes the algorithm's own captions, so that the generic ones are used. */
@@ -26,35 +26,28 @@ function withoutRuleSentences(algorithm: Algorithm): Algorithm {
   return { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } };
 }
 
-/** Applies the wording that a coordination service uses for the election among its servers. */
-function withServerWording(algorithm: Algorithm): Algorithm {
-  const { presentation } = algorithm;
-  const entries = Object.entries(presentation.texts.en).map(([key, text]) => [
-    key,
-    qualifyRaftLeaderInCaption(key, text),
-  ]);
-  const en = Object.fromEntries(entries) as Algorithm['presentation']['texts']['en'];
-  return { ...algorithm, presentation: { ...presentation, texts: { en } } };
+function withChangedSentences(
+  algorithm: Algorithm,
+  change: (phrase: TranslatablePhrase) => TranslatablePhrase,
+): Algorithm {
+  const sentences = mapValues(algorithm.presentation.sentences, (build) => (step: Step) => {
+    const phrase = build?.(step) ?? null;
+    return phrase && change(phrase);
+  });
+  return { ...algorithm, presentation: { ...algorithm.presentation, sentences } };
 }
 
-/**
- * Checks that a coordination service's captions always say "Raft leader", then changes that back to
- * the wording that the Raft caption checks expect.
- */
-const restoreLeaderWording: CaptionTransform = ({ key }, text) => {
-  if (key.startsWith('say.')) expect(text).not.toMatch(/\bleads\b|(?<!Raft )\bleader/);
-  return text.replaceAll('Raft leader', 'leader');
-};
+it('says "Raft leader" in the captions of Raft inside a coordination service', () => {
+  const ambiguous = Object.entries(raft.presentation.texts.en)
+    .filter(([key]) => key.startsWith('say.'))
+    .map(([key, text]) => qualifyRaftLeaderInCaption(key, text).replaceAll(/\{\{\w+\}\}/g, ''))
+    .filter((text) => /\bleads\b|(?<!Raft )\bleader/.test(text));
+  expect(ambiguous).toEqual([]);
+});
 
 describe('captions match what happened in the run', async () => {
   await defineCaptionAccuracyTests(algorithmRegistry.filter((_, index) => index % 2 === 0));
   defineCaptionAccuracyTest('raft with generic captions', 12, withoutRuleSentences(raft));
-  defineCaptionAccuracyTest(
-    'raft inside a coordination service',
-    12,
-    withServerWording(raft),
-    restoreLeaderWording,
-  );
   defineCaptionAccuracyTest('bully with generic captions', 12, withoutRuleSentences(bully));
 
   it.each([
@@ -72,36 +65,28 @@ describe('captions match what happened in the run', async () => {
 });
 
 describe('the caption verifier', () => {
-  /**
-   * Corrupts the captions of Raft runs with `transform`, and returns the errors that the checks
-   * find.
-   */
-  const verifyWithInjectedError = (transform: CaptionTransform, runs = 8): readonly string[] =>
-    verifyCaptionsOfRandomRuns(raft, runs, transform).wrong;
-
-  it('detects a wrong vote count', () => {
-    const counted = verifyWithInjectedError(({ key, values }, text) =>
-      key === 'say.RVR3.other'
-        ? text.replace(/with \d+ of/, `with ${String(values?.['no'] ?? 0)} of`)
-        : text,
+  it.each([
+    ['vote count', 'say.RVR3.other', 'yes'],
+    ['timeout duration', 'say.E1.random', 'waitedMs'],
+  ])('detects a wrong %s', (_, key, name) => {
+    const corrupted = withChangedSentences(raft, (phrase) =>
+      phrase.key === key
+        ? { key, values: { ...phrase.values, [name]: Number(phrase.values?.[name]) + 2 } }
+        : phrase,
     );
-    expect(counted.length).toBeGreaterThan(5);
-  });
-
-  it('detects a wrong timeout duration', () => {
-    const longer = verifyWithInjectedError((_sentence, text) =>
-      text.replace(/has waited (\d+) ms/, (_, ms: string) => `has waited ${Number(ms) + 2} ms`),
-    );
-    expect(longer.length).toBeGreaterThan(5);
+    expect(verifyCaptionsOfRandomRuns(corrupted, 8).wrong.length).toBeGreaterThan(5);
   });
 
   it('detects an unknown node', () => {
-    const unknownNode = verifyWithInjectedError((_sentence, text) => text.replace(/^n1\b/, 'n77'));
-    expect(unknownNode.length).toBeGreaterThan(50);
+    const corrupted = withChangedSentences(raft, ({ key, values = {} }) => ({
+      key,
+      values: mapValues(values, (value) => (value === 'n1' ? 'n77' : value)),
+    }));
+    expect(verifyCaptionsOfRandomRuns(corrupted, 8).wrong.length).toBeGreaterThan(50);
   });
 
-  it('reports a sentence that matches no claim', () => {
-    const { unchecked } = verifyTrialCaptions(raft, 'words-1', () => 'Things go on.');
-    expect(new Set(unchecked).size).toBeGreaterThan(5);
+  it('reports a sentence that has no check', () => {
+    const unknown = withChangedSentences(raft, () => ({ key: 'say.unknown' }));
+    expect(verifyTrialCaptions(unknown, 'words-1').unchecked.length).toBeGreaterThan(20);
   });
 });

@@ -22,7 +22,7 @@ const EVENTS_PER_SAMPLE = 5;
 function listCuts(scenario: Scenario, seed: number): readonly Scenario[] {
   const all = scenario.commands ?? [];
   const kept = all.slice(0, 1 + (seed % 5));
-  const atMs = Math.max(1, ...kept.map((command) => command.atMs ?? 0));
+  const atMs = Math.max(1, ...kept.flatMap((command) => command.atMs ?? 0));
   const ids = getCandidateIds(scenario.nodes);
   const most = ids.slice(ids.length >> 1);
   const faults: readonly Command[] = [

@@ -14,14 +14,12 @@ import {
   doCaptionClaimsCoverEmbeddedLayers,
   getAlgorithmPhraseChecks,
 } from './loadCaptionClaims';
-import type { CaptionTransform } from './verifyTrialCaptions';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
 import { isDeepTestRun, listSeeds } from '../../lib/testing/testDepth';
 
 export function verifyCaptionsOfRandomRuns(
   algorithm: Algorithm,
   runs: number,
-  transform?: CaptionTransform,
 ): {
   readonly wrong: string[];
   readonly unchecked: Set<string>;
@@ -30,7 +28,7 @@ export function verifyCaptionsOfRandomRuns(
 } {
   const all = { wrong: [] as string[], unchecked: new Set<string>(), sentences: 0, claims: 0 };
   for (const seed of listSeeds(runs, runs)) {
-    const verified = verifyTrialCaptions(algorithm, `words-${seed}`, transform);
+    const verified = verifyTrialCaptions(algorithm, `words-${seed}`);
     all.wrong.push(...verified.wrong);
     for (const one of verified.unchecked) all.unchecked.add(one);
     all.sentences += verified.sentences;
@@ -39,22 +37,10 @@ export function verifyCaptionsOfRandomRuns(
   return all;
 }
 
-/**
- * Defines a test that verifies every caption in `runs` random runs of an algorithm. `transform` is
- * applied to each caption first.
- */
-export function defineCaptionAccuracyTest(
-  name: string,
-  runs: number,
-  algorithm: Algorithm,
-  transform?: CaptionTransform,
-): void {
+/** Defines a test that verifies every caption in `runs` random runs of an algorithm. */
+export function defineCaptionAccuracyTest(name: string, runs: number, algorithm: Algorithm): void {
   it(`${name}, in ${runs} random runs`, { tags: ['full'] }, () => {
-    const { wrong, unchecked, sentences, claims } = verifyCaptionsOfRandomRuns(
-      algorithm,
-      runs,
-      transform,
-    );
+    const { wrong, unchecked, sentences, claims } = verifyCaptionsOfRandomRuns(algorithm, runs);
     expect(wrong.slice(0, 20)).toEqual([]);
     expect([...unchecked].slice(0, 20)).toEqual([]);
     expect(sentences).toBeGreaterThan(runs * (electsOnlyOnce(algorithm) ? 20 : 200));

@@ -1,6 +1,6 @@
 /**
- * Test helpers for verifying captions. A claim is a text pattern plus a check that the matched
- * statement is true. Checks read an `IndependentRunRecord`, never the narration code under test.
+ * Test helpers for verifying captions by their key and values. Checks read the simulation and an
+ * `IndependentRunRecord`, never the narration code under test.
  */
 import type { NodeId, Step, TranslatablePhrase, WorldView } from '../../engine/protocol';
 import type { NodeSnapshot, ClusterSnapshot, IndependentRunRecord } from './independentRunRecord';
@@ -21,15 +21,6 @@ export interface CaptionCheckContext {
   /** The nodes that can become the leader, in the scenario's order. */
   readonly ids: readonly NodeId[];
   readonly rank: (id: NodeId) => number;
-}
-
-/**
- * A statement that captions can make. `words` is the pattern that finds it, and `holds` checks it,
- * given the capture groups as strings.
- */
-export interface CaptionStatementCheck {
-  readonly words: RegExp;
-  readonly holds: (context: CaptionCheckContext, ...groups: readonly string[]) => boolean;
 }
 
 /**
@@ -76,36 +67,6 @@ export function listPhraseChecks(
   return checks;
 }
 
-/** Regular expression source for a list of node IDs in a caption. */
-export const NODE_LIST_PATTERN = String.raw`[ncs]\d+(?:, [ncs]\d+)*(?: … [ncs]\d+| and \d+ others)?`;
-
-/**
- * Checks every claim that matches the text. Returns the number of matches and an error for each
- * false claim or unknown node.
- */
-export function verifyCaptionClaims(
-  claims: readonly CaptionStatementCheck[],
-  text: string,
-  context: CaptionCheckContext,
-): { readonly found: number; readonly wrong: readonly string[] } {
-  const wrong: string[] = [];
-  let found = 0;
-  for (const { words, holds } of claims) {
-    // `matchAll` copies its pattern, which costs more than the search.
-    if (text.search(words) < 0) continue;
-    for (const match of text.matchAll(words)) {
-      found++;
-      const [, ...groups] = match;
-      if (!holds(context, ...groups.map((group) => group ?? '')))
-        wrong.push(`“${match[0]}” in: ${text}`);
-    }
-  }
-  for (const id of text.match(/\bn\d+\b/g) ?? []) {
-    if (!context.ids.includes(id)) wrong.push(`names ${id}: ${text}`);
-  }
-  return { found, wrong };
-}
-
 const UNKNOWN_NODE: NodeSnapshot = {
   up: false,
   paused: false,
@@ -137,7 +98,7 @@ export function isEstablishedLeader(snapshot: ClusterSnapshot, id: string, term 
 }
 
 /** Splits a caption's node list into IDs. Returns null if the list was shortened. */
-export function parseNodeList(list: string): readonly string[] | null {
+function parseNodeList(list: string): readonly string[] | null {
   return /…| others$/.test(list) ? null : list.split(/, | and /);
 }
 

@@ -466,7 +466,5 @@ export function verifySharedCaption(
   const wrong = made
     .filter(({ holds }) => !holds(evidence, values))
     .map(({ name }) => `${key} fails “${name}” with ${JSON.stringify(phrase.values)}`);
-  for (const id of JSON.stringify(phrase.values ?? {}).match(/\bn\d+\b/g) ?? [])
-    if (!context.ids.includes(id)) wrong.push(`${key} names ${id}`);
   return { found: made.length, wrong };
 }

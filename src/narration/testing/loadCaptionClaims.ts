@@ -2,10 +2,9 @@
  * Test helper that loads the checks for each algorithm's own captions: one file per algorithm, or
  * one per variant if the variants are separate protocols.
  */
-import type { CaptionStatementCheck, PhraseChecks } from './captionClaimHelpers';
+import type { PhraseChecks } from './captionClaimHelpers';
 
 interface ClaimsModule {
-  readonly claims?: readonly CaptionStatementCheck[];
   readonly phraseChecks?: PhraseChecks;
   /** True if these checks also cover the captions of an embedded protocol. */
   readonly ofParts?: boolean;
@@ -19,13 +18,6 @@ const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions
 
 const findFile = (id: string, variant?: string): ClaimsModule | undefined =>
   files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
-
-export function getAlgorithmCaptionClaims(
-  id: string,
-  variant: string,
-): readonly CaptionStatementCheck[] {
-  return findFile(id, variant)?.claims ?? [];
-}
 
 /**
  * Counts the algorithm's variants that are separate protocols. Each has its own file of caption

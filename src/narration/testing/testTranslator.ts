@@ -1,4 +1,5 @@
 /** A minimal English translator that replaces i18next in tests. */
+import type { Texts } from '../../engine/protocol';
 import { narrationTexts } from '../narrationTexts';
 import { NARRATION_NAMESPACE } from '../phraseFormat';
 import type { TranslateFn, PhrasePlaceholderValues } from '../phraseFormat';
@@ -15,17 +16,18 @@ export function fillTemplate(template: string, values: PhrasePlaceholderValues):
 }
 
 /**
- * Creates a translator that looks up narration keys in the narration texts and all other keys in
+ * Creates a translator that looks up narration keys in `sharedTexts` and all other keys in
  * `presentationTexts`. An unknown key is returned as is.
  */
-export function createTestTranslator(presentationTexts: {
-  readonly [key: string]: string;
-}): TranslateFn {
+export function createTestTranslator(
+  presentationTexts: Texts,
+  sharedTexts: Texts = narrationTexts,
+): TranslateFn {
   return (key, values) => {
     const prefix = `${NARRATION_NAMESPACE}:`;
     const isNarrationKey = key.startsWith(prefix);
     const template = findPluralTemplate(
-      isNarrationKey ? narrationTexts : presentationTexts,
+      isNarrationKey ? sharedTexts : presentationTexts,
       isNarrationKey ? key.slice(prefix.length) : key,
       values,
     );
