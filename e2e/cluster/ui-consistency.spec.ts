@@ -32,7 +32,7 @@ import {
 import type { PageSnapshot } from '../support/truth/capturePageSnapshot';
 import { capturePageSnapshot } from '../support/truth/capturePageSnapshot';
 import { readAllUiClaims, findUiMismatches } from '../support/truth/collectAndCheckUiClaims';
-import { CaptionVerifier, findCaptionErrors } from '../support/truth/captionVerifier';
+import { CaptionVerifier } from '../support/truth/captionVerifier';
 import { ReferenceSimulation } from '../support/truth/referenceSimulation';
 import type { RandomRun } from '../support/truth/generateAndOpenRandomRuns';
 import {
@@ -101,10 +101,7 @@ async function findPausedMismatches(
     snapshot = await capturePageSnapshot(page);
     found = findUiMismatches(snapshot, randomRun.run.at(snapshot.us));
   }
-  const messages = [
-    ...found.map(({ said }) => said),
-    ...findCaptionErrors(snapshot, randomRun.verifier),
-  ];
+  const messages = [...found.map(({ said }) => said), ...randomRun.verifier.findErrors(snapshot)];
   return addContext(randomRun, snapshot, messages);
 }
 
@@ -241,11 +238,11 @@ test('detects an error injected into any one part of the page', FULL, async ({ p
       const expectedStates = (await ReferenceSimulation.of(scenario)).at(snapshot.us);
       const verifier = await CaptionVerifier.of(scenario);
       expect(findUiMismatches(snapshot, expectedStates).map(({ said }) => said)).toEqual([]);
-      expect(findCaptionErrors(snapshot, verifier)).toEqual([]);
+      expect(verifier.findErrors(snapshot)).toEqual([]);
       for (const { lie, by, painted } of inject(snapshot)) {
         const caught = [
           ...findUiMismatches(painted, expectedStates).map(({ claim }) => claim.by),
-          ...findCaptionErrors(painted, verifier).map((error) => error.split(':')[0]),
+          ...verifier.findErrors(painted).map((error) => error.split(':')[0]),
         ];
         expect.soft(caught, lie).toContain(by);
       }

@@ -1,205 +1,181 @@
 /**
- * Checks the reasons, counts and durations in the page's captions against an independent record of
- * the run. It applies the narration unit tests' checks to the full text on the page, even late in a
- * run.
+ * Checks the page's captions in two steps. The text must be that of the phrases which a session in
+ * Node.js gives, and their keys and values must pass the narration unit tests' checks.
  */
-import { isRequiredToHaveAllDocsAndTests } from '../../../src/algorithms/testing/completeAlgorithms';
-import { Kernel } from '../../../src/engine/kernel';
-import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
-import { Trace } from '../../../src/engine/packedTrace';
-import { selectAlgorithmVariant } from '../../../src/engine/algorithmVariants';
-import type {
-  CaptionStatementCheck,
-  CaptionCheckContext,
-} from '../../../src/narration/testing/captionClaimHelpers';
-import { verifyCaptionClaims } from '../../../src/narration/testing/captionClaimHelpers';
-import { createGenericStepCaptionChecks } from '../../../src/narration/testing/genericStepCaptionClaims';
-import { sharedCaptionChecks } from '../../../src/narration/testing/generalCaptionClaims';
-import { IndependentRunRecord } from '../../../src/narration/testing/independentRunRecord';
-import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
-import type { Scenario } from '../../../src/scenario/types';
+import type { TranslatablePhrase } from '../../../src/engine/protocol';
+import { initialPageTexts } from '../../../src/i18n/en/initialPage';
+import { describeClusterState } from '../../../src/narration/clusterStateCaptions';
+import { formatCaptionText, getCurrentCaption } from '../../../src/narration/currentCaption';
+import { getKeyEventCaption } from '../../../src/narration/keyEventCaption';
+import { getKeyEvents } from '../../../src/narration/keyEventList';
+import { describeLeadershipObstacle } from '../../../src/narration/leadershipObstacleCaptions';
+import { narrationTexts } from '../../../src/narration/narrationTexts';
+import { applyLeaderWord, formatPhrase } from '../../../src/narration/phraseFormat';
+import { describeEvent } from '../../../src/narration/stepCaptions';
+import { findWhyRunIsStuck } from '../../../src/narration/stuckClusterDetection';
+import type { CaptionChecker } from '../../../src/narration/testing/captionChecker';
+import { createTestTranslator } from '../../../src/narration/testing/testTranslator';
+import { loadProperties } from '../../../src/properties/registry';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
+import type { Scenario } from '../../../src/scenario/types';
+import { createSession } from '../../../src/session/createSession';
+import type { Session } from '../../../src/session/types';
 import type { PageSnapshot } from './capturePageSnapshot';
-import { splitCaptionIntoEventAndStatus } from './splitEventAndStatusCaption';
-
-/**
- * Loads the caption checks for the algorithm's variant. Falls back to the algorithm's own checks if
- * the variant has none.
- */
-async function loadAlgorithmClaims(
-  id: string,
-  variantName: string,
-): Promise<readonly CaptionStatementCheck[]> {
-  const { countProtocolVariants, getAlgorithmCaptionClaims } =
-    await import('../../../src/narration/testing/loadCaptionClaims');
-  if (countProtocolVariants(id) > 0 || !isRequiredToHaveAllDocsAndTests(id))
-    return getAlgorithmCaptionClaims(id, variantName);
-  throw new Error(`nobody has written down what the sentences of ${id} claim`);
-}
-
-/** Matches the sentence about two leaders when it is not the first sentence of a caption. */
-const TWO_LEADERS_SENTENCE =
-  /(?<=\. )\S[^.]*(?:(?:both|all) believe they are|, but \w+ believes it is still the leader\.)/;
 
 /** Times are displayed to a tenth of a millisecond. */
-const TIME_TOLERANCE_MS = 0.051;
-/** One caption never summarizes more events than this. */
-const MAX_EVENTS_PER_CAPTION = 40;
+const TIME_TOLERANCE_US = 51;
+/** The caption's length limit in a wide window. */
+const MAX_CHARS = 176;
+/** Later captions are only compared as text, because the checks keep every state of the run. */
+const MAX_CHECKED_EVENTS = 3000;
 
-/** Replays a run from its start, as far as needed, to verify captions. */
+/** A text that the page may show, made of phrases about the events from `from` up to `until`. */
+interface ExpectedCaption {
+  readonly text: string;
+  readonly phrases: readonly (TranslatablePhrase | null | undefined)[];
+  readonly from: number;
+  readonly until: number;
+}
+
+const normalize = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+
 export class CaptionVerifier {
-  private events = 0;
-  private witness = new IndependentRunRecord();
-  private facts: Fact[] = [];
-  private last: Step | null = null;
-  private kernel: Kernel;
-  private trace: Trace;
+  private checker: CaptionChecker | null = null;
+  private readonly say: (phrase: TranslatablePhrase) => string;
 
   private constructor(
-    private readonly scenario: Scenario,
-    private readonly algorithm: Algorithm,
-    private readonly own: readonly CaptionStatementCheck[],
+    private readonly session: Session,
+    private readonly createChecker: () => CaptionChecker,
   ) {
-    [this.kernel, this.trace] = this.begin();
+    const texts = session.algorithm.presentation.texts.en;
+    const shared = applyLeaderWord(narrationTexts, texts['leaderWord']);
+    this.say = (phrase) => formatPhrase(phrase, createTestTranslator(texts, shared));
   }
 
   static async of(scenario: Scenario): Promise<CaptionVerifier> {
-    const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, scenario.workload?.kind);
+    const workload = scenario.workload?.kind;
+    const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, workload);
     if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
-    const variantName = selectAlgorithmVariant(algorithm, scenario.params);
-    const variant = String(scenario.params?.['variant'] ?? algorithm.variantNames[0]);
+    const properties = await loadProperties(scenario.algorithm, workload);
+    // This module loads the checks of every algorithm, which listing the tests does not need.
+    const { CaptionChecker } = await import('../../../src/narration/testing/captionChecker');
     return new CaptionVerifier(
-      scenario,
-      algorithm,
-      await loadAlgorithmClaims(variantName.id, variant),
+      createSession(scenario, algorithm, 0, () => properties),
+      () => new CaptionChecker(scenario, algorithm),
     );
   }
 
-  /** The algorithm's own sentence on how a node wins, which is a rule and describes no event. */
-  private get toWin(): string | undefined {
-    const { texts } = selectAlgorithmVariant(this.algorithm, this.scenario.params).presentation;
-    return texts.en['toWin'];
-  }
-
-  private begin(): [Kernel, Trace] {
-    const spec = buildRunSpec(this.scenario, this.algorithm);
-    this.kernel = new Kernel(spec);
-    this.trace = new Trace(spec.actors.map(({ id }) => id));
-    this.witness = new IndependentRunRecord();
-    this.facts = [];
-    this.last = null;
-    this.events = 0;
-    this.kernel.observe({
-      trace: this.trace,
-      facts: this.facts,
-      reasons: true,
-      onStep: (step) => {
-        this.last = step;
-        this.witness.recordStep(step, this.trace, this.facts);
-      },
-    });
-    return [this.kernel, this.trace];
-  }
-
-  /** Returns the false statements in a caption that describes event number `events`. */
-  findErrors(text: string, events: number): readonly string[] {
-    this.runTo(events);
-    const step = this.last;
-    const twoLeaders = TWO_LEADERS_SENTENCE.exec(text);
-    if (twoLeaders !== null) {
-      return [
-        ...this.denied(text.slice(0, twoLeaders.index).trim(), events, events - 1, step),
-        ...this.denied(text.slice(twoLeaders.index), events, events, null),
-      ];
-    }
-    const { event, status } = splitCaptionIntoEventAndStatus(text, this.toWin);
+  /** Returns the errors in the caption and the Why panel of a paused page. */
+  findErrors({ event, us, caption, marks }: PageSnapshot): readonly string[] {
+    const events = Number(event.replaceAll(/\D/g, ''));
+    if (events === 0) return [];
+    this.seek(events, us);
+    const text = caption.text.replace(` ${initialPageTexts['caption.start']}`, '');
+    const why = marks.why === '' ? [] : this.verify(marks.why, [this.describeStep(events - 1)]);
     return [
-      ...this.denied(event, events, events - 1, step),
-      ...this.denied(status, events, events, null),
+      ...this.verify(text, [this.describePaused(events)]).map((error) => `caption: ${error}`),
+      ...why.map((error) => `why: ${error}`),
     ];
   }
 
   /**
-   * Returns the false statements in a caption shown during playback. `ms` is the time of the event
-   * described, or null if the caption describes the current status.
+   * Returns the errors in a caption shown during playback, after `events` events and at about `us`.
+   * `whenUs` is the time beside the caption, or null if it describes the present.
    */
-  findPlaybackErrors(text: string, events: number, ms: number | null): readonly string[] {
-    this.runTo(events);
-    if (ms === null) return this.denied(text, events, Math.max(0, events - 1), null);
-    const { after } = this.witness;
-    const near = (us: number): boolean => Math.abs(us / 1000 - ms) <= TIME_TOLERANCE_MS;
-    const [first, last] = [
-      after.findIndex(({ us }, at) => at > 0 && near(us)),
-      after.findLastIndex(({ us }) => near(us)),
-    ];
-    let fewest: readonly string[] | null = null;
-    for (let from = first; from <= last && from > 0; from += 1) {
-      for (let until = from; until <= Math.min(last, from + MAX_EVENTS_PER_CAPTION); until += 1) {
-        const found = this.denied(text, until, from - 1, null);
-        if (fewest === null || found.length < fewest.length) fewest = found;
-        if (found.length === 0) return [];
-      }
-    }
-    return fewest ?? [`nothing happened at ${ms} ms`];
-  }
-
-  private runTo(events: number): void {
-    if (events < this.events) this.begin();
-    while (this.events < events && this.kernel.step()) this.events += 1;
-  }
-
-  /**
-   * Several checks may apply to one sentence. The sentence is false only if none of them confirms
-   * it.
-   */
-  private denied(
+  findPlaybackErrors(
     text: string,
     events: number,
-    before: number,
-    step: Step | null,
+    us: number,
+    whenUs: number | null,
   ): readonly string[] {
-    const { witness, kernel } = this;
-    const was = witness.after[before];
-    const now = witness.after[events];
-    if (was === undefined || now === undefined) throw new Error(`nothing is known of ${events}`);
-    const { view } = kernel;
-    const context: CaptionCheckContext = {
-      record: witness,
-      was,
-      now,
-      events,
-      step,
-      ids: view.candidates,
-      rank: (id) => view.node(id).priority,
-    };
-    const single = createGenericStepCaptionChecks(
-      () => this.trace.sent(step?.event.message ?? 0).fate,
-    );
-    const results = [sharedCaptionChecks, ...(step === null ? [] : [single, this.own])]
-      .map((claims) => verifyCaptionClaims(claims, text, context))
-      .filter(({ found }) => found > 0);
-    const isConfirmed = results.some(({ wrong }) => wrong.length === 0);
-    return isConfirmed ? [] : results.flatMap(({ wrong }) => wrong);
+    return events === 0 ? [] : this.verify(text, this.listPlaybackCaptions(events, us, whenUs));
   }
-}
 
-/**
- * Captions are not verified after this many events, because that would require recording the whole
- * run again.
- */
-export const MAX_CAPTION_VERIFIED_EVENTS = 3000;
+  private *listPlaybackCaptions(
+    events: number,
+    us: number,
+    whenUs: number | null,
+  ): Iterable<ExpectedCaption> {
+    const { session } = this;
+    this.seek(events, us);
+    const isThen = (at: number): boolean =>
+      Math.abs(at - (whenUs ?? -Infinity)) <= TIME_TOLERANCE_US;
+    for (const keyEvent of getKeyEvents(session).all) {
+      if (!isThen(keyEvent.us) || keyEvent.event > events) continue;
+      const { phrase, more } = getKeyEventCaption(session, keyEvent);
+      const caption = { phrase, more, us, keyEvent, leaderConflict: null, leadershipStatus: null };
+      const text = formatCaptionText(session, caption, this.say, MAX_CHARS);
+      yield { text, phrases: [phrase, more], from: keyEvent.event, until: keyEvent.until };
+    }
+    for (let event = 0; event < events; event++)
+      if (isThen(session.trace.timeUs(event))) yield this.describeStep(event);
+    // A countdown depends on the exact time, which the page has rounded.
+    for (const offsetUs of [0, -TIME_TOLERANCE_US, TIME_TOLERANCE_US]) {
+      const atUs = Math.max(0, (whenUs ?? us) + offsetUs);
+      const until = whenUs === null ? events : Math.min(events, session.trace.countAt(atUs));
+      this.seek(until, atUs);
+      const phrase =
+        findWhyRunIsStuck(session)?.phrase ??
+        describeLeadershipObstacle(session) ??
+        describeClusterState(session, session.playhead.us);
+      yield this.describe(phrase, until);
+    }
+  }
 
-/** Returns the errors in the caption and the Why panel for the current event. */
-export function findCaptionErrors(
-  { event, caption, marks }: PageSnapshot,
-  verifier: CaptionVerifier,
-): readonly string[] {
-  const events = Number(event.replaceAll(/\D/g, ''));
-  if (events === 0 || events > MAX_CAPTION_VERIFIED_EVENTS) return [];
-  return [
-    ...verifier.findErrors(caption.text, events).map((error) => `caption: ${error}`),
-    ...(marks.why === ''
-      ? []
-      : verifier.findErrors(marks.why, events).map((error) => `why: ${error}`)),
-  ];
+  /** Moves to the time closest to `us` at which exactly `events` events have happened. */
+  private seek(events: number, us: number): void {
+    this.session.seekUs(us);
+    if (this.session.playhead.event !== events) this.session.seekEvent(events);
+  }
+
+  private describe(phrase: TranslatablePhrase, until: number): ExpectedCaption {
+    return { text: this.say(phrase), phrases: [phrase], from: Math.max(0, until - 1), until };
+  }
+
+  private describeStep(event: number): ExpectedCaption {
+    return this.describe(describeEvent(this.session, event), event + 1);
+  }
+
+  private describePaused(events: number): ExpectedCaption {
+    const stuck = findWhyRunIsStuck(this.session);
+    if (stuck !== null) return this.describe(stuck.phrase, events);
+    const caption = getCurrentCaption(this.session, false, 'auto')!;
+    const { phrase, more, leaderConflict, leadershipStatus } = caption;
+    return {
+      text: formatCaptionText(this.session, caption, this.say, MAX_CHARS),
+      phrases: [phrase, more, leaderConflict?.full, leaderConflict?.brief, leadershipStatus],
+      from: events - 1,
+      until: events,
+    };
+  }
+
+  private verify(shown: string, captions: Iterable<ExpectedCaption>): readonly string[] {
+    const texts = new Set<string>();
+    for (const { text, phrases, from, until } of captions) {
+      texts.add(text);
+      if (normalize(text) !== shown) continue;
+      if (until > MAX_CHECKED_EVENTS) return [];
+      return phrases.flatMap((phrase) => (phrase ? this.check(phrase, from, until) : []));
+    }
+    return [`“${shown}” should be “${[...texts].join('” or “')}”`];
+  }
+
+  /** A step's own caption is checked against that step, even as a part of a key event. */
+  private check(phrase: TranslatablePhrase, from: number, until: number): readonly string[] {
+    const json = JSON.stringify(phrase);
+    for (let event = from; event < until; event++) {
+      if (JSON.stringify(describeEvent(this.session, event)) !== json) continue;
+      const checker = this.runTo(event + 1);
+      return checker.check(phrase, event, event + 1, checker.run.step(event)).wrong;
+    }
+    return this.runTo(until).check(phrase, from, until, null).wrong;
+  }
+
+  private runTo(events: number): CaptionChecker {
+    if (this.checker === null || this.checker.run.trace.length > events)
+      this.checker = this.createChecker();
+    const { kernel } = this.checker.run;
+    while (kernel.events < events && kernel.step());
+    return this.checker;
+  }
 }

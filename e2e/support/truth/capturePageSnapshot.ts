@@ -61,20 +61,13 @@ export interface PageSnapshot {
     readonly box: { readonly x: number; readonly y: number; readonly width: number };
     readonly headX: number;
     readonly words: string;
+    /** The bands are clipped to this width. */
+    readonly shownWidth: number;
     readonly bands: readonly (HorizontalPixelRange & {
-      /** The node that the tooltip names. */
-      readonly leader: string;
+      readonly tip: string;
       readonly label: string;
-      /**
-       * The verb in a leader's label, `is` or `was`, or an empty string if there is no space for
-       * it.
-       */
-      readonly said: string;
     })[];
-    /** Periods without a leader. */
-    readonly gaps: readonly HorizontalPixelRange[];
     readonly crowds: readonly HorizontalPixelRange[];
-    readonly lines: readonly (HorizontalPixelRange & { readonly tip: string })[];
   };
   /** The timeline's canvas drawing calls, or null while the timeline is closed. */
   readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
@@ -204,20 +197,15 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     x: getNumericAttribute(element, 'x'),
     width: getNumericAttribute(element, 'width'),
   });
-  const bands = all('.strip__period', strip ?? document).map((band, index) => {
-    const tip = band.parentElement?.getAttribute('data-tip') ?? '';
-    const [label = '', said = ''] = text(strip?.querySelector(`[data-band="${index}"]`)).split(' ');
-    return {
-      ...span(band),
-      leader: /(\S+) (?:is|has been) the leader/.exec(tip)?.[1] ?? '',
-      label,
-      said,
-    };
-  });
-  const lines = all('.strip__belief', strip ?? document).map((line) => ({
-    ...span(line),
-    tip: line.getAttribute('data-tip') ?? '',
-  }));
+  const bandLabels = all('.strip__name, .strip__nobody', strip ?? document);
+  const bands = all('.strip__period, .strip__gap, .strip__conflict', strip ?? document).map(
+    (band) => {
+      const isThin = getNumericAttribute(band, 'height') < 10;
+      // A label starts 8 px into its band.
+      const label = bandLabels.find((one) => !isThin && span(one).x === span(band).x + 8);
+      return { ...span(band), tip: band.getAttribute('data-tip') ?? '', label: text(label) };
+    },
+  );
 
   const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
   const { drawnOn } = window as unknown as {
@@ -255,9 +243,8 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       headX: getTranslation(strip?.querySelector('.strip__head') ?? document.body)[0],
       words: strip?.getAttribute('aria-valuetext') ?? '',
       bands,
-      gaps: all('.strip__gap', strip ?? document).map(span),
+      shownWidth: span(strip?.querySelector('clipPath rect') ?? null).width,
       crowds: all('.strip__crowd', strip ?? document).map(span),
-      lines,
     },
     timeline: canvas === null ? null : { drawn: drawnOn?.(canvas) ?? [], lead },
     overview: overview && {

@@ -1,6 +1,6 @@
 /**
  * Types and checks for what the page states about leaders, votes, rejections and links. The
- * caption, the cluster view and the legend must all imply the same leader status.
+ * leader bar, the cluster view and the legend must all imply the same leader status.
  */
 import { hasEdge } from '../../../src/lib/graphSearch';
 import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
@@ -12,6 +12,12 @@ import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
 export type DrawnLinkState = 'whole' | 'cut' | 'open';
 
 export type LeadershipUiClaim =
+  /** The whole status in words, such as `Leader: n1` and `Stale leaders: n2, n3`. */
+  | { readonly on: 'status'; readonly is: readonly string[] }
+  /** What the leader bar's bands at the playhead stand for, in the same words. */
+  | { readonly on: 'bands'; readonly are: readonly string[] }
+  /** Whether the node is called a stale leader. */
+  | { readonly on: 'stale'; readonly node: string; readonly is: boolean }
   /**
    * The page shows that the node believes it is the leader. `among` lists the leader statuses that
    * fit the drawing.
@@ -68,6 +74,7 @@ export type LeadershipUiClaim =
 const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipUiClaim['on']>([
   ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
   ...(['share', 'partitioned', 'cuts', 'step', 'asked', 'setup'] as const),
+  ...(['status', 'bands', 'stale'] as const),
 ]);
 
 export function isLeadershipUiClaim<T extends { readonly on: string }>(
@@ -80,6 +87,12 @@ const formatList = (all: readonly string[]): string => all.join(', ') || 'none';
 
 export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
   switch (claim.on) {
+    case 'status':
+      return claim.is.join('. ');
+    case 'bands':
+      return `the bands at the playhead: ${formatList(claim.are)}`;
+    case 'stale':
+      return `${claim.node} is ${claim.is ? 'a' : 'no'} stale leader`;
     case 'crown':
       return `the crown of ${claim.node}: ${claim.among.join(' or ')}`;
     case 'crowns':
@@ -144,6 +157,26 @@ export function checkLeadershipUiClaim(
 ): string | null {
   const { leadership, flights, setup } = context;
   switch (claim.on) {
+    case 'status': {
+      const parts = describeStatus(leadership).join('. ');
+      return actualUnless(claim.is.join('. ') === parts, parts);
+    }
+    case 'bands': {
+      const [first = '', second = ''] = describeStatus(leadership);
+      const { working, conflicting } = leadership.status;
+      // A conflict during an outage is a thin band on the outage's, unless it is too short to see.
+      const allowed =
+        working === null && conflicting.length > 0 ? [[second, first], [second]] : [[first]];
+      return actualUnless(
+        allowed.some((one) => one.join() === claim.are.join()),
+        formatList(allowed[0]!),
+      );
+    }
+    case 'stale':
+      return actualUnless(
+        leadership.status.stale.includes(claim.node) === claim.is,
+        `the stale leaders are ${formatList(leadership.status.stale)}`,
+      );
     case 'crown': {
       const crown = leadership.crowns.get(claim.node);
       return crown !== undefined && claim.among.includes(crown) ? null : (crown ?? 'it has none');
@@ -218,6 +251,16 @@ export function checkLeadershipUiClaim(
     case 'setup':
       return actualUnless(claim.is.join() === setup.join(), formatList(setup));
   }
+}
+
+function describeStatus({ status, leaderWord }: ExpectedLeadership): readonly string[] {
+  const { working, conflicting, stale } = status;
+  const parts = conflicting.length > 0 ? [`Active leaders: ${formatList(conflicting)}`] : [];
+  if (working === null) parts.push('No working leader');
+  else if (!conflicting.includes(working)) parts.push(`${leaderWord}: ${working}`);
+  if (stale.length > 0)
+    parts.push(`Stale leader${stale.length > 1 ? 's' : ''}: ${formatList(stale)}`);
+  return parts;
 }
 
 /** Returns the nodes between `from` and `to` in ring order. */

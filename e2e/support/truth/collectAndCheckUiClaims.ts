@@ -11,10 +11,8 @@ import {
   readCutLinkTextClaims,
   readPageHeaderClaims,
 } from './readLeadershipClaims';
-import { readCaptionLeaderClaims } from './readCaptionLeaderClaims';
 import { readTimelineClaims } from './readTimelineClaims';
 import type { PageSnapshot } from './capturePageSnapshot';
-import { readCaptionClaims } from './readCaptionClaims';
 import { readNodeAriaLabelClaims, readClusterViewClaims } from './readClusterViewClaims';
 import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBarClaims';
 import {
@@ -34,7 +32,6 @@ const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readTimelineClaims,
   readNodePanelClaims,
   readOverviewClaims,
-  readCaptionClaims,
   readNodeStateListClaims,
   readRunSummaryClaims,
   readClockClaims,
@@ -42,7 +39,6 @@ const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readLegendClaims,
   readCutLinkTextClaims,
   readPageHeaderClaims,
-  readCaptionLeaderClaims,
 ];
 
 export function readAllUiClaims(snapshot: PageSnapshot): readonly UiClaim[] {

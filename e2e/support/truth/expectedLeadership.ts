@@ -12,17 +12,20 @@ import type {
 } from '../../../src/engine/protocol';
 import { electsOnlyOnce } from '../../../src/lib/electsOnlyOnce';
 import { findDistances, hasEdge, listReachableNodes } from '../../../src/lib/graphSearch';
+import type { ClusterStatus } from '../../../src/measure/clusterStatus';
+import { getClusterStatus, hasPrimary } from '../../../src/measure/clusterStatus';
 
 /**
- * The status of a node that believes it is the leader. `leads`: it is the established leader.
- * `split`: it is established, but another leader can also decide. `elected`: it has won, its
- * announcement is in flight, and no reachable node knows of a newer election. `claims`: none of
- * these apply.
+ * The status of a node that believes it is the leader. `leads`: it can act, and is working or
+ * established. `split`: it is one of several active leaders. `elected`: it has won, its announcement
+ * is in flight, and no reachable node knows of a newer election. `claims`: none of these apply.
  */
 export type LeaderStatus = 'leads' | 'split' | 'elected' | 'claims';
 
 export interface ExpectedLeadership {
-  readonly mandate: Algorithm['leadershipRule'];
+  readonly status: ClusterStatus;
+  /** What the page calls the working leader. */
+  readonly leaderWord: 'Leader' | 'Primary';
   readonly algorithm: string;
   /** The status of every running node that believes it is the leader. */
   readonly crowns: ReadonlyMap<NodeId, LeaderStatus>;
@@ -69,6 +72,15 @@ interface Support {
   readonly total: number;
 }
 
+export function hasSolidCrown(world: WorldView, status: ClusterStatus, id: NodeId): boolean {
+  const leaders = [
+    status.working,
+    ...status.conflicting,
+    ...world.leaderships.map(({ node }) => node),
+  ];
+  return world.node(id).candidate && leaders.includes(id) && !status.stale.includes(id);
+}
+
 /**
  * Computes the expected leaders, votes and cut links. `hasLed` tells whether a node was already an
  * established leader in the same term or ballot, and `isAnnouncing` whether the news of its win is
@@ -81,6 +93,7 @@ export function computeExpectedLeadership(
   isAnnouncing: (node: NodeId) => boolean,
 ): ExpectedLeadership {
   const { leadershipRule, presentation } = algorithm;
+  const status = getClusterStatus({ algorithm, world });
   const candidates = world.candidates.map((id) => world.node(id));
   const live = candidates.filter(({ up }) => up);
   const leaders = live.filter(({ id, belief }) => belief.leader === id);
@@ -110,16 +123,9 @@ export function computeExpectedLeadership(
   for (const [id, { votes }] of ballots)
     shares.set(id, `${votes.filter((vote) => vote.endsWith(' yes')).length} of ${votes.length}`);
   const getLeaderStatus = ({ id, belief }: NodeView): LeaderStatus => {
-    if (world.leaderships.some(({ node }) => node === id)) {
-      const isBehind = world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
-      if (leadershipRule === 'majority' && isBehind) return 'claims';
-      // Under majority rule, two leaders can both decide only in the same term, as after a disk wipe.
-      const canOthersDecide =
-        leadershipRule === 'component' ||
-        (leadershipRule === 'majority' &&
-          world.leaderships.every(({ attempt }) => attempt === (belief.attempt ?? 0)));
-      return canOthersDecide && world.leaderships.length > 1 ? 'split' : 'leads';
-    }
+    if (hasSolidCrown(world, status, id))
+      return status.conflicting.includes(id) ? 'split' : 'leads';
+    if (status.stale.includes(id)) return 'claims';
     if (leadershipRule === 'granted' || !isAnnouncing(id)) return 'claims';
     if (electsOnlyOnce(algorithm) && leaders.length > 1) return 'claims';
     const reached = getReachable(id);
@@ -143,7 +149,8 @@ export function computeExpectedLeadership(
     return usual !== null && belief.leader !== usual;
   };
   return {
-    mandate: leadershipRule,
+    status,
+    leaderWord: hasPrimary({ algorithm, world }) ? 'Primary' : 'Leader',
     algorithm: algorithm.id,
     crowns: new Map(leaders.map((node) => [node.id, getLeaderStatus(node)])),
     leading: new Set(
@@ -237,6 +244,7 @@ export function isRejectionMessage(message: AnyMessage): boolean {
 const BALLOT_MODULUS = 64;
 const REJECTION_TYPES: ReadonlySet<string> = new Set([
   'Nack',
+  'NACK',
   'NotLeader',
   'Redirect',
   'WRONG_EPOCH',

@@ -53,13 +53,6 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
     }
     case 'tiers':
       return actualUnless(claim.is === expected.tiers, expected.tiers || 'none');
-    case 'leaders':
-      return checkNodeSet(
-        claim,
-        filterNodes(expected, ({ seated }) => seated),
-      );
-    case 'pretenders':
-      return checkNodeSet(claim, filterNodes(expected, isUnestablishedLeader));
     case 'instant': {
       const ms = expected.us / 1000;
       return Math.abs(claim.ms - ms) <= claim.within ? null : `it is ${ms} ms`;
@@ -85,26 +78,6 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
     }
     case 'count':
       return actualUnless(claim.of === expected.flights.length, expected.flights.length);
-    case 'actor':
-      return actualUnless(
-        expected.actor === null || claim.among.includes(expected.actor),
-        expected.actor,
-      );
-    case 'tries': {
-      const isKnown = (number: number): boolean =>
-        expected.numbers.has(number) ||
-        (claim.word === 'id' && filterNodes(expected, (one) => one.priority === number).length > 0);
-      return claim.are.every(isKnown) ? null : 'nobody has spoken of it';
-    }
-    case 'live': {
-      const live = filterNodes(expected, ({ up }) => up).length;
-      return actualUnless(claim.count === live, live);
-    }
-    case 'liveCandidates': {
-      const candidates = [...expected.nodes.values()].filter(({ candidate }) => candidate);
-      const is = `${candidates.filter(({ up }) => up).length} of ${candidates.length}`;
-      return actualUnless(claim.is === is, is);
-    }
     case 'unreadable':
       return 'it must be readable';
   }
@@ -151,10 +124,6 @@ function checkNodeClaim(
       return actualUnless(claim.is === node.seated, node.seated ? 'it does' : 'it does not');
     case 'believes':
       return actualUnless(claim.is === node.believes, node.believes ?? 'nobody');
-    case 'knows': {
-      const known = [node.believes ?? 'nobody', ...node.knows];
-      return actualUnless(known.includes(claim.is), known.join(', '));
-    }
     case 'look': {
       const look = getLaneStyle(node, claim.node);
       return actualUnless(claim.among.includes(look), look);
@@ -196,40 +165,14 @@ function actualUnless(isTrue: boolean, actual: string | number | null): string |
   return isTrue ? null : String(actual);
 }
 
-function filterNodes(
-  expected: ExpectedRunState,
-  predicate: (node: ExpectedNodeState, id: string) => boolean,
-): readonly string[] {
-  return [...expected.nodes].flatMap(([id, node]) => (predicate(node, id) ? [id] : []));
-}
-
-/** True for a running node that believes it is the leader but is not established. */
-function isUnestablishedLeader({ up, seated, believes }: ExpectedNodeState, id: string): boolean {
-  return up && !seated && believes === id;
-}
-
 function getLaneStyle(
-  { up, seated, glyph, believes }: ExpectedNodeState,
+  { up, isEstablished, glyph, believes }: ExpectedNodeState,
   id: string,
 ): TimelineLaneStyle {
   if (!up) return 'down';
-  if (seated) return 'leads';
+  if (isEstablished) return 'leads';
   if (glyph === 'crown' || believes === id) return 'claims';
   return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
-}
-
-/**
- * Checks that the actual set contains every node in `sure`, and that its other nodes are all in
- * `maybe`.
- */
-function checkNodeSet(
-  { sure, maybe }: { readonly sure: readonly string[]; readonly maybe: readonly string[] },
-  actualIds: readonly string[],
-): string | null {
-  const isTrue =
-    sure.every((id) => actualIds.includes(id)) &&
-    actualIds.every((id) => sure.includes(id) || maybe.includes(id));
-  return isTrue ? null : actualIds.length === 0 ? 'none' : actualIds.join(', ');
 }
 
 const hasLabel = ({ written, short }: ExpectedInFlightMessage, text: string): boolean =>

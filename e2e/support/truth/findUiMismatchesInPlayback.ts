@@ -13,9 +13,7 @@ import type { UiClaimMismatch } from './findFalseUiClaims';
 import { readStageLeadershipClaims } from './readLeadershipClaims';
 import { readNodeAriaLabelClaims, readClusterViewClaims } from './readClusterViewClaims';
 import type { CaptionVerifier } from './captionVerifier';
-import { MAX_CAPTION_VERIFIED_EVENTS } from './captionVerifier';
 import { readNodeStateListClaims, readRunSummaryClaims } from './readSummaryAndPanelClaims';
-import { readCaptionLeaderClaims } from './readCaptionLeaderClaims';
 import type { ReferenceSimulation, ExpectedRunState } from './referenceSimulation';
 
 /** Wall-clock playback time before the snapshot is taken. */
@@ -54,16 +52,11 @@ export function findUiMismatchesInPlayback(
       state,
     ),
   );
-  const status = when === '' ? readCaptionLeaderClaims(snapshot) : [];
-  const words = [
-    ...readNodeStateListClaims(snapshot),
-    ...readRunSummaryClaims(snapshot),
-    ...status,
-  ];
+  const words = [...readNodeStateListClaims(snapshot), ...readRunSummaryClaims(snapshot)];
   const tick = findFalseUiClaims(words, stateAtTick);
   const since = parseFirstDisplayedTimeMs(when);
-  const captionErrors =
-    events > MAX_CAPTION_VERIFIED_EVENTS ? [] : verifier.findPlaybackErrors(text, events, since);
+  const whenUs = since === null ? null : Math.round(since * 1000);
+  const captionErrors = verifier.findPlaybackErrors(text, events, stateAtTick.us, whenUs);
   return [
     ...[...frame, ...tick].map((mismatch) => mismatch.said),
     ...captionErrors.map((mismatch) => `caption: ${mismatch}`),

@@ -82,6 +82,16 @@ export function createSnapshotsWithWrongLeaders(
       links: { ...links, cut: '', partitionGap: '', ground: '' },
     }),
     { by: 'stage', lie: 'the leader called stale', painted: withTitles('Stale leader') },
+    {
+      by: 'stage',
+      lie: 'a stale leader not called so',
+      painted: {
+        ...painted,
+        labels: labels.map((one) =>
+          one.id === old.id ? { ...one, title: 'Thinks it leads' } : one,
+        ),
+      },
+    },
     { by: 'legend', lie: 'only one kind of crown explained', painted: withTitles('') },
     inject('text twin', 'all links whole', { linksInWords: ['All links are up.'] }),
     inject('title row', 'another node count', { title: marks.title.with(-1, '77') }),

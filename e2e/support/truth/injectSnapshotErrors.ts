@@ -12,8 +12,8 @@ export interface InjectedSnapshotError {
 }
 
 /**
- * Returns copies of a page snapshot, each with one injected error. The snapshot must show an
- * established leader, a follower, a message and an open timeline.
+ * Returns copies of a page snapshot, each with one injected error. The snapshot must show a
+ * working leader, a stale one, a follower, a message and an open timeline.
  */
 export function injectGeneralSnapshotErrors(
   painted: PageSnapshot,
@@ -42,6 +42,10 @@ export function injectGeneralSnapshotErrors(
   const label = (change: Partial<PageSnapshot['labels'][number]>): Partial<PageSnapshot> => ({
     labels: painted.labels.map((each, index) => (index === 0 ? { ...each, ...change } : each)),
   });
+  type Band = (typeof strip.bands)[number];
+  const bands = (change: (band: Band) => Partial<Band>): Partial<PageSnapshot> => ({
+    strip: { ...strip, bands: strip.bands.map((each) => ({ ...each, ...change(each) })) },
+  });
   const [pill, ...pills] = painted.pills;
   return [
     inject('stage', 'the leader is not marked', node(leader.id, { classes: ['node'] })),
@@ -63,33 +67,32 @@ export function injectGeneralSnapshotErrors(
     inject('names of the nodes', 'a crashed leader still named', {
       ...node(other.id, { name: `${other.id}: leader, term 1, is the leader` }),
     }),
-    inject('strip', 'who led leads still, or who leads led', {
-      strip: {
-        ...strip,
-        bands: strip.bands.map((each) => ({ ...each, said: flipTense(each.said) })),
-      },
-    }),
+    inject(
+      'strip',
+      'an earlier status still holds',
+      bands(({ tip }) => ({ tip: tip.replace(', from ', ', since ') })),
+    ),
     inject('strip', 'nobody leads', { strip: { ...strip, bands: [] } }),
-    inject('strip', 'a leader that no longer leads beside the one that does', {
-      strip: {
-        ...strip,
-        bands: [
-          ...strip.bands,
-          {
-            x: 0,
-            width: strip.box.width,
-            leader: other.id,
-            label: '',
-            said: '',
-          },
-        ],
-      },
+    inject(
+      'strip',
+      'bands beyond the playhead',
+      bands(({ x }) => ({ x: x + strip.headX })),
+    ),
+    inject('strip', 'drawn beyond the playhead', {
+      strip: { ...strip, shownWidth: strip.headX + 20 },
     }),
-    inject('strip', 'the band of another node', {
-      strip: {
-        ...strip,
-        bands: strip.bands.map((each) => ({ ...each, label: '', leader: other.id })),
-      },
+    inject(
+      'strip',
+      'the label of another node',
+      bands(() => ({ label: other.id })),
+    ),
+    inject(
+      'strip',
+      'the band of another node',
+      bands(({ tip }) => ({ label: '', tip: tip.replace(leader.id, other.id) })),
+    ),
+    inject('strip in words', 'no stale leader', {
+      strip: { ...strip, words: strip.words.replace(/\. Stale.*/, '') },
     }),
     inject('strip in words', 'another leader', {
       strip: { ...strip, words: strip.words.replace(leader.id, other.id) },
@@ -153,8 +156,4 @@ export function injectGeneralSnapshotErrors(
 
 function findUnmentionedNode(text: string, nodes: PageSnapshot['nodes']): string {
   return nodes.find(({ id }) => !new RegExp(`\\b${id}\\b`).test(text))?.id ?? '';
-}
-
-function flipTense(verb: string): string {
-  return verb === 'is' ? 'was' : verb === 'was' ? 'is' : verb;
 }

@@ -47,13 +47,13 @@ function readNodeMarks(
   const seated = classes.includes('is-seated');
   const claims: UiClaim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
-    { by, on: 'seated', node, is: seated || classes.includes('is-superseded') },
+    { by, on: 'seated', node, is: seated },
     { by, on: 'paused', node, is: classes.includes('is-paused') },
     { by, on: 'glyph', node, is: glyph },
   ];
   if (shownId !== '' && shownId !== node) claims.push({ by, on: 'unreadable', text: shownId });
   if (plate !== '') claims.push({ by, on: 'number', node, is: plate });
-  // The fill must agree too, because only an established leader has the leader color.
+  // The fill must agree too, because only a node with a solid crown has the leader color.
   if ((fill === lead) !== seated) claims.push({ by, on: 'seated', node, is: fill === lead });
   return claims;
 }
@@ -63,7 +63,10 @@ function readTitle(node: string, title: string, glyph = 'plain'): readonly UiCla
   if (title === 'Crashed') return [{ by, on: 'up', node, is: false }];
   if (title === 'Paused') return [{ by, on: 'paused', node, is: true }];
   if (/^(Stale leader|Thinks it leads)$/.test(title))
-    return [{ by, on: 'crown', node, among: ['claims'] }];
+    return [
+      { by, on: 'crown', node, among: ['claims'] },
+      { by, on: 'stale', node, is: title === 'Stale leader' },
+    ];
   if (title === 'Elected' && glyph === 'crown')
     return [{ by, on: 'crown', node, among: ['elected'] }];
   // The title of an ordinary node is its kind.

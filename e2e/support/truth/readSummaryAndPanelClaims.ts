@@ -3,6 +3,7 @@ import { parseFirstDisplayedTimeMs } from '../parseDisplayedTime';
 import type { UiClaim } from './uiClaimTypes';
 import { parseNodeDescriptionClaims } from './parseNodeDescriptionClaims';
 import type { PageSnapshot } from './capturePageSnapshot';
+import { readStatusClaim } from './readLeaderBarClaims';
 
 /** The sentences about the graph that may follow a node's description. They are not checked. */
 const GRAPH_SENTENCES = /\.( (Neighbors|Parent in the spanning tree|Children): [^.]+\.)+$/;
@@ -31,14 +32,11 @@ export function readRunSummaryClaims({ twinNow, twinMessages }: PageSnapshot): r
   const [, time = '', count] = /^At (\S+ \w+), after event ([\d,]+)\./.exec(twinNow) ?? [];
   const ms = parseFirstDisplayedTimeMs(time);
   if (ms === null || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
-  const leading = /Leaders?: ([^.]*)\./.exec(twinNow)?.[1];
-  if (leading === undefined && !twinNow.includes('There is no established leader.')) {
-    return [{ by, on: 'unreadable', text: twinNow }];
-  }
+  const status = twinNow.replace(/\.$/, '').split('. ').slice(2);
   return [
     { by, on: 'instant', ms, within: 0.051 },
     { by, on: 'events', count: parseNumber(count) },
-    { by, on: 'leaders', sure: leading?.split(', ') ?? [], maybe: [] },
+    readStatusClaim(by, status),
     ...readMessageList(twinMessages),
   ];
 }
@@ -91,17 +89,13 @@ export function readNodePanelClaims({ panel }: PageSnapshot): readonly UiClaim[]
   return claims;
 }
 
-export function readOverviewClaims({ overview, nodes }: PageSnapshot): readonly UiClaim[] {
+export function readOverviewClaims({ overview }: PageSnapshot): readonly UiClaim[] {
   if (overview === null) return [];
-  const by = 'overview';
-  const { leader, notes } = overview;
-  if (!/^(No established leader$|Leader: |Split brain: )/.test(leader))
-    return [{ by, on: 'unreadable', text: leader }];
-  const findNodes = (text: string): readonly string[] =>
-    nodes.map(({ id }) => id).filter((id) => text.split(/\W+/).includes(id));
-  // A stale leader can still meet the leadership rule for its own term.
-  const stale = notes.find((note) => note.startsWith('Stale leader')) ?? '';
-  return [{ by, on: 'leaders', sure: findNodes(leader), maybe: findNodes(stale) }];
+  // The notes about a leader's support are not checked.
+  const notes = overview.notes.filter(
+    (note) => !/^(Recognized by|Master:)|claims leadership$/.test(note),
+  );
+  return [readStatusClaim('overview', [overview.leader, ...notes])];
 }
 
 export function readClockClaims({ clock, event }: PageSnapshot): readonly UiClaim[] {

@@ -1,6 +1,6 @@
 /**
  * Computes the expected state by replaying the scenario in Node.js. The only code shared with the
- * page is the simulation kernel, the algorithm and its labels.
+ * page is the simulation kernel, the algorithm, its labels and the definition of the cluster's status.
  */
 import { selectAlgorithmVariant } from '../../../src/engine/algorithmVariants';
 import { Kernel } from '../../../src/engine/kernel';
@@ -12,6 +12,8 @@ import type {
   Step,
   Micros,
 } from '../../../src/engine/protocol';
+import type { ClusterStatus } from '../../../src/measure/clusterStatus';
+import { getClusterStatus } from '../../../src/measure/clusterStatus';
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
@@ -21,12 +23,10 @@ import {
   ReceivedVoteLog,
   isRejectionMessage as saysNo,
   computeExpectedLeadership,
+  hasSolidCrown,
 } from './expectedLeadership';
 
 export interface ExpectedNodeState {
-  readonly candidate: boolean;
-  /** The number that captions call the node's ID. */
-  readonly priority: number;
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: string;
@@ -35,9 +35,9 @@ export interface ExpectedNodeState {
   readonly glyph: string;
   readonly badge: string;
   readonly believes: string | null;
-  /** The nodes that this node considers leaders, across all of its protocol layers. */
-  readonly knows: readonly string[];
+  /** True if the node has a solid crown. */
   readonly seated: boolean;
+  readonly isEstablished: boolean;
   readonly inbox: number;
   readonly timers: number;
   /** The node's variables, under the names that the paper uses. */
@@ -74,18 +74,8 @@ export interface ExpectedRunState {
    */
   readonly tiers: string;
   readonly flights: readonly ExpectedInFlightMessage[];
-  /**
-   * The node that handled the last event. Null before the first event, and after a command or a
-   * dropped message.
-   */
-  readonly actor: string | null;
   /** The state of each node just before the first event at this timestamp. */
   readonly before: ReadonlyMap<string, ExpectedNodeState>;
-  /**
-   * Every number that occurs in a node state or a message. A term or ballot number in a caption
-   * must be one of these.
-   */
-  readonly numbers: ReadonlySet<number>;
   readonly leadership: ExpectedLeadership;
   /**
    * True if `node` has received this reply from `voter` since the start of its current election
@@ -105,12 +95,10 @@ interface Checkpoint {
   readonly us: Micros;
   readonly events: number;
   readonly snapshot: ReturnType<Kernel['snapshot']>;
-  readonly last: Step | null;
 }
 
 export class ReferenceSimulation {
   private readonly frames: Checkpoint[] = [];
-  private last: Step | null = null;
   private readonly answers = new ReceivedVoteLog();
 
   /**
@@ -193,7 +181,6 @@ export class ReferenceSimulation {
   private known = 0;
 
   private see(step: Step): void {
-    this.last = step;
     this.answers.see(step);
     for (const { node, attempt } of step.world.leaderships) {
       const key = `${node} ${attempt}`;
@@ -202,9 +189,9 @@ export class ReferenceSimulation {
   }
 
   private keep(): void {
-    const { kernel, last } = this;
+    const { kernel } = this;
     this.known = kernel.events;
-    this.frames.push({ us: kernel.us, events: kernel.events, snapshot: kernel.snapshot(), last });
+    this.frames.push({ us: kernel.us, events: kernel.events, snapshot: kernel.snapshot() });
   }
 
   private rewind(us: Micros): void {
@@ -214,25 +201,18 @@ export class ReferenceSimulation {
   private restore(checkpoint: Checkpoint | undefined): void {
     if (checkpoint === undefined) throw new Error('no snapshot');
     this.kernel.restore(checkpoint.snapshot);
-    this.last = checkpoint.last;
   }
 
   private nodes(): ReadonlyMap<string, ExpectedNodeState> {
     const { view } = this.kernel;
-    return new Map(view.ids.map((id) => [id, this.node(view.node(id))]));
+    const status = getClusterStatus({ algorithm: this.algorithm, world: view });
+    return new Map(view.ids.map((id) => [id, this.node(view.node(id), status)]));
   }
 
   private now(us: Micros, before: ReadonlyMap<string, ExpectedNodeState>): ExpectedRunState {
     const { view } = this.kernel;
     const nodes = this.nodes();
     const flights = this.kernel.flights();
-    const numbers = new Set<number>();
-    for (const id of view.ids)
-      for (const part of Object.keys(this.algorithm.kinds[view.node(id).kind]?.parts ?? {}))
-        collectNumbers(view.part(id, part), numbers);
-    for (const { message } of flights) collectNumbers(message, numbers);
-    if (this.last?.message) collectNumbers(this.last.message, numbers);
-    if (this.last?.before) collectNumbers(this.last.before, numbers);
     const { events } = this.kernel;
     const { algorithm } = this.scenario;
     return {
@@ -241,8 +221,6 @@ export class ReferenceSimulation {
       nodes,
       tiers: this.tiers(),
       flights: flights.filter(({ from, to }) => from !== to).map((one) => this.flight(one)),
-      actor: this.last?.node ?? null,
-      numbers,
       before,
       leadership: computeExpectedLeadership(
         this.algorithm,
@@ -267,7 +245,7 @@ export class ReferenceSimulation {
     return isBoth ? `${upper} over ${lower}` : '';
   }
 
-  private node(node: NodeView): ExpectedNodeState {
+  private node(node: NodeView, status: ClusterStatus): ExpectedNodeState {
     const { presentation } = this.algorithm;
     const { view } = this.kernel;
     const kind = presentation.kinds?.[node.kind];
@@ -278,10 +256,8 @@ export class ReferenceSimulation {
       variables(view.part(node.id, part)),
     );
     const listed = [...own, ...layerVariables];
-    const seated = view.leaderships.some((leadership) => leadership.node === node.id);
+    const seated = hasSolidCrown(view, status, node.id);
     return {
-      candidate: node.candidate,
-      priority: node.priority,
       up: node.up,
       paused: node.up && node.paused,
       role: node.role,
@@ -289,28 +265,14 @@ export class ReferenceSimulation {
       glyph: node.up ? (role?.glyph ?? 'plain') : 'crashed',
       badge: badge === null ? '' : `${this.word(badge.word)} ${badge.value}`,
       believes: node.up ? node.belief.leader : null,
-      knows: node.up
-        ? Object.keys(kind?.parts ?? {}).flatMap((part) => this.knownTo(node, part))
-        : [],
       seated,
+      isEstablished: view.leaderships.some((leadership) => leadership.node === node.id),
       inbox: node.inbox,
       timers: node.timers.length,
       variables: new Map(listed.map(({ name, value }) => [name, value])),
       number: node.up ? this.numberOf(node) : '',
       votes: node.up && !seated ? this.votesOf(node) : '',
     };
-  }
-
-  private knownTo({ id }: NodeView, part: string): readonly string[] {
-    // The fields of Raft, and then those of Fast Leader Election.
-    const { leaderHint, role, state, vote } = this.kernel.view.part(id, part) as {
-      readonly leaderHint?: string | null;
-      readonly role?: string;
-      readonly state?: string;
-      readonly vote?: { readonly leader: string };
-    };
-    const leader = state === 'FOLLOWING' ? vote?.leader : leaderHint;
-    return [...(leader ? [leader] : []), ...(role === 'leader' || state === 'LEADING' ? [id] : [])];
   }
 
   private numberOf(node: NodeView): string {
@@ -355,12 +317,5 @@ export class ReferenceSimulation {
 
   private word(key: string): string {
     return this.algorithm.presentation.texts.en[key] ?? key;
-  }
-}
-
-function collectNumbers(value: unknown, found: Set<number>): void {
-  if (typeof value === 'number') found.add(value);
-  else if (typeof value === 'object' && value !== null) {
-    for (const inner of Object.values(value)) collectNumbers(inner, found);
   }
 }

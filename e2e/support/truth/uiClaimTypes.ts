@@ -39,26 +39,10 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'seated'; readonly node: string; readonly is: boolean }
   | { readonly on: 'believes'; readonly node: string; readonly is: string | null }
   /**
-   * The page shows that `node` considers node `is` the leader. For a server of a coordination
-   * service, that can be the leader among the servers.
-   */
-  | { readonly on: 'knows'; readonly node: string; readonly is: string }
-  /**
    * Which node type is drawn above which. `n over c` means that nodes n1, n2, … are above c1, c2,
    * …. Empty if the nodes are not in rows.
    */
   | { readonly on: 'tiers'; readonly is: string }
-  /**
-   * The leaders that the page shows. `sure` lists those shown clearly, and `maybe` those whose
-   * leadership starts or ends too close to the playhead to tell.
-   */
-  | { readonly on: 'leaders'; readonly sure: readonly string[]; readonly maybe: readonly string[] }
-  /** The nodes that believe they are the leader but are not established. */
-  | {
-      readonly on: 'pretenders';
-      readonly sure: readonly string[];
-      readonly maybe: readonly string[];
-    }
   /**
    * The node's timeline row has one of these styles at the playhead. There are several if the style
    * changes close to the playhead.
@@ -98,14 +82,6 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'variable'; readonly node: string; readonly name: string; readonly is: string }
   | { readonly on: 'timers'; readonly node: string; readonly count: number }
   | { readonly on: 'inbox'; readonly node: string; readonly count: number }
-  /** The node that handled the last event is one of the nodes in `among`. */
-  | { readonly on: 'actor'; readonly among: readonly string[] }
-  /** Each of these term, ballot or round numbers appears in a node's state or a recent message. */
-  | { readonly on: 'tries'; readonly word: string; readonly are: readonly number[] }
-  /** The number of running nodes. */
-  | { readonly on: 'live'; readonly count: number }
-  /** The share of the candidates that are running, such as `2 of 5`. */
-  | { readonly on: 'liveCandidates'; readonly is: string }
   /** Text on the page that the test could not parse. */
   | { readonly on: 'unreadable'; readonly text: string }
 );
@@ -128,17 +104,11 @@ export function formatUiClaim(claim: UiClaim): string {
     case 'badge':
       return `${claim.node} is in ${claim.is}`;
     case 'seated':
-      return `${claim.node} ${claim.is ? 'leads' : 'does not lead'} with a mandate`;
-    case 'knows':
-      return `${claim.node} takes ${claim.is} for its leader`;
+      return `${claim.node} ${claim.is ? 'is' : 'is not'} shown as a leader`;
     case 'believes':
       return `${claim.node} believes in ${claim.is ?? 'nobody'}`;
     case 'tiers':
       return `the tiers are ${claim.is || 'none'}`;
-    case 'leaders':
-      return `${formatList(claim.sure)} lead${formatUncertain(claim.maybe)}`;
-    case 'pretenders':
-      return `${formatList(claim.sure)} claim to lead without being established${formatUncertain(claim.maybe)}`;
     case 'look':
       return `the lane of ${claim.node} is drawn as ${claim.among.join(' or ')}`;
     case 'instant':
@@ -165,21 +135,9 @@ export function formatUiClaim(claim: UiClaim): string {
       return `${claim.node} has ${claim.count} timers`;
     case 'inbox':
       return `${claim.count} messages wait at ${claim.node}`;
-    case 'actor':
-      return `what has just happened concerns ${formatList(claim.among)}`;
-    case 'tries':
-      return `it speaks of ${claim.word} ${formatList(claim.are)}`;
-    case 'live':
-      return `${claim.count} nodes are up`;
-    case 'liveCandidates':
-      return `${claim.is} candidates are up`;
     case 'unreadable':
       return `“${claim.text}”, which this test cannot read`;
     default:
       return formatLeadershipUiClaim(claim);
   }
-}
-
-function formatUncertain(maybe: readonly string[]): string {
-  return maybe.length === 0 ? '' : ` (at an edge: ${maybe.join(', ')})`;
 }
