@@ -10,8 +10,6 @@ import { isLinkedBothWays } from './diagnoseMissingQuorum';
 import { findFirstDueTimer, getCountdown } from './timerRemainingTime';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
-export const getCoordinationServers: (run: RunView) => readonly NodeId[] = listServers;
-
 /**
  * Describes a node that holds a lease, but reaches too few of the nodes that renew it. Returns null
  * if it reaches enough of them, or holds no lease.

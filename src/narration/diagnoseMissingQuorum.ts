@@ -16,7 +16,7 @@ import { listClaimants } from './workingLeader';
 
 export type StuckClusterSuggestedFix =
   | ('restart' | 'resume' | 'timeout' | 'freeDisk')
-  | ('heal' | 'unblock' | 'unhold' | 'newSeed' | 'replay');
+  | ('heal' | 'unhold' | 'newSeed' | 'replay');
 
 export interface StuckClusterDiagnosis {
   readonly phrase: TranslatablePhrase;

@@ -3,7 +3,7 @@
  * down. Every reason is derived from the run: a cut link, a pause, or that no message could have
  * informed the node.
  */
-import type { TranslatablePhrase, Leadership } from '../engine/protocol';
+import type { TranslatablePhrase } from '../engine/protocol';
 import { electsOnlyOnce } from '../lib/electsOnlyOnce';
 import { listServers } from '../measure/clusterStatus';
 import { getStatusAfter } from '../measure/statusHistory';
@@ -84,22 +84,6 @@ function findConflictReason(
   if (history.node(behind.node).diskStuck.after(events)) return 'Stuck';
   if (propagation.hasSentTo(behind.node, events)) return 'Yet';
   return servers.length > 0 ? 'Plain' : 'Untold';
-}
-
-/**
- * Returns true if several established leaders can all make decisions. With majority voting, that
- * requires two leaders in the same term or ballot, each with its own majority.
- */
-export function isSplitBrain(
-  run: RunView,
-  leaderships: readonly Pick<Leadership, 'attempt'>[],
-): boolean {
-  const { leadershipRule } = run.algorithm;
-  const attempts = new Set(leaderships.map(({ attempt }) => attempt));
-  return (
-    leaderships.length > 1 &&
-    (leadershipRule === 'component' || (leadershipRule === 'majority' && attempts.size === 1))
-  );
 }
 
 /**

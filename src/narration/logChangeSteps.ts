@@ -2,11 +2,6 @@
 import type { ServerLog } from '../engine/protocol';
 import type { RunView } from '../session/types';
 
-/** True if the algorithm has logs, and the violation's description speaks of them. */
-export function isAboutLogs({ algorithm }: Pick<RunView, 'algorithm'>, why: string): boolean {
-  return algorithm.presentation.logs !== undefined && /\b(entry|entries|logs?|slots?)\b/i.test(why);
-}
-
 function findCommitIndex({ lastIndex, snapshotIndex = 0, getEntry }: ServerLog): number {
   let index = lastIndex;
   while (index > snapshotIndex && getEntry(index)?.isCommitted !== true) index--;

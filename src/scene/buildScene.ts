@@ -5,7 +5,7 @@
  */
 import type { NodeId, NodeView } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistoryIndex';
-import { getCoordinationServers } from '../narration/coordinationServiceCaptions';
+import { listServers } from '../measure/clusterStatus';
 import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/getOwnProperty';
 import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
@@ -221,7 +221,7 @@ function getLinkMarks(
   const { algorithm, world } = run;
   // True if the candidates are clients of a coordination service and no workload is running. Such
   // clients never message each other.
-  const areClients = algorithm.workload === undefined && getCoordinationServers(run).length > 0;
+  const areClients = algorithm.workload === undefined && listServers(run).length > 0;
   const strangers = (a: NodeId, b: NodeId): boolean =>
     areClients && world.node(a).candidate && world.node(b).candidate;
   const marks = buildNetworkLinkMarks(world, plan, positions, {

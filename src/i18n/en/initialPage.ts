@@ -146,7 +146,6 @@ export const initialPageTexts = {
   'way.timeout': 'Start an election on {{node}}',
   'way.freeDisk': 'Repair the disk on {{node}}',
   'way.heal': 'Heal the network',
-  'way.unblock': 'Unblock messages',
   'way.unhold': 'Release all events',
   'way.newSeed': 'New seed',
   'way.replay': 'Replay',

@@ -12,7 +12,6 @@ import {
 } from '../../../fuzz/search/findExplainedViolation';
 import type { FoundViolation } from '../../../fuzz/search/types';
 import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
-import { isAboutLogs } from '../../../narration/logChangeSteps';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
@@ -62,7 +61,6 @@ function explainRun(
   const outcome = violation
     ? getViolatingOutcome(violation)
     : getSafeOutcome(session, original, t('violation.holds', { property }));
-  const why = (violation ?? original?.violation)?.explanation ?? '';
   const declared = getLoadedProperties(session.algorithm).find(({ id }) => id === property);
   const steps = cause
     ? listProgramSteps(cause)
@@ -79,7 +77,7 @@ function explainRun(
     original,
     cause,
     drifts: violation ? listClockDrifts(session, outcome.event, outcome.us) : [],
-    showsLogs: isAboutLogs(session, why),
+    showsLogs: declared?.isAboutLogs === true && session.algorithm.presentation.logs !== undefined,
   };
 }
 

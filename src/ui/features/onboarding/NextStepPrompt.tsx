@@ -8,8 +8,6 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import type { StuckClusterDiagnosis } from '../../../narration/stuckClusterDetection';
-import { getCurrentNetworkSettings } from '../../../scene/currentNetworkSettings';
-import type { RunView } from '../../../session/types';
 import { markSuggestionDone, suggestionStore } from '../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
@@ -83,7 +81,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   );
 }
 
-function applyRemedy({ controls, session }: App, { remedy, node }: StuckClusterDiagnosis): void {
+function applyRemedy({ controls }: App, { remedy, node }: StuckClusterDiagnosis): void {
   switch (remedy) {
     case 'restart':
     case 'resume':
@@ -96,9 +94,6 @@ function applyRemedy({ controls, session }: App, { remedy, node }: StuckClusterD
     case 'heal':
       controls.act({ do: 'heal' });
       break;
-    case 'unblock':
-      controls.act({ do: 'unblock', types: blockedTypes(session) });
-      break;
     case 'unhold':
       controls.unhold();
       break;
@@ -108,10 +103,6 @@ function applyRemedy({ controls, session }: App, { remedy, node }: StuckClusterD
       return controls.replay();
   }
   controls.play();
-}
-
-function blockedTypes(run: RunView): readonly string[] {
-  return [...new Set(getCurrentNetworkSettings(run).blocked.flatMap(({ types }) => types))];
 }
 
 /** Performs the action that an onboarding prompt suggests. */

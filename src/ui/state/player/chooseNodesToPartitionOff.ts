@@ -1,7 +1,7 @@
 /** Chooses which nodes the Partition button separates from the rest of the cluster. */
 import type { NodeId } from '../../../engine/protocol';
 import { findDistances } from '../../../lib/graphSearch';
-import { getCoordinationServers } from '../../../narration/coordinationServiceCaptions';
+import { listServers } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 import { findCurrentLeader } from './quickNodeActions';
 
@@ -19,7 +19,7 @@ export function chooseNodesToPartitionOff(run: RunView): readonly NodeId[] {
   const isRunning = (id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
   const first = findCurrentLeader(world) ?? candidates.find(isRunning) ?? candidates[0];
   if (first === undefined) return [];
-  if (getCoordinationServers(run).length > 0) return [first];
+  if (listServers(run).length > 0) return [first];
 
   const order = (chain ?? ring?.order)?.(world) ?? candidates;
   const nearest = topology && findDistances(first, (id) => topology.neighbors.get(id) ?? []);

@@ -144,8 +144,6 @@ export const votingChecks: PhraseChecks = {
     haveVoted(values, world) && isPromised(world, values['other'], values['to']),
   'state.competing': ({ nodes }, world) =>
     listNamed(nodes).every((id) => world.node(id).role === 'candidate'),
-  'state.announcing': ({ node }, world) =>
-    read(world, node).round === 1 && countFollowers(world, node) > 0,
   'state.announced': ({ node }, world) => countFollowers(world, node) >= getQuorum(world),
   'state.renewing': (values, world) =>
     read(world, values['node']).rounds.length > 0 && isQuorum(values, world),
