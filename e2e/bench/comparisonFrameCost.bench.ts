@@ -35,7 +35,7 @@ test('five compared clusters cost less than separate ones', async ({ browser, pa
   await openForPlayback(page, `./${link}`);
   const conclave = new ConclavePage(page);
   await new ComparisonPage(conclave).openAllFive();
-  await conclave.button(/^Speed/).click();
+  await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('menuitemradio', { name: /^20× slower/ }).click();
   for (const one of [single, page]) await playFrames(one, WARM_UP_FRAMES);
   let [fiveMs, singleMs] = [0, 0];

@@ -38,6 +38,7 @@ const FILES: { readonly [name: string]: object } = {
     ...EXERCISE,
     nodes: [{ id: 'n1', params: { electionTimeoutMs: 5 } }, 'n2', 'n3'],
   },
+  'etcd.json': { v: 2, algorithm: 'etcd', nodes: 3 },
   'halves.json': {
     v: 2,
     algorithm: 'bully',
@@ -175,9 +176,9 @@ describe('compare', () => {
 
   it.each([
     [
-      ['raft.json', 'etcd/pause', '--runs', '1', '--detection', '300'],
+      ['raft.json', 'etcd.json', '--runs', '1', '--detection', '300'],
       1,
-      /^etcd\/pause cannot detect a failure in 300 ms\. Try --detection 3000/,
+      /^etcd\.json cannot detect a failure in 300 ms\. Try --detection 3000/,
     ],
     [['bully.json'], 1, /^'compare' requires 2 to 6 scenarios, but got 1\.$/],
     [['bully.json', 'raft.json'], 1, /^'compare' requires --runs/],

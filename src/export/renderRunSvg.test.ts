@@ -70,7 +70,9 @@ it('labels the leaders on the leader bar and explains its symbols', async () => 
     renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject: 'strip' }),
   );
   expect(texts.filter((one) => /^Leader: n\d$/.test(one)).length).toBeGreaterThan(0);
-  expect(texts).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));
+  expect(texts).toEqual(
+    expect.arrayContaining(['crash', 'network partition', 'no working leader']),
+  );
 });
 
 it('draws the whole log of every server', async () => {

@@ -1,3 +1,4 @@
+/** Tests the message counts of a range. */
 import { expect, it } from 'vitest';
 import { countSendsBetween } from '../session/runSummary';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';

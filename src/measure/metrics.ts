@@ -53,7 +53,8 @@ export const METRICS: Readonly<Record<MetricId, Metric>> = {
   attempts: {
     name: 'Election attempts',
     unit: 'count',
-    definition: 'The distinct terms, ballots or rounds that nodes started.',
+    definition:
+      'The terms or ballots started or, in an algorithm without them, each node’s elections.',
     measure: ({ facts }, { from, to }) =>
       new Set(
         facts

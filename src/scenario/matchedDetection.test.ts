@@ -1,3 +1,4 @@
+/** Tests that every algorithm can take the failure detection that Compare offers for it. */
 import { expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import {

@@ -299,7 +299,7 @@ it('names the second leader of a partitioned exercise everywhere', async () => {
     await readCli(scenario, ...compare),
   ])
     expect(shown).toMatch(/Node n[14] also considers itself the leader/);
-  expect(text).toMatch(/Two active leaders +.*did not end/);
+  expect(text).toMatch(/Two active leaders +Lasts forever/);
 });
 
 /** Fills in the form at random. Every second exercise also gets a fault, and perhaps a second election. */

@@ -16,7 +16,12 @@ export function listStatusParts(
   const format = (key: string, ids: readonly NodeId[]): readonly string[] =>
     ids.length === 0
       ? []
-      : [t(`strip.${key}`, { nodes: formatFullList(ids.map(formatNode)), count: ids.length })];
+      : [
+          t(`strip.${key}`, {
+            nodes: formatFullList(ids.map((id) => formatNode(id))),
+            count: ids.length,
+          }),
+        ];
   return [
     ...format('status.conflict', conflicting),
     ...(working === null
