@@ -148,7 +148,11 @@ const ALLOWED_IMPORTS = {
     ],
   },
   lessons: {
-    internal: [SHARED_TYPES, REGISTRY, ...modulePaths('scenario', 'session', 'properties', 'lib')],
+    internal: [
+      SHARED_TYPES,
+      REGISTRY,
+      ...modulePaths('scenario', 'measure', 'session', 'properties', 'lib'),
+    ],
     packages: ['d3', 'htmlparser2', 'fflate', 'hucre'],
   },
   explanation: {
@@ -158,7 +162,16 @@ const ALLOWED_IMPORTS = {
   assignments: {
     internal: [
       SHARED_TYPES,
-      ...modulePaths('programs', 'fuzz', 'lessons', 'session', 'scenario', 'properties', 'lib'),
+      ...modulePaths(
+        'programs',
+        'fuzz',
+        'lessons',
+        'session',
+        'measure',
+        'scenario',
+        'properties',
+        'lib',
+      ),
       ...modulePaths('explanation'),
     ],
     packages: [],

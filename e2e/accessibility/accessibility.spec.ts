@@ -46,7 +46,7 @@ test(
     await test.step('a leader crash and the new election', async () => {
       const old = await description.readLeader();
       await page.keyboard.press('c');
-      await expect(region).toContainText('There is no established leader.');
+      await expect(region).toContainText('No working leader.');
       await expect(description.nodeStates).toContainText(`${old}: crashed`);
       const messages: string[] = [];
       for (

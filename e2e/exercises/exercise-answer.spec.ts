@@ -167,7 +167,7 @@ test(
         view: { at: 0 },
       }),
     );
-    await expect(conclave.details).toContainText('No established leader');
+    await expect(conclave.details).toContainText('Since the start');
     await conclave.details.getByText('Solve as an exercise').click();
     await answer.show.click();
     await expect(answer.winner('n2')).toBeVisible();

@@ -25,7 +25,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     await batch.run.click();
     await expect(dots).toHaveAttribute('aria-valuemax', '100', { timeout: 60_000 });
     await expect(dots).toContainText('Number of runs');
-    await expect(dots).toContainText('Downtime (ms)');
+    await expect(dots).toContainText('No working leader (ms)');
     await expect(batch.dialog).toContainText('Fault: Crash the leader.');
     await dots.focus();
     await page.keyboard.press('End');
@@ -70,27 +70,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
   });
 });
 
-test('a downtime of 0 is explained if a node stays cut off', FULL, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  const batch = new BatchRunDialog(conclave);
-  await conclave.open(
-    await createShareLink({
-      v: 2,
-      algorithm: 'raft',
-      nodes: 3,
-      untilMs: 2000,
-      initial: { leader: 'n1' },
-      commands: [{ atMs: 400, do: 'partition', groups: [['n3'], ['rest']] }],
-    }),
-  );
-  await batch.open();
-  await chooseOption(batch.runs, '100');
-  await batch.run.click();
-  await batch.metric.waitFor({ timeout: 60_000 });
-  await expect(batch.dialog).toContainText('kept its old leader in 100 runs');
-});
-
-test('split brain that never ends is shown as never recovered', FULL, async ({ page }) => {
+test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const batch = new BatchRunDialog(conclave);
   await conclave.open(
@@ -110,22 +90,22 @@ test('split brain that never ends is shown as never recovered', FULL, async ({ p
   await chooseOption(batch.runs, '100');
   await batch.run.click();
   await batch.metric.waitFor({ timeout: 60_000 });
-  await chooseOption(batch.metric, 'splitBrainMs');
-  const never = 'never recovered';
+  await chooseOption(batch.metric, 'twoActiveLeadersMs');
+  const never = 'did not end';
   await expect(batch.cells(/^Bully/)).toHaveText([never, never, never, '100 of 100']);
   await expect(batch.cells(/^Raft/)).toHaveText([/ms$/, /ms$/, /ms$/, '0 of 100']);
   const svg = (await downloadFile(batch.saveSvg)).text;
-  expect(svg).toContain('median: never recovered');
+  expect(svg).toContain('median: did not end');
   expect(svg).toContain('Faults: Partition the network');
   const csv = (await downloadFile(batch.saveCsv)).text;
   expect(csv.match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
-  expect(csv).toMatch(/,leaderlessMsAfterStartup,.*\r\nRaft,.*complete(,[\d.]+){4}\r\n/);
+  expect(csv).toMatch(/,leaderlessMsAfterStartup,.*\r\nRaft,.*complete(,[\d.]+){4},/);
 
   await test.step('a heading of the comparison table charts its metric', async () => {
     await page.keyboard.press('Escape');
-    await conclave.button('Two active leaders').click();
-    await expect(batch.metric).toHaveText('Time with two active leaders', { timeout: 60_000 });
-    await expect(batch.cells(/^Raft/).first()).toHaveText(/^0\sm?s$/);
+    await conclave.button('No working leader').click();
+    await expect(batch.metric).toHaveText('No working leader', { timeout: 60_000 });
+    await expect(batch.cells(/^Raft/).first()).toHaveText(/^\d{3}\sms$/);
   });
 
   await test.step('another comparison says which setup differs, and that the results are old', async () => {

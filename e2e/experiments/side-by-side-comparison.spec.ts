@@ -196,7 +196,7 @@ test('changing a comparison keeps its clusters and its fault', FULL, async ({ pa
   await page.getByRole('menuitemradio', { name: '1.2 s for all' }).click();
   await expect(conclave.button('Failure detection: 1.2 s for all')).toBeVisible();
   await expect
-    .poll(() => conclave.getLinkInUrl()?.beside?.[3]?.scenario.params)
+    .poll(() => conclave.getLinkInUrl()?.beside?.[3]?.document['params'])
     .toMatchObject({ variant: 'multi', heartbeatMs: 500 });
   await conclave.reopenFromUrl();
   await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft', 'Paxos');

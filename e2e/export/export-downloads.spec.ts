@@ -113,7 +113,9 @@ test(
     await batch.run.click();
     await expect(batch.dots).toHaveCount(2, { timeout: 60_000 });
     const chart = await downloadFile(batch.saveSvg);
-    expect(chart.text).toMatch(/>Downtime<.*>Raft<.*>Bully<.*>Each dot represents one of/s);
+    expect(chart.text).toMatch(
+      />No working leader<.*>Raft<.*>Bully<.*>Each dot represents one of/s,
+    );
     const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(chart.text) ?? [];
     expect(Number(width) / Number(height)).toBe(16 / 9);
     expect((await inspector.inspectImage(chart)).colors).toBeGreaterThan(20);

@@ -12,18 +12,22 @@ import { TimelinePage } from '../support/timelinePageObject';
 
 test.use(PAUSED);
 
-test('shows the leader, each election and the nodes at the playhead', async ({ page }) => {
+test('shows the leader, the totals since each action, and the nodes at the playhead', async ({
+  page,
+}) => {
   const run = runToEnd({ ...RAFT_FAILOVER, untilMs: 2000 }, raft, () => []);
   const [first, second] = buildRunSummary(run).elections;
   const { fragment } = await findFirstMatchingMoment(RAFT_FAILOVER, ({ us }) => us > 2_000_000);
   const conclave = await openRun(page, fragment);
   const overview = new OverviewPanel(conclave);
   await expect(overview.body).toContainText(`Leader: ${second?.winner} (term 2)`);
-  await expect(overview.body).toContainText('Election 2 of 2');
-  await expect(overview.body).toContainText(`Duration${Number(second?.doubtMs?.toFixed(1))} ms`);
+  await expect(overview.body).toContainText('Since 1,000 ms');
+  await expect(overview.body).toContainText(
+    `No working leader${Number(second?.doubtMs?.toFixed(1))} ms`,
+  );
   expect(await overview.getMessageCounts()).toEqual(second?.protocolMessages);
-  await overview.previousElection.click();
-  await expect(overview.body).toContainText(`Winner${first?.winner}`);
+  await overview.previousRange.click();
+  await expect(overview.body).toContainText('From 0 ms to 1,000 ms');
   expect(await overview.getMessageCounts()).toEqual(first?.protocolMessages);
 
   await expect(overview.crashedNodes).toHaveText(`${first?.winner}`);
@@ -34,8 +38,8 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
   await expect(overview.nodeRows.nth(3)).toHaveAttribute('aria-selected', 'true');
 
   await conclave.leaderBar.press('Home');
-  await expect(overview.body).toContainText('No established leader');
-  await expect(overview.body).toContainText('Winnerundecided');
+  await expect(overview.body).toContainText('No working leader');
+  await expect(overview.body).toContainText('Since the start');
   expect(await overview.getMessageCounts()).toEqual({});
 });
 

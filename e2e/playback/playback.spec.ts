@@ -125,7 +125,7 @@ test('moves through a failover by key events and on the leader bar', async ({ pa
     await bar.dragBetween(electedMs, spanMs * 0.05);
     await expect.poll(() => conclave.ms()).toBeLessThan(spanMs * 0.06);
     await conclave.expectPlaying(false);
-    await bar.expectDescription(/no leader$/);
+    await bar.expectDescription(/No working leader$/);
   });
 
   await test.step('scrub by keyboard', async () => {
@@ -169,7 +169,7 @@ test('explains the picture and the automatic speed', FULL, async ({ page }) => {
 
   await test.step("the full legend explains the leader bar's markers, and restores the focus", async () => {
     await view.fullLegendButton.click();
-    for (const text of ['no leader', 'a node crashed', 'believes it is the leader, but is not']) {
+    for (const text of ['no working leader', 'a node crashed', 'two active leaders']) {
       await expect(view.leaderBarLegendEntry(text)).toBeVisible();
     }
     expect(await findAxeViolations(page)).toEqual([]);

@@ -36,7 +36,7 @@ export class BatchRunDialog {
     this.progress = dialog.getByRole('progressbar');
     this.status = dialog.getByRole('status');
     this.error = dialog.getByRole('alert');
-    this.dots = dialog.getByRole('slider', { name: /^Downtime of each run/ });
+    this.dots = dialog.getByRole('slider', { name: /^No working leader, in each run/ });
     this.chart = dialog.getByRole('img');
     this.showNumbers = dialog.getByText('Show the numbers');
     this.addLine = dialog.getByRole('combobox', { name: 'Add a line' });

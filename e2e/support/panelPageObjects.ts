@@ -29,7 +29,7 @@ class Panel {
 
 export class OverviewPanel extends Panel {
   readonly leader = this.body.locator('.overview__leader');
-  readonly previousElection = this.conclave.button('Previous election');
+  readonly previousRange = this.conclave.button('Before this action');
   /** The rows of the table of nodes. The first is its header. */
   readonly nodeRows = this.body.getByRole('grid', { name: 'Nodes' }).getByRole('row');
   readonly crashedNodes = this.nodeRows.filter({ hasText: 'crashed' }).getByRole('rowheader');

@@ -5,7 +5,6 @@ import { formatDuration as formatExerciseDuration } from '../session/exerciseTim
 import type { Algorithm } from '../engine/protocol';
 import type { BatchStatisticsReport, MetricDistribution } from '../lab/statistics';
 import type { BatchReportFile } from '../lab/mergeShards';
-import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
 import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
 import { METRICS, METRIC_IDS } from '../measure/metrics';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';

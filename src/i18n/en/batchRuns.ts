@@ -67,7 +67,7 @@ export const batchRunTexts = {
   'batch.withUnit': '{{name}} ({{unit}})',
   'batch.on': 'on',
   'batch.off': 'off',
-  'batch.dots': '{{figure}} of each run',
+  'batch.dots': '{{figure}}, in each run',
   'batch.dots.how': 'Click the chart to open a run.',
   'batch.dot': '{{value}}: run {{at}} of {{count}}, seed {{seed}}',
   'batch.open': 'Open this run',

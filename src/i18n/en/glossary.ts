@@ -75,8 +75,7 @@ export const glossaryTexts = {
     'A node’s stable storage. Data on disk survives a crash, while data in memory is lost. A node waits for each disk write to complete.',
 
   'term.election.name': 'election',
-  'term.election.text':
-    'The process of choosing a leader. An election can take several rounds.',
+  'term.election.text': 'The process of choosing a leader. An election can take several rounds.',
 
   'term.electionRestriction.name': 'election restriction',
   'term.electionRestriction.text':

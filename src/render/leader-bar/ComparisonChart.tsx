@@ -1,5 +1,4 @@
 /** Draws one row per compared cluster on a shared time axis. It uses no hooks, so that image export can reuse it. */
-import { median, scaleLinear } from 'd3';
 import type { ReactNode, Ref } from 'react';
 import type { Micros } from '../../engine/protocol';
 import { buildDotsPath, layoutDotPlot } from '../../scene/dotPlotLayout';
@@ -146,7 +145,7 @@ export function ComparisonDots({
   const all = valuesMs.flat();
   const axisPx = all.includes(Infinity) ? Math.max(1, widthPx - NEVER_PX) : widthPx;
   const spanMs = 1.05 * Math.max(1, ...all.filter(Number.isFinite));
-  const scale = scaleLinear([0, spanMs], [0, axisPx]);
+  const scale = (ms: number): number => (ms / spanMs) * axisPx;
   const neverX = widthPx - NEVER_PX / 2;
   const place = (ms: number, index: number): number =>
     ms === Infinity ? neverX + ((index % 8) - 3.5) * 8 : scale(ms);
@@ -159,7 +158,7 @@ export function ComparisonDots({
       {renderTracks(valuesMs, axisPx, BAR_PX)}
       {valuesMs.map((values, row) => {
         const layout = layoutDotPlot(values, place, BAR_PX);
-        const middle = median(values) ?? Infinity;
+        const middle = dots.mediansMs[row]!;
         return (
           <g key={row} transform={`translate(0 ${getRowY(row)})`}>
             <path

@@ -35,6 +35,7 @@ export interface OutageDots {
   readonly title: string;
   /** For each cluster, one time per seed. Infinity if the outage did not end. */
   readonly valuesMs: readonly (readonly number[])[];
+  readonly mediansMs: readonly number[];
   readonly neverLabel: string;
 }
 

@@ -12,7 +12,7 @@ import {
   loadAndTogglePresentationMode,
 } from '../features/present/presentationLauncher';
 import { prefersReducedMotion } from '../lib/reducedMotion';
-import { launchComparison } from '../features/compare/comparisonLauncher';
+import { launchComparison, launchFiveWays } from '../features/compare/comparisonLauncher';
 import { watchModelDeviations } from '../features/notices/modelDeviationNotices';
 import type { FrameLoop } from '../lib/frameLoop';
 import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frameLoop';
@@ -127,6 +127,7 @@ export function composeApp(session: Session): ComposedApp {
       resumeLesson: launchLessonToContinue,
       openLessonEditor: runLessonEditorAction,
       togglePresentation: loadAndTogglePresentationMode,
+      compareAllFive: launchFiveWays,
       openSpeakerNotes: launchPresenterNotes,
     },
   };

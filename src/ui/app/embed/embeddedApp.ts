@@ -73,6 +73,7 @@ const DISABLED_MODES: AppModeHandlers = {
   resumeLesson: throwUnsupported,
   openLessonEditor: throwUnsupported,
   togglePresentation: throwUnsupported,
+  compareAllFive: throwUnsupported,
   openSpeakerNotes: throwUnsupported,
 };
 

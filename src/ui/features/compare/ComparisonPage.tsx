@@ -23,7 +23,12 @@ import { FaultButtons } from '../actions/FaultButtons';
 import { Caption } from '../caption/Caption';
 import { useCaption } from '../caption/useCaption';
 import { ToastNotices } from '../notices/ToastNotices';
-import { PlaybackButtons, PlaybackDialog, SpeedControl } from '../playback/PlaybackBar';
+import {
+  PlaybackButtons,
+  PlaybackClock,
+  PlaybackDialog,
+  SpeedControl,
+} from '../playback/PlaybackBar';
 import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { removeCluster } from './changeComparison';
@@ -82,6 +87,9 @@ export function ComparisonPage({
         <SectionBoundary name="transport">
           <div className="transport card">
             <PlaybackButtons />
+            <div className="visually-hidden">
+              <PlaybackClock />
+            </div>
             <SpeedControl />
             <span className="compare__everywhere">{t('compare.faults')}</span>
             <FaultButtons offersRestart isCompared />

@@ -147,7 +147,7 @@ function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNo
         />
         <g ref={head} className="strip__head">
           <ComparisonPlayhead rows={runs.length}>
-            <text ref={clock} data-clock />
+            <text ref={clock} />
           </ComparisonPlayhead>
         </g>
       </svg>

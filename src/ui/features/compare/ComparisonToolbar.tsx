@@ -41,7 +41,8 @@ export function ComparisonToolbar({ now }: { readonly now: ActiveComparison }): 
   const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
   const runs = now.sides.map(({ app }) => app.session);
   const progress = useStore(experimentStore, (state) => Math.floor(100 * (state.progress ?? 0)));
-  const many = useStore(manyRunsStore, () => findManyRuns(runs));
+  useStore(manyRunsStore);
+  const many = useStore(stores.player, () => findManyRuns(runs));
   const runMany = (): void => {
     controls.pause();
     void runManyTimes(runs, getComparedClusters(now.sides));

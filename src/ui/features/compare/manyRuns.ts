@@ -1,4 +1,4 @@
-/** "Run 100 times": repeats the comparison with other seeds. Its results are shown until the comparison changes. */
+/** "Run 100 times": repeats the comparison with other seeds. Its results are shown until the comparison changes or plays. */
 import { createStore } from 'zustand/vanilla';
 import type { BatchStatisticsReport } from '../../../lab/statistics';
 import type { RunView } from '../../../session/types';
@@ -10,7 +10,7 @@ export const RUN_COUNT = 100;
 
 interface ManyRuns {
   readonly runs: readonly RunView[];
-  readonly revision: number;
+  readonly moment: string;
   /** Null until the runs have finished. */
   readonly reports: readonly BatchStatisticsReport[] | null;
 }
@@ -21,16 +21,19 @@ export const manyRunsStore = createStore<{ readonly shown: ManyRuns | null }>(()
 
 export const showBars = (): void => manyRunsStore.setState({ shown: null });
 
+const getMoment = ({ revision, commands, playhead }: RunView): string =>
+  `${revision} ${commands.length} ${playhead.us}`;
+
 export function findManyRuns(runs: readonly RunView[]): ManyRuns | null {
   const { shown } = manyRunsStore.getState();
-  return shown?.runs.at(-1) === runs.at(-1) && shown?.revision === runs[0]!.revision ? shown : null;
+  return shown?.runs.at(-1) === runs.at(-1) && shown?.moment === getMoment(runs[0]!) ? shown : null;
 }
 
 export async function runManyTimes(
   runs: readonly RunView[],
   clusters: readonly ExperimentCluster[],
 ): Promise<void> {
-  const shown = { runs, revision: runs[0]!.revision, reports: null };
+  const shown = { runs, moment: getMoment(runs[0]!), reports: null };
   manyRunsStore.setState({ shown });
   await runExperiment({
     clusters,

@@ -108,6 +108,7 @@ export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary
     dots: {
       title: t('compare.dots', { name: METRICS.outageMs.name, count: RUN_COUNT }),
       valuesMs: reports.map(({ perRun }) => perRun.map((row) => readAfterFault(row, 'outageMs'))),
+      mediansMs: reports.map(({ measures }) => measures.afterFault!.outageMs.p50 ?? Infinity),
       neverLabel: t('compare.never'),
     },
   };

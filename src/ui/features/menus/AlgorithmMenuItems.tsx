@@ -9,7 +9,6 @@ import { chooseAlgorithm, getChosenEntryId } from '../../state/actions/chooseAlg
 import { openProgramEditor } from '../../state/actions/editorActions';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { launchFiveWays } from '../compare/comparisonLauncher';
 import { ALGORITHM_PICTURES } from './algorithmPictures';
 import { PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import './algorithmMenu.css';
@@ -41,7 +40,7 @@ export function AlgorithmMenuItems(): ReactNode {
             <PageMenuItem
               label={t('algorithms.compare')}
               icon={Columns3}
-              onAction={() => launchFiveWays(app)}
+              onAction={() => app.modes.compareAllFive(app)}
             />
           )}
         </Fragment>
