@@ -21,13 +21,13 @@ test('shows the leader, the totals since each action, and the nodes at the playh
   const conclave = await openRun(page, fragment);
   const overview = new OverviewPanel(conclave);
   await expect(overview.body).toContainText(`Leader: ${second?.winner} (term 2)`);
-  await expect(overview.body).toContainText('Since 1,000 ms');
+  await expect(overview.body).toContainText('Since 1,200 ms');
   await expect(overview.body).toContainText(
     `No working leader${Number(second?.doubtMs?.toFixed(1))} ms`,
   );
   expect(await overview.getMessageCounts()).toEqual(second?.protocolMessages);
   await overview.previousRange.click();
-  await expect(overview.body).toContainText('From 0 ms to 1,000 ms');
+  await expect(overview.body).toContainText('From 0 ms to 1,200 ms');
   expect(await overview.getMessageCounts()).toEqual(first?.protocolMessages);
 
   await expect(overview.crashedNodes).toHaveText(`${first?.winner}`);

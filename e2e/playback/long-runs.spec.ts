@@ -44,7 +44,7 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
 
   await test.step('seeking stays within the heap budget', async () => {
     await timeLeaderBarSeeks(conclave, [0.31, 0.02, 0.77, 0.5, 0.85]);
-    await bar.expectDescription(/n\d is the leader$/);
+    await bar.expectDescription(/Leader: n\d$/);
     expect((await measureHeapMb(page)).all).toBeLessThanOrEqual(200);
   });
 

@@ -110,7 +110,7 @@ test('moves through a failover by key events and on the leader bar', async ({ pa
   const leader = await conclave.leader();
   const position = await conclave.waitForUrlPosition();
   const [electedMs, spanMs] = [await conclave.ms(), await bar.getSpanMs()];
-  await bar.expectDescription(new RegExp(`${leader} is the leader$`));
+  await bar.expectDescription(new RegExp(`Leader: ${leader}$`));
 
   await test.step('rewinding and skipping ahead again gives the same run', async () => {
     await page.keyboard.press('Home');
@@ -153,7 +153,7 @@ test('moves through a failover by key events and on the leader bar', async ({ pa
       ({ world }) => world.leaderships.length === 2,
     );
     await openMoment(conclave, stale);
-    await bar.expectDescription(/ms, n[2-5] is the leader \(stale: n1\)$/);
+    await bar.expectDescription(/ms, Leader: n[2-5]\. Stale leader: n1$/);
   });
 });
 
