@@ -10,7 +10,8 @@ import { runToEnd } from '../session/runToEnd';
 import { getKeyEvents } from '../narration/keyEventList';
 import { findNextStop, findPreviousStop } from '../narration/presentationStops';
 import { getRoundEndUs, getRoundNumber } from '../narration/rounds';
-import { getRoundCaption, summarizeRound, summarizeRounds } from '../narration/roundSummary';
+import { getRoundCaption, summarizeRound } from '../narration/roundSummary';
+import { summarizeRounds } from '../narration/testing/summarizeRounds';
 
 const RING = {
   algorithm: 'ring',

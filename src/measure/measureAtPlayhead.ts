@@ -10,7 +10,10 @@ import { RUN_START, getStatusAfter, listStatusIntervals } from './statusHistory'
 
 const counters = new WeakMap<TraceView, { revision: number; counter: MessageCounter }>();
 
-export function countMessages({ trace, revision }: RunView, range: RunRange): MessageTotals {
+export function countMessages(
+  { trace, revision }: Pick<RunView, 'trace' | 'revision'>,
+  range: RunRange,
+): MessageTotals {
   let cached = counters.get(trace);
   if (cached?.revision !== revision)
     counters.set(trace, (cached = { revision, counter: new MessageCounter(trace) }));

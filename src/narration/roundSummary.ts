@@ -381,13 +381,6 @@ export function summarizeRound(
   return { number, isClosing, events: [start, end], sent, delivered, dropped, sentences, summary };
 }
 
-/** Summarizes every round that has been simulated, including those in which nothing happens. */
-export function summarizeRounds(run: RunView, say: PhraseFormatter): readonly RoundSummary[] {
-  const { trace } = run;
-  const length = trace.length === 0 ? 0 : getRoundNumber(trace.timeUs(trace.length - 1));
-  return Array.from({ length }, (_, index) => summarizeRound(run, index + 1, say));
-}
-
 /** An exercise ends with the election, so its result need not say that no events remain. */
 const RESULT_KEYS = new Map(
   Object.entries({

@@ -25,13 +25,7 @@ import { findWorkingLeader, listClaimants } from './workingLeader';
 export type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
 
 /** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
-export const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
-  'restart',
-  'resume',
-  'heal',
-  'join',
-  'unblock',
-]);
+const REPAIR_COMMANDS = new Set(['restart', 'resume', 'heal', 'join', 'unblock']);
 
 /**
  * Returns why the cluster cannot make progress, with a suggested fix. Returns null if it may still

@@ -7,6 +7,7 @@ import type { Topology, Fact, LinkName, Micros, NodeId } from '../engine/protoco
 import type { StateCondition } from '../scenario/types';
 import { SPLIT_BRAIN_LABELS } from './eventConditionKinds';
 import { findLeaderlessSpans } from '../measure/released/leaderlessTime';
+import { findConcurrentRanges } from '../measure/released/splitBrainTime';
 import type { TimeSpan } from '../measure/statusHistory';
 import type { RunView } from './types';
 
@@ -15,49 +16,6 @@ export type RunDataForStateRanges = Pick<
   RunView,
   'algorithm' | 'facts' | 'leadershipPeriods' | 'selfBeliefs' | 'world'
 >;
-
-interface NodeTimeRange {
-  readonly node: NodeId;
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
-}
-
-/**
- * Returns the time ranges in which at least `minNodes` different nodes overlap. If `named` is not
- * null, one of those nodes must be among them. A node's adjacent ranges count as one.
- */
-function findConcurrentRanges(
-  all: readonly NodeTimeRange[],
-  minNodes: number,
-  named: readonly NodeId[] | null,
-): readonly TimeSpan[] {
-  const edges = all
-    .filter(({ fromUs, toUs }) => fromUs < toUs)
-    .flatMap(({ node, fromUs, toUs }) => [
-      { node, us: fromUs, change: 1 },
-      { node, us: toUs, change: -1 },
-    ]);
-  edges.sort((a, b) => a.us - b.us);
-  const holders = new Map<NodeId, number>();
-  const spans: TimeSpan[] = [];
-  let sinceUs: Micros | null = null;
-  for (let at = 0; at < edges.length;) {
-    const { us } = edges[at] as (typeof edges)[number];
-    for (let edge = edges[at]; edge?.us === us; edge = edges[++at]) {
-      const times = (holders.get(edge.node) ?? 0) + edge.change;
-      if (times === 0) holders.delete(edge.node);
-      else holders.set(edge.node, times);
-    }
-    const isMet =
-      holders.size >= minNodes && (named === null || named.some((node) => holders.has(node)));
-    if (isMet) sinceUs ??= us;
-    else if (sinceUs !== null) {
-      spans.push({ fromUs: sinceUs, toUs: us });
-      sinceUs = null;
-    }
-  }
-  return spans;
-}
 
 /**
  * Finds the node with two-way links to the most of these nodes, and returns that count, including
@@ -155,14 +113,7 @@ interface LastingState {
 export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], LastingState>> = {
   rivals: {
     ...SPLIT_BRAIN_LABELS,
-    spans: ({ selfBeliefs }, named, endUs) => {
-      const believers = selfBeliefs.map(({ node, fromUs, toUs }) => ({
-        node,
-        fromUs,
-        toUs: toUs ?? endUs,
-      }));
-      return findConcurrentRanges(believers, 2, named);
-    },
+    spans: ({ selfBeliefs }, named, endUs) => findConcurrentRanges(selfBeliefs, 2, named, endUs),
   },
   led: {
     any: 'there is a leader',
@@ -170,8 +121,8 @@ export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], L
     spans: ({ leadershipPeriods }, named, endUs) => {
       const leaders = leadershipPeriods
         .filter(({ leader }) => named === null || named.includes(leader))
-        .map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs: toUs ?? endUs }));
-      return findConcurrentRanges(leaders, 1, null);
+        .map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs }));
+      return findConcurrentRanges(leaders, 1, null, endUs);
     },
   },
   leaderless: {
@@ -187,13 +138,3 @@ export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], L
 export const CLUSTER_STATE_CONDITION_NAMES = Object.keys(
   CLUSTER_STATE_CONDITIONS,
 ) as readonly StateCondition['when'][];
-
-/** Returns the sorted, disjoint time ranges before `endUs` in which the state holds. */
-export function findTimeRangesOfState(
-  run: RunDataForStateRanges,
-  when: StateCondition['when'],
-  named: readonly NodeId[] | null,
-  endUs: Micros,
-): readonly TimeSpan[] {
-  return CLUSTER_STATE_CONDITIONS[when].spans(run, named, endUs);
-}

@@ -11,7 +11,6 @@ import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
 import {
   toComparableRecording,
-  toComparableSession,
   formatRunDivergence,
   findFirstDivergence,
   recordRunHashes,
@@ -142,12 +141,6 @@ describe('two runs', () => {
     });
     const [one, other] = sessions;
     if (one === undefined || other === undefined) throw new Error('The stream was created twice');
-    const divergence = findFirstDivergence(
-      toComparableSession(one.session),
-      toComparableSession(other.session),
-    );
-    // A command is hashed only by its index, so the runs may not differ until its effects appear.
-    expect(divergence?.event).toBeGreaterThanOrEqual(one.at);
     const a = recordRunHashes(
       buildRunSpec(one.session.toScenario(), raft),
       one.session.trace.length,
@@ -156,6 +149,9 @@ describe('two runs', () => {
       buildRunSpec(other.session.toScenario(), raft),
       other.session.trace.length,
     );
+    const divergence = findFirstDivergence(toComparableRecording(a), toComparableRecording(b));
+    // A command is hashed only by its index, so the runs may not differ until its effects appear.
+    expect(divergence?.event).toBeGreaterThanOrEqual(one.at);
     expect(divergence?.event).toBe(findDivergenceLinearly(a, b));
     expect(divergence?.a).toBe(a.lines[divergence?.event ?? -1]);
     expect(divergence?.b).toBe(b.lines[divergence?.event ?? -1]);

@@ -6,7 +6,7 @@ import { Kernel } from '../engine/kernel';
 import type { StepEffect, Step, Micros } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/packedTrace';
-import type { Session, TraceView } from './types';
+import type { TraceView } from './types';
 
 /** A run that can be compared with another. */
 export interface ComparableRun {
@@ -102,15 +102,6 @@ export function toComparableRecording({ hashes, lines }: RecordedRun): Comparabl
     events: lines.length,
     hashAt: (events) => hashes[events] ?? '',
     describeEvent: (event) => lines[event] ?? '',
-  };
-}
-
-/** Wraps the part of a session simulated so far, so that it can be compared with another run. */
-export function toComparableSession(session: Session): ComparableRun {
-  return {
-    events: session.trace.length,
-    hashAt: (events) => session.hashAt(events),
-    describeEvent: (event) => formatStep(session.step(event), session.trace),
   };
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../measure/released/lessonMetrics';
 import type { RunDataForMetrics, RunWorkload } from '../measure/released/lessonMetrics';
 import type { RunDataForConditions } from './eventConditionKinds';
-import { findTimeRangesOfState } from './clusterStateTimeRanges';
+import { CLUSTER_STATE_CONDITIONS } from './clusterStateTimeRanges';
 import type { Playhead } from './types';
 
 /** The run data needed to evaluate goals. */
@@ -93,7 +93,8 @@ function watchCondition(condition: EventCondition, from: Playhead): GoalWatcher 
 function watchLasting(goal: StateCondition, from: Playhead): GoalWatcher {
   const forUs = msToUs(goal.forMs);
   return createLatchingWatcher((run, to) => {
-    for (const span of findTimeRangesOfState(run, goal.when, getEventConditionNodes(goal), to.us)) {
+    const { spans } = CLUSTER_STATE_CONDITIONS[goal.when];
+    for (const span of spans(run, getEventConditionNodes(goal), to.us)) {
       const us = Math.max(span.fromUs, from.us) + forUs;
       if (us <= Math.min(span.toUs, to.us)) {
         return { event: Math.min(run.trace.countAt(us), to.event), us };

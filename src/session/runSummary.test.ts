@@ -11,7 +11,6 @@ import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import {
   computeMultipleEffectiveLeadersUs,
-  computeOverlapUs,
   computeSplitBrainUs,
 } from '../measure/released/splitBrainTime';
 import { runToEnd } from './runToEnd';
@@ -230,9 +229,9 @@ describe('overlap time', () => {
       { fromUs: 8, toUs: 9 },
       { fromUs: 20, toUs: 30 },
       { fromUs: 25, toUs: null },
-    ];
-    expect(computeOverlapUs(spans, 40)).toBe(10);
-    expect(computeOverlapUs([], 40)).toBe(0);
+    ].map((span, at) => ({ ...span, node: `n${at}` }));
+    expect(computeSplitBrainUs(spans, 40)).toBe(10);
+    expect(computeSplitBrainUs([], 40)).toBe(0);
   });
 
   it('ignores a node overlapping itself, and counts no split authority under the majority rule', () => {

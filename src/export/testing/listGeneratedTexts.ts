@@ -4,7 +4,8 @@ import { formatCaptionText, getCurrentCaption } from '../../narration/currentCap
 import { getKeyEventCaption } from '../../narration/keyEventCaption';
 import { getKeyEvents } from '../../narration/keyEventList';
 import { hasRounds } from '../../narration/rounds';
-import { summarizeRound, summarizeRounds } from '../../narration/roundSummary';
+import { summarizeRound } from '../../narration/roundSummary';
+import { summarizeRounds } from '../../narration/testing/summarizeRounds';
 import { describeEvent } from '../../narration/stepCaptions';
 import { describeCommandOutcome } from '../../session/describeCommand';
 import type { Session } from '../../session/types';

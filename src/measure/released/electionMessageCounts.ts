@@ -1,23 +1,13 @@
-/**
- * Counts the messages of each election as textbooks do: only election and announcement messages, up
- * to the last one. The CLI's summary and the Overview panel both use this counter.
- */
+/** The released field `protocolMessages`: each election's messages as textbooks count them, up to the last announcement. */
 import type { Fact, NodeId, SentMessageRecord } from '../../engine/protocol';
-import { countSortedValuesAtMost } from '../../lib/countSortedValuesAtMost';
 import { isUncontested } from '../../properties/isUncontested';
 import { findMessageThatCausedEvent } from '../markElectionMessages';
 import type { RunView } from '../../session/types';
 
-/**
- * For each message type, the event numbers at which such messages were sent, in ascending order.
- */
-type Tally = Map<string, number[]>;
+type Tally = Map<string, number>;
 
-/**
- * Assigns each election message to the election that it belongs to. It reads each message once, so
- * it can follow a growing run. Create a new counter if the run's past changes.
- */
-export class ProtocolMessageCounter {
+/** Assigns each election message to the election that it belongs to. */
+class ProtocolMessageCounter {
   /** For each election, the messages sent while it was in progress and the responses to them. */
   private readonly tallies: Tally[] = [];
   /**
@@ -29,11 +19,8 @@ export class ProtocolMessageCounter {
   private readonly unassigned = new Map<number, Tally>();
   /** For each election, the messages that triggered it, if they were sent before it began. */
   private readonly openings: (Tally | undefined)[] = [];
-  /**
-   * For messages that were reassigned to a later election, the event at which that election
-   * started.
-   */
-  private readonly claimedAt = new Map<Tally, number>();
+  /** The messages that a later election has taken over. */
+  private readonly claimed = new Set<Tally>();
   private readonly tallyOfSend = new Map<number, Tally>();
   /**
    * For each node, the last event at which it restarted or began an election attempt, and the
@@ -44,46 +31,29 @@ export class ProtocolMessageCounter {
   private lastRestart = -1;
   private earlierContestedEnd = -1;
   private factsSeen = 0;
-  private sendsSeen = 0;
 
-  constructor(private readonly run: RunView) {}
-
-  /** Processes the unread messages up to index `end`, exclusive. */
-  scanTo(end: number): void {
-    const { trace } = this.run;
-    for (; this.sendsSeen < end; this.sendsSeen++) {
-      if (trace.isElectionMessage(this.sendsSeen)) this.add(trace.sent(this.sendsSeen));
-    }
-    this.advanceTo(end < trace.sends ? trace.sent(end).sentBy : trace.length - 1);
+  constructor(private readonly run: RunView) {
+    const { trace } = run;
+    for (let index = 0; index < trace.sends; index++)
+      if (trace.isElectionMessage(index)) this.add(trace.sent(index));
+    this.advanceTo(trace.length - 1);
   }
 
-  /**
-   * Counts an election's messages by type. Only messages sent from event `fromEvent` up to event
-   * `events` are included. No message counts toward two elections.
-   */
-  count(election: number, events: number, fromEvent = 0): ReadonlyMap<string, number> {
+  /** No message counts toward two elections. */
+  count(election: number): Tally {
     const trailing = [...(this.trailing[election]?.values() ?? [])].filter(
-      (tally) => (this.claimedAt.get(tally) ?? Infinity) >= events,
+      (one) => !this.claimed.has(one),
     );
-    const counts = new Map<string, number>();
-    for (const tally of [this.openings[election], this.tallies[election], ...trailing]) {
-      for (const [type, sends] of tally ?? []) {
-        const count =
-          countSortedValuesAtMost(sends, events - 1) -
-          countSortedValuesAtMost(sends, fromEvent - 1);
-        if (count > 0) counts.set(type, (counts.get(type) ?? 0) + count);
-      }
-    }
+    const counts: Tally = new Map();
+    for (const tally of [this.openings[election], this.tallies[election], ...trailing])
+      for (const [type, count] of tally ?? []) counts.set(type, (counts.get(type) ?? 0) + count);
     return counts;
   }
 
   private add(sent: SentMessageRecord): void {
     const tally = this.findTally(sent);
     this.tallyOfSend.set(sent.index, tally);
-    if (this.run.trace.isCopy(sent.index)) return;
-    const sends = tally.get(sent.type) ?? [];
-    sends.push(sent.sentBy);
-    tally.set(sent.type, sends);
+    if (!this.run.trace.isCopy(sent.index)) tally.set(sent.type, (tally.get(sent.type) ?? 0) + 1);
   }
 
   private findTally({ from, sentBy, type }: SentMessageRecord): Tally {
@@ -154,10 +124,10 @@ export class ProtocolMessageCounter {
    */
   private startElection(startEvent: number): void {
     const cause = this.tallyOfSend.get(findMessageThatCausedEvent(this.run.trace, startEvent));
-    const opening = cause === undefined || this.claimedAt.has(cause) ? undefined : cause;
+    const opening = cause === undefined || this.claimed.has(cause) ? undefined : cause;
     const tally: Tally = new Map();
-    if (opening !== undefined) this.claimedAt.set(opening, startEvent);
-    this.claimedAt.set(tally, startEvent);
+    if (opening !== undefined) this.claimed.add(opening);
+    this.claimed.add(tally);
     this.earlierContestedEnd = this.findLastContestedEnd();
     this.openings.push(opening);
     this.tallies.push(tally);
@@ -170,6 +140,5 @@ export function countElectionProtocolMessages(
   run: RunView,
 ): readonly ReadonlyMap<string, number>[] {
   const counter = new ProtocolMessageCounter(run);
-  counter.scanTo(run.trace.sends);
-  return run.elections.map((_, election) => counter.count(election, run.trace.length));
+  return run.elections.map((_, election) => counter.count(election));
 }

@@ -3,11 +3,13 @@
  * range, a counter reports its increase and a gauge reports its final value.
  */
 import type { Micros } from '../../engine/protocol';
+import { countMessages } from '../measureAtPlayhead';
+import { sumCounts } from '../messageTotals';
 import { METRICS } from '../metrics';
 import { RUN_START } from '../statusHistory';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './splitBrainTime';
-import type { Playhead, RunView, TraceView } from '../../session/types';
+import type { Playhead, RunView } from '../../session/types';
 
 /** The run data needed to compute metrics. */
 export type RunDataForMetrics = Pick<
@@ -58,30 +60,9 @@ function createFactCounter(kind: 'crashed' | 'seated'): RunMetric['at'] {
     facts.filter((one) => one.fact === kind && one.event < event && !('initial' in one)).length;
 }
 
-/** The indices of the messages that the network duplicated, among the first `seen` messages. */
-interface DuplicateIndex {
-  readonly revision: number;
-  readonly sent: number[];
-  seen: number;
-}
-
-const duplicateCache = new WeakMap<TraceView, DuplicateIndex>();
-
-function countDuplicatesBefore({ trace, revision }: RunDataForMetrics, end: number): number {
-  let cached = duplicateCache.get(trace);
-  if (cached?.revision !== revision)
-    duplicateCache.set(trace, (cached = { revision, sent: [], seen: 0 }));
-  for (; cached.seen < end; cached.seen++) {
-    if (trace.sent(cached.seen).name.endsWith('b')) cached.sent.push(cached.seen);
-  }
-  const later = cached.sent.findIndex((sent) => sent >= end);
-  return later < 0 ? cached.sent.length : later;
-}
-
-/** Counts the messages that nodes sent, excluding duplicates made by the network. */
-function countSendsBefore(run: RunDataForMetrics, { event }: Playhead): number {
-  const end = event === 0 ? 0 : run.trace.event(event - 1).sends[1];
-  return end - countDuplicatesBefore(run, end);
+function countSendsBefore(run: RunDataForMetrics, to: Playhead): number {
+  const { election, other } = countMessages(run, { from: RUN_START, to });
+  return sumCounts([...election, ...other]);
 }
 
 /** The built-in metrics, available for every run, in the order in which editors offer them. */

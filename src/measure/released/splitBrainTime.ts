@@ -1,82 +1,62 @@
-/** The released fields `splitBrainMs` and `splitAuthorityMs`. */
+/** The released fields `splitBrainMs` and `splitAuthorityMs`, and the lesson goals on the same overlaps. */
 import type { LeadershipRule, Micros, NodeId } from '../../engine/protocol';
-import type { LeadershipClaim, LeadershipPeriod } from '../../session/types';
+import type { LeadershipPeriod } from '../../session/types';
+import type { TimeSpan } from '../statusHistory';
+import { sumSpansInRange } from './leaderlessTime';
 
-/** Returns the total time covered by at least two spans. */
-export function computeOverlapUs(
-  spans: readonly { readonly fromUs: Micros; readonly toUs: Micros | null }[],
-  endUs: Micros,
-): Micros {
-  const edges = spans.flatMap(({ fromUs, toUs }) => [
-    { us: fromUs, change: 1 },
-    { us: toUs ?? endUs, change: -1 },
-  ]);
-  edges.sort((a, b) => a.us - b.us || a.change - b.change);
-  let open = 0;
-  let since = 0;
-  let total = 0;
-  for (const { us, change } of edges) {
-    if (open >= 2) total += us - since;
-    open += change;
-    since = us;
-  }
-  return total;
+interface NodeTimeRange {
+  readonly node: NodeId;
+  readonly fromUs: Micros;
+  readonly toUs: Micros | null;
 }
 
 /**
- * Merges each node's touching or overlapping spans, so that a leader's new attempt does not count
- * as a second leader.
+ * Returns the time ranges in which at least `minNodes` different nodes overlap. If `named` is not
+ * null, one of those nodes must be among them. A node's adjacent ranges count as one.
  */
-function mergeSpansByNode(
-  spans: readonly {
-    readonly node: NodeId;
-    readonly fromUs: Micros;
-    readonly toUs: Micros | null;
-  }[],
+export function findConcurrentRanges(
+  all: readonly NodeTimeRange[],
+  minNodes: number,
+  named: readonly NodeId[] | null,
   endUs: Micros,
-): { fromUs: Micros; toUs: Micros }[] {
-  const merged: { node: NodeId; fromUs: Micros; toUs: Micros }[] = [];
-  for (const { node, fromUs, toUs } of spans) {
-    const last = merged.findLast((span) => span.node === node);
-    const to = toUs ?? endUs;
-    if (last !== undefined && last.toUs >= fromUs) last.toUs = Math.max(last.toUs, to);
-    else merged.push({ node, fromUs, toUs: to });
+): readonly TimeSpan[] {
+  const edges = all
+    .filter(({ fromUs, toUs }) => fromUs < (toUs ?? endUs))
+    .flatMap(({ node, fromUs, toUs }) => [
+      { node, us: fromUs, change: 1 },
+      { node, us: toUs ?? endUs, change: -1 },
+    ]);
+  edges.sort((a, b) => a.us - b.us);
+  const holders = new Map<NodeId, number>();
+  const spans: TimeSpan[] = [];
+  let sinceUs: Micros | null = null;
+  for (let at = 0; at < edges.length;) {
+    const { us } = edges[at] as (typeof edges)[number];
+    for (let edge = edges[at]; edge?.us === us; edge = edges[++at]) {
+      const times = (holders.get(edge.node) ?? 0) + edge.change;
+      if (times === 0) holders.delete(edge.node);
+      else holders.set(edge.node, times);
+    }
+    const isMet =
+      holders.size >= minNodes && (named === null || named.some((node) => holders.has(node)));
+    if (isMet) sinceUs ??= us;
+    else if (sinceUs !== null) {
+      spans.push({ fromUs: sinceUs, toUs: us });
+      sinceUs = null;
+    }
   }
-  return merged;
+  return spans;
 }
 
-/** True if any two spans overlap. The spans must be sorted by start time. */
-function hasOverlap(spans: readonly LeadershipClaim[]): boolean {
-  let lastUs = 0;
-  for (const { fromUs, toUs } of spans) {
-    if (fromUs < lastUs) return true;
-    lastUs = toUs ?? Infinity;
-  }
-  return false;
-}
+export const computeSplitBrainUs = (claims: readonly NodeTimeRange[], endUs: Micros): Micros =>
+  sumSpansInRange(findConcurrentRanges(claims, 2, null, endUs), 0, Infinity);
 
-export function computeSplitBrainUs(
-  selfBeliefs: readonly LeadershipClaim[],
-  endUs: Micros,
-): Micros {
-  if (!hasOverlap(selfBeliefs)) return 0;
-  return computeOverlapUs(mergeSpansByNode(selfBeliefs, endUs), endUs);
-}
-
-/**
- * Returns the time during which two or more leaders could make their operations take effect. This
- * is only possible if each side of a partition can have its own leader (the `component` rule).
- */
+/** Two leaders' operations can take effect only if each side of a partition can have its own leader. */
 export function computeMultipleEffectiveLeadersUs(
-  leadershipPeriods: readonly LeadershipPeriod[],
-  leadershipRule: LeadershipRule,
+  periods: readonly LeadershipPeriod[],
+  rule: LeadershipRule,
   endUs: Micros,
 ): Micros {
-  if (leadershipRule !== 'component') return 0;
-  const spans = leadershipPeriods.map(({ leader, fromUs, toUs }) => ({
-    node: leader,
-    fromUs,
-    toUs,
-  }));
-  return computeOverlapUs(mergeSpansByNode(spans, endUs), endUs);
+  const spans = periods.map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs }));
+  return rule === 'component' ? computeSplitBrainUs(spans, endUs) : 0;
 }

@@ -128,7 +128,6 @@ function showComparison(
     id: ++shownCount,
     own,
     sides,
-    ledUs,
     combinedApp: front,
     getTitle: () =>
       getComparisonTitle(

@@ -68,8 +68,6 @@ export interface ActiveComparison extends ClosableComparison {
   readonly own: App;
   /** The compared clusters. The first one is the main run. */
   readonly sides: readonly ComparedCluster[];
-  /** The time by which every cluster has had a leader. */
-  readonly ledUs: number;
   /** The app that buttons and dialogs use. It acts on all clusters at once. */
   readonly combinedApp: App;
   /**

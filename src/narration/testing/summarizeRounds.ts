@@ -1,0 +1,11 @@
+/** Lists a run's round summaries for tests. */
+import type { RunView } from '../../session/types';
+import { getRoundNumber } from '../rounds';
+import { summarizeRound } from '../roundSummary';
+
+/** Summarizes every round that has been simulated, including those in which nothing happens. */
+export function summarizeRounds(run: RunView, say) {
+  const { trace } = run;
+  const length = trace.length === 0 ? 0 : getRoundNumber(trace.timeUs(trace.length - 1));
+  return Array.from({ length }, (_, index) => summarizeRound(run, index + 1, say));
+}
