@@ -35,7 +35,7 @@ test(
 
     await test.step('live regions', async () => {
       // The Overview loads after the first frames.
-      await expect(new OverviewPanel(conclave).section(/^Election/).first()).toBeVisible();
+      await expect(new OverviewPanel(conclave).section(/^Since/).first()).toBeVisible();
       const names = await findLiveRegions(page).evaluateAll((all) =>
         all.map((one) => one.ariaLabel),
       );

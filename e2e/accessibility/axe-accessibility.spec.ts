@@ -182,7 +182,7 @@ test('the exercise form and a comparison have no violations', FULL, async ({ pag
   const guarantees = new GuaranteesDialog(conclave);
   const partition = /^symmetric partition/;
   await guarantees.open();
-  await expect(guarantees.answers(partition)).toHaveText([/Yes, but/, 'Yes', 'No', 'Yes']);
+  await expect(guarantees.answers(partition)).toHaveText(['Yes', 'Yes', 'No', 'Yes']);
   await guarantees.showDetails(partition);
   await expect(conclave.dialog).toContainText('Bully: A property is violated', {
     useInnerText: true,

@@ -4,6 +4,7 @@
  */
 import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
+import { ExportPage } from '../support/exportPageObject';
 import { getBox, getCenter } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
@@ -163,6 +164,10 @@ test('Compare all five opens before the partition, which splits three of them', 
     timeout: 30_000,
   });
   expect((await comparison.readMetrics('Bully'))['Two active leaders']).toBe('100 runs');
+  await conclave.button('Export slide').click();
+  expect((await new ExportPage(conclave).save('svg')).text).toMatch(/300.ms for all.*>100 runs</s);
+  await page.keyboard.press('Escape');
+  await expect(conclave.button('Show one run')).toBeVisible();
   await conclave.button('Heal').click();
   await expect(conclave.button('Run 100 times'), 'an action brings the bars back').toBeVisible();
 });

@@ -6,7 +6,8 @@ export class GuaranteesDialog {
   constructor(private readonly conclave: ConclavePage) {}
 
   async open(): Promise<void> {
-    await this.conclave.button('Guarantees').click();
+    await this.conclave.button('Compare').click();
+    await this.conclave.menuItem('Guarantees').click();
   }
 
   /** Finds the table's answers for one fault. */

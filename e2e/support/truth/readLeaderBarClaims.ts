@@ -28,7 +28,7 @@ export function readLeaderBarClaims({ strip }: PageSnapshot): readonly UiClaim[]
       : x + width <= headX + EDGE_PX;
     if (!isPlaced)
       errors.push(`${tip}, from ${x} to ${x + width} px with the playhead at ${headX}`);
-    const labels = ['', status, status.split(': ')[1] ?? 'None'];
+    const labels = ['', status, status.split(': ')[1] ?? 'Outage'];
     if (when === undefined || !labels.includes(label)) errors.push(`${tip}, labeled ${label}`);
     if (isCurrent) current.push(normalizeStatus(status));
   }

@@ -30,7 +30,7 @@ export const compareTexts = {
   'compare.nodes_one': '1 node each',
   'compare.nodes_other': '{{count}} nodes each',
   'compare.links': 'Links: {{value}}',
-  'compare.seed': 'Seed {{seed}}',
+  'compare.seed': 'Shown: one run (seed {{seed}})',
   'compare.detection': 'Failure detection: {{value}}',
   'compare.detection.title': 'Failure detection',
   'compare.detection.tip':

@@ -2,6 +2,7 @@
  * Converts each key event of a run, such as a crash or an election, into a marker for the leader
  * bar.
  */
+import { getStatusAfter } from '../../measure/statusHistory';
 import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from '../../narration/keyEvent';
 import type { KeyEvent } from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
@@ -22,17 +23,22 @@ const markerByEvent = new WeakMap<KeyEvent, KeyEventMarker>();
 export function getKeyEventMarkers(run: RunView): readonly KeyEventMarker[] {
   const keyEvents = getKeyEvents(run).all;
   let marks = markersByList.get(keyEvents);
-  if (marks === undefined) markersByList.set(keyEvents, (marks = keyEvents.map(toMarker)));
+  if (marks === undefined)
+    markersByList.set(keyEvents, (marks = keyEvents.map((one) => toMarker(run, one))));
   return marks;
 }
 
-function toMarker(keyEvent: KeyEvent): KeyEventMarker {
+function toMarker({ statusChanges }: RunView, keyEvent: KeyEvent): KeyEventMarker {
   let marker = markerByEvent.get(keyEvent);
   if (marker === undefined) {
     const { us, until, phrase } = keyEvent;
     const { symbol } = KEY_EVENT_KINDS[keyEvent.kind];
+    // A stale leader is no alarm.
+    const isHarmless =
+      keyEvent.kind === 'twoLeaders' &&
+      getStatusAfter(statusChanges, until).conflicting.length === 0;
     marker = {
-      kind: symbol,
+      kind: isHarmless ? 'other' : symbol,
       eventKind: keyEvent.isExpected ? 'expected' : keyEvent.kind,
       us,
       event: until,

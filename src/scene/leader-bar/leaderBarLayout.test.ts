@@ -142,6 +142,24 @@ describe('key event markers', () => {
     ]);
   });
 
+  it.each([
+    ['raft', false],
+    ['bully', true],
+  ])('warn of a cut-off leader of %s only if it can act', async (algorithm, isAlarm) => {
+    const commands = [{ atMs: 100, do: 'partition', groups: [['n5'], ['rest']] }];
+    const run = await runScenarioDocument({
+      algorithm,
+      nodes: 5,
+      initial: { leader: 'n5' },
+      commands,
+      untilMs: 3000,
+    });
+    const { marks } = buildLeaderBarLayout(run, 4 * SECOND_US, 400);
+    expect(
+      marks.some(({ moments }) => moments.some(({ eventKind }) => eventKind === 'twoLeaders')),
+    ).toBe(isAlarm);
+  });
+
   it('labels a symbol with the most specific word that is true of all its events', () => {
     const conflict = { ...createMarker('violation', 0), eventKind: 'twoLeaders' } as const;
     const violation = { ...conflict, eventKind: 'broken' } as const;

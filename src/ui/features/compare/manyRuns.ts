@@ -21,8 +21,8 @@ export const manyRunsStore = createStore<{ readonly shown: ManyRuns | null }>(()
 
 export const showBars = (): void => manyRunsStore.setState({ shown: null });
 
-const getMoment = ({ revision, commands, playhead }: RunView): string =>
-  `${revision} ${commands.length} ${playhead.us}`;
+const getMoment = ({ commands, playhead }: RunView): string =>
+  JSON.stringify([playhead.us, commands.map(({ command }) => command)]);
 
 export function findManyRuns(runs: readonly RunView[]): ManyRuns | null {
   const { shown } = manyRunsStore.getState();
