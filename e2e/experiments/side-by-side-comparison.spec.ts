@@ -10,6 +10,7 @@ import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { chooseOption } from '../support/select';
+import { SettingsDialog } from '../support/settingsPageObject';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -204,6 +205,15 @@ test('changing a comparison keeps its clusters and its fault', FULL, async ({ pa
     .poll(() => conclave.getLinkInUrl()?.beside?.[3]?.document['params'])
     .toMatchObject({ variant: 'multi', heartbeatMs: 500 });
   await conclave.reopenFromUrl();
+  await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft', 'Paxos');
+
+  const settings = await new SettingsDialog(conclave).open();
+  await settings.advanced.click();
+  await settings.maxDiskWrite.fill('2');
+  await settings.applyAndRestart();
+  await expect
+    .poll(() => conclave.getLinkInUrl()?.beside?.[3]?.document['disk'])
+    .toEqual({ writeMs: [0, 2] });
   await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft', 'Paxos');
 
   // A fault before the partition replaces it.

@@ -59,3 +59,15 @@ const REMOVABLE_KEYS: readonly string[] = [
 
 /** Returns the command (`commands[2]`) or the top-level key that a problem refers to. */
 const getProblemKey = ({ path }: Problem): string => /^commands\[\d+\]|^\w+/.exec(path)?.[0] ?? '';
+
+/** Gives a compared cluster the environment of another. Each exercise keeps its own, which is fitted to its algorithm. */
+export function withEnvironmentOf(source: Scenario, cluster: Scenario): Scenario {
+  if (source.timing === 'textbook') return cluster;
+  const isShared = ([key]: readonly [string, unknown]): boolean =>
+    key === 'workload' || REMOVABLE_KEYS.includes(key);
+  const own = Object.entries(cluster).filter((entry) => !isShared(entry));
+  return Object.fromEntries([
+    ...own,
+    ...Object.entries(source).filter(isShared),
+  ]) as unknown as Scenario;
+}

@@ -20,6 +20,8 @@ export const settingsTexts = {
   'setup.intro.none': 'No changes yet.',
   'setup.intro.live':
     'Not applied yet. Apply the changes at {{time}} without affecting running timers, or restart the run with them. You can undo either choice.',
+  'setup.intro.compared':
+    'Not applied yet. These changes restart the comparison. Parameters apply to the first cluster, and the other settings to all.',
   'setup.intro.restart':
     'Not applied yet. These changes restart the run and discard your actions. Undo restores the previous run.',
   'setup.intro.bare':

@@ -28,10 +28,7 @@ export class CombinedSession implements Session {
     this.alignPlayheads(Math.max(...runs.map(({ playhead }) => playhead.us)));
   }
 
-  /**
-   * Moves all runs to the time `us`. A run that is already at that time keeps its position among
-   * simultaneous events.
-   */
+  /** A run that is already at the time `us` keeps its position among simultaneous events. */
   private alignPlayheads(us: Micros, settled?: Session): void {
     for (const run of this.runs) {
       if (run.playhead.us > us) run.seekUs(us);
@@ -141,10 +138,7 @@ export class CombinedSession implements Session {
     throw new Error('Exit the comparison before opening another run');
   }
 
-  /**
-   * The combined run has ended only when all runs have, or when the first reaches its scenario's
-   * end.
-   */
+  /** Null until all runs have ended, or the first has reached its scenario's end. */
   get ended(): RunEndInfo | null {
     if (this.first.ended?.reason === 'until') return this.first.ended;
     const ends = this.runs.map((run) => run.ended);

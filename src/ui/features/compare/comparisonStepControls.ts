@@ -40,10 +40,7 @@ function findPositions(
   });
 }
 
-/**
- * Returns the earliest match after the playhead in any run, or null if there is none within a
- * minute.
- */
+/** Returns the earliest match after the playhead in any run, within a minute. */
 function findNextPosition({ runs }: CombinedSession, find: EventFinder): RunPosition | null {
   const from = new Map(runs.map((run) => [run, run.playhead.event]));
   const limitUs = Math.max(...runs.map(({ frontier }) => frontier.us)) + SEARCH_US;

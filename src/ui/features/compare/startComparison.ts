@@ -8,6 +8,7 @@ import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
 import { seekSessionToPosition } from '../../../lessons';
+import { withEnvironmentOf } from '../../../scenario/adaptToAlgorithm';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import { countChanges } from '../../../measure/statusHistory';
 import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
@@ -21,7 +22,7 @@ import type { App, ActiveComparison, ComparedCluster } from '../../state/context
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { generateSeed } from '../../lib/randomSeed';
-import { editAllScenarios } from './openClusters';
+import { editAllScenarios, loadClusters } from './openClusters';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
@@ -35,10 +36,7 @@ import { CombinedSession } from './combinedSession';
 import { watchOpenRun } from '../../state/context/currentMode';
 import type { OpenCause } from '../../state/modes/modeTransitions';
 
-/**
- * Playback starts this long after every cluster has a leader, so that the user sees the leaders
- * before a fault hits.
- */
+/** Playback starts this long after every cluster has a leader, so that the user sees the leaders. */
 const SETTLED_US = 200_000;
 
 /**
@@ -95,6 +93,8 @@ function showComparison(
     mode.send({ type: 'closeComparison' });
     own.controls.changed('edited');
   };
+  const revise = (all: readonly ComparedRun[] | null): void =>
+    void (all && startComparison(own, all, 'revise'));
   const getControls = createComparisonControls({
     own,
     together,
@@ -104,8 +104,7 @@ function showComparison(
     drawSeed: generateSeed,
     names: names.map(({ short }) => short),
     stores: first,
-    edit: (change) =>
-      void editAllScenarios(now, change).then((all) => all && startComparison(own, all, 'revise')),
+    edit: (change) => void editAllScenarios(now, change).then(revise),
   });
   const sides = together.runs.map((session, index): ComparedCluster => {
     const controls = getControls(session);
@@ -129,6 +128,10 @@ function showComparison(
     own,
     sides,
     combinedApp: front,
+    changeSetup: (scenario) => {
+      const rest = together.runs.slice(1).map((run) => withEnvironmentOf(scenario, run.scenario));
+      void loadClusters(own, [scenario, ...rest]).then(revise);
+    },
     getTitle: () =>
       getComparisonTitle(
         together.first,
@@ -191,10 +194,7 @@ function pauseWhenSettled(
   });
 }
 
-/**
- * Allows a selection in only one cluster at a time, and keeps the message filter the same in all
- * clusters.
- */
+/** Allows a selection in only one cluster at a time, and keeps the message filter the same. */
 function syncStages(sides: readonly ComparedCluster[]): readonly (() => void)[] {
   return sides.flatMap(({ app }) => {
     const others = sides.filter((side) => side.app !== app).map((side) => side.app.stores);

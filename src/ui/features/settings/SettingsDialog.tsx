@@ -138,19 +138,23 @@ function FormWithApplyButtons({
   children,
 }: FormWithApplyButtonsProps): ReactNode {
   const { t, i18n } = useTranslation();
-  const { session, controls, runAccess } = useApp();
-  const { live, restarted, dropsScript, warnings } = plan;
+  const { session, controls, runAccess, mode } = useApp();
+  const { restarted, dropsScript, warnings } = plan;
+  const now = mode.getState();
+  // The other clusters of a comparison may not have the first one's parameters.
+  const live = now.kind === 'comparison' ? null : plan.live;
   const problem =
     refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
   const time = formatTime(session.playhead.us, i18n.language);
-  const restart = dropsScript ? 'bare' : 'restart';
+  const restart = dropsScript ? 'bare' : now.kind === 'comparison' ? 'compared' : 'restart';
   const intro = live !== null ? 'live' : restarted !== null ? restart : 'none';
   const reason = problem ?? (restarted === null ? t('setup.nothing') : null);
   const applyAndRestart = (): void => {
     if (reason !== null || restarted === null) return;
     closeDialogAndFocusCaption();
     notifyScenarioTitleRemoved(session.scenario);
-    void runAccess.openScenario(restarted, 'firstLeader', { cause: 'revise' });
+    if (now.kind === 'comparison') now.comparison.changeSetup(restarted);
+    else void runAccess.openScenario(restarted, 'firstLeader', { cause: 'revise' });
   };
   const applyAtPlayhead = (): void => {
     if (reason !== null || live === null) return;

@@ -87,6 +87,8 @@ export interface ActiveComparison extends ClosableComparison {
     position: Playhead,
     others: readonly ComparedRun[] | undefined,
   ) => boolean;
+  /** Restarts the comparison with these settings of the first cluster. The others get its environment. */
+  readonly changeSetup: (scenario: Scenario) => void;
   /** Ends the comparison and keeps the main run, including its actions. */
   readonly leave: () => void;
 }
