@@ -139,10 +139,8 @@ test(
     await expect(secondVote).toHaveAttribute('aria-current', 'step');
 
     await explanation.sideBySide.click();
-    await expect(modes.comparedClusters).toContainText([
-      /R1 is violated.* were both elected/,
-      'R1 holds',
-    ]);
+    await expect(modes.comparedHeadings).toContainText(['R1 is violated', 'No violation of R1']);
+    await expect(modes.comparedClusters.first()).toContainText('were both elected');
     await modes.exitComparison.click();
     await expect(heading).toBeVisible();
 

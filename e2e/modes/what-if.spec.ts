@@ -43,9 +43,9 @@ test(
     const names = ['Raft with bug', 'Raft (correct)'];
     await expect(modes.comparedNames).toHaveText(names);
     // The duplicated message gives the bug two leaders, and is harmless in the correct algorithm.
-    await expect(modes.comparedClusters).toContainText([
+    await expect(modes.comparedHeadings).toHaveText([
       'Property R1 is violated',
-      'Property R1 holds',
+      'No violation of R1 so far',
     ]);
     await expect.poll(() => conclave.getLinkInUrl()?.beside?.length).toBe(1);
     await page.reload();

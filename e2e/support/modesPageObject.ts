@@ -19,8 +19,8 @@ export const LEFTOVER_NOTICE = 'All network links are already up.';
 export class ModesPage {
   readonly parts: { readonly [part in ModePart]: Locator };
   readonly exitComparison: Locator;
-  /** The name and the verdict above each compared cluster. */
   readonly comparedClusters: Locator;
+  readonly comparedHeadings: Locator;
   readonly comparedNames: Locator;
   readonly closeLessonEditor: Locator;
   readonly overviewTab: Locator;
@@ -36,7 +36,8 @@ export class ModesPage {
     const { page } = conclave;
     this.exitComparison = new ComparisonPage(conclave).exit;
     this.comparedClusters = page.locator('.compare__cluster');
-    this.comparedNames = this.comparedClusters.getByRole('heading', { level: 2 });
+    this.comparedHeadings = page.locator('.compare__heading');
+    this.comparedNames = this.comparedClusters.getByRole('heading', { level: 3 });
     this.closeLessonEditor = conclave.button('Close the editor and keep the lesson');
     this.overviewTab = conclave.details.getByRole('tab', { name: 'Overview' });
     const editor = new ProgramEditorPage(page).panel;

@@ -114,20 +114,19 @@ export function usePlayheadRefs(runs: readonly RunView[], spanUs: number, widthP
   const fail = useThrowToBoundary();
   const shown = useRef<SVGRectElement>(null);
   const head = useRef<SVGGElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const [shownRect, headGroup] = [shown, head].map(
       ({ current }) => current && new CachedSvgElement(current),
     );
-    return frames.on(
-      'picture',
-      () => {
-        const scale = widthPx / spanUs;
-        const at = Math.min(widthPx, session.playhead.us * scale);
-        shownRect?.set('width', Math.min(...runs.map((run) => getBarEndUs(run, spanUs))) * scale);
-        headGroup?.set('transform', `translate(${roundToTenth(at)} 0)`);
-      },
-      fail,
-    );
+    const move = (): void => {
+      const scale = widthPx / spanUs;
+      const at = Math.min(widthPx, session.playhead.us * scale);
+      shownRect?.set('width', Math.min(...runs.map((run) => getBarEndUs(run, spanUs))) * scale);
+      headGroup?.set('transform', `translate(${roundToTenth(at)} 0)`);
+    };
+    // After a resize, the playhead must not stay outside the bar until the next frame.
+    move();
+    return frames.on('picture', move, fail);
   }, [session, runs, frames, spanUs, widthPx, fail]);
   return { shown, head };
 }
