@@ -256,7 +256,7 @@ export function checkLeadershipUiClaim(
 function describeStatus({ status, leaderWord }: ExpectedLeadership): readonly string[] {
   const { working, conflicting, stale } = status;
   const parts = conflicting.length > 0 ? [`Active leaders: ${formatList(conflicting)}`] : [];
-  if (working === null) parts.push('No working leader');
+  if (working === null) parts.push(`No working ${leaderWord.toLowerCase()}`);
   else if (!conflicting.includes(working)) parts.push(`${leaderWord}: ${working}`);
   if (stale.length > 0)
     parts.push(`Stale leader${stale.length > 1 ? 's' : ''}: ${formatList(stale)}`);

@@ -102,6 +102,7 @@ export const initialPageTexts = {
   'strip.status.leader': 'Leader: {{nodes}}',
   'strip.status.primary': 'Primary: {{nodes}}',
   'strip.status.outage': METRICS.outageMs.name,
+  'strip.status.outage_primary': 'No working primary',
   'strip.status.conflict': 'Active leaders: {{nodes}}',
   'strip.none': 'Outage',
   'strip.stale_one': 'Stale leader: {{nodes}}',

@@ -53,6 +53,7 @@ export function StatusBar({
   const describe = ({ kind, nodes }: BarSegment): string =>
     t(`strip.status.${kind === 'leader' ? bar.leaderWord : kind}`, {
       nodes: formatFullList(nodes),
+      context: bar.leaderWord,
     });
   const getTip = (segment: BarSegment): string => {
     const { fromUs, toUs } = segment;

@@ -25,7 +25,7 @@ export function listStatusParts(
   return [
     ...format('status.conflict', conflicting),
     ...(working === null
-      ? [t('strip.status.outage')]
+      ? [t('strip.status.outage', { context: hasPrimary(run) ? 'primary' : 'leader' })]
       : format(
           hasPrimary(run) ? 'status.primary' : 'status.leader',
           conflicting.includes(working) ? [] : [working],
