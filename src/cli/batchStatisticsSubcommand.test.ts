@@ -111,14 +111,13 @@ describe('lab', () => {
       commands: [{ atMs: 1000, do: 'crash', node }],
     });
     const survived = await lab(['--runs', '3'], crash(['follower']));
-    expect(survived.said).toBe(
-      'No new election finished, and the leader survived, in 3 of 3 runs.',
-    );
+    expect(survived.said).toBe('');
+    expect(survived.report.measures.afterFault.outageMs.max).toBe(0);
     expect(survived.report.outcomes).toMatchObject({ leaderSurvived: 3, noLeader: 0 });
     expect(survived.report.measures.downtimeMs).toMatchObject({ p50: null, neverRecovered: 0 });
 
     const lost = await lab(['--runs', '3', '--csv', 'out.csv'], crash(['leader', 'any', 'any']));
-    expect(lost.said).toContain('There was no leader at the end in 3 of 3 runs.');
+    expect(lost.said).toContain('There was no working leader at the end in 3 of 3 runs.');
     expect(lost.report.outcomes).toMatchObject({ leaderSurvived: 0, noLeader: 3 });
     expect(lost.report.measures.leaderlessMs).toMatchObject({ p50: null, neverRecovered: 3 });
     expect(lost.csv[0]).toContain(

@@ -94,13 +94,16 @@ describe('library IDs', () => {
 
 describe('summaries', () => {
   it.each([
-    ['run a.json', /Time without a leader +[\d.]+ ms/],
-    ['lab a.json --runs 3 --jobs 1', /Median.*\nDowntime \(ms\) +\d/],
+    ['run a.json', /No working leader +[\d.]+ ms/],
+    ['lab a.json --runs 3 --jobs 1', /Median.*\nNo working leader \(ms\) +\d/],
     [
       'lab a.json --runs 3 --jobs 1 --until 1010',
-      /Downtime \(ms\) +unfinished.*There was no leader at the end in 3 of 3/s,
+      /No working leader \(ms\) +unfinished.*There was no working leader at the end in 3 of 3/s,
     ],
-    ['compare a.json a.json --runs 2 --jobs 1', /Downtime \(ms\) +[\d.]+ \/ [\d.]+ +[\d.]+ \//],
+    [
+      'compare a.json a.json --runs 2 --jobs 1',
+      /No working leader \(ms\).*\na\.json +[\d.]+ \/ [\d.]+ +0 \//,
+    ],
     ['sweep a.json --over nodes=3,5 --runs 2 --jobs 1', /\n3 +\d.*\n5 +\d/],
     ['check --algorithm raft --runs 1', /\nraft +1 +0 /],
     ['lesson lesson.json', /1 of 1 scene passed\n\nok +1\. Only scene/],
@@ -143,10 +146,10 @@ describe('summaries', () => {
 
   it('show the numbers of the JSON report', async () => {
     const { stdout, stderr } = await runOnTerminal(['run', 'a.json']);
-    const { leaderlessMs, reigns } = JSON.parse(stdout) as Summary;
-    expect(stderr).toContain(`Time without a leader  ${formatMs(leaderlessMs)}`);
+    const { outageMs, leaders } = JSON.parse(stdout) as Summary;
+    expect(stderr).toContain(`No working leader   ${formatMs(outageMs)}`);
     expect(stderr).toContain(
-      `${reigns[0]?.leader}  from ${formatMs(reigns[0]?.fromMs ?? 0)} to 1,000 ms`,
+      `${leaders[1]?.leader}    from ${formatMs(leaders[1]?.fromMs ?? 0)} to 1,000 ms`,
     );
   });
 });

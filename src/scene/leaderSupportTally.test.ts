@@ -56,64 +56,44 @@ describe('leader crown', () => {
     );
   });
 
-  it('marks a paused leader as superseded once a majority follows another', async () => {
-    const session = await createTestSession({
-      commands: [{ atMs: 1200, do: 'pause', node: 'leader' }],
-    });
-    const supersededAt = (us: number) => {
-      session.seekUs(us);
-      return getCrownedNodes(buildStageScene(session, createTestViewOptions())).filter(
-        ({ superseded }) => superseded,
-      );
-    };
-    expect(supersededAt(1_250_000)).toEqual([]);
-    expect(supersededAt(3_000_000)).toMatchObject([{ paused: true }]);
-  });
-
   it('shows reachable supporters out of the majority needed, except for a newly elected leader', async () => {
     const session = await createTestSession(PARTITIONED);
     session.seekUs(1_200_000);
     const partitioned = buildStageScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
-    const narrow = createTestViewOptions({ width: 390, height: 420 });
-    expect(buildStageLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
     );
     expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(['claims ', 'claims 2/3', 'leads ']);
   });
 
-  it('shows the low support of a leader that was paused during a new election', async () => {
-    const pause = { atMs: 1200, do: 'pause', node: 'leader' } as const;
-    const session = await createTestSession({ ...PARTITIONED, commands: [pause] });
-    const seen = new Set(
-      [...scenesBetween(session, 1_200_000, 2_000_000)].map((scene) =>
-        describeLeaders(scene).join(', '),
-      ),
-    );
-    expect([...seen].some((line) => /leads 1\/\d/.test(line) && /leads (,|$)/.test(line))).toBe(
-      true,
-    );
+  it('shows a paused leader as stale, before and after it is replaced', async () => {
+    const session = await createTestSession({
+      commands: [{ atMs: 1200, do: 'pause', node: 'leader' }],
+    });
+    for (const us of [1_250_000, 3_000_000]) {
+      session.seekUs(us);
+      const crowned = getCrownedNodes(buildStageScene(session, createTestViewOptions()));
+      expect(crowned.filter(({ stale }) => stale)).toMatchObject([{ paused: true, seated: false }]);
+    }
   });
 
-  it('requires all reachable nodes to agree in Bully, and shows split brain', async () => {
+  it('counts the reachable nodes that agree in Bully, and shows split brain', async () => {
     const session = await createTestSession({ ...PARTITIONED, algorithm: 'bully' });
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 2_400_000)].map((scene) =>
         describeLeaders(scene).join(', '),
       ),
     );
-    expect(seen).toContain('claims , leads 2/2');
+    expect(seen).toContain('leads 1/3, leads 2/2');
     expect(seen).toContain('leads 3/3, leads 2/2');
+    session.seekUs(1_200_000);
+    const narrow = createTestViewOptions({ width: 390, height: 420 });
+    expect(buildStageLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     session.seekUs(2_400_000);
     const split = buildStageScene(session, createTestViewOptions());
     expect(getCrownedNodes(split).map((node) => node.split)).toEqual([true, true]);
     expect(buildStageLegend(split).legend).toContain('split');
-    for (const line of seen) {
-      for (const [, is, have, need] of line.matchAll(/(leads|claims) (\d+)\/(\d+)/g)) {
-        expect(is === 'leads', line).toBe(have === need);
-      }
-    }
   });
 });
 
@@ -131,21 +111,22 @@ describe('a winner that is not yet established', () => {
   }
   const BULLY: Partial<Scenario> = { algorithm: 'bully', nodes: 3, network: { delayMs: 10 } };
 
-  it('is elected until the last of several simultaneous announcements is delivered', async () => {
+  it('leads once a majority has its announcement', async () => {
     expect(listCrownsAndCaptions(await createTestSession(BULLY))).toEqual([
       'elected narration:stateElected',
+      'leads narration:stateElected',
       'leads narration:stateAgreed',
     ]);
   });
 
-  it('only claims leadership once its announcement is lost', async () => {
+  it('leads although its announcement to one node is lost', async () => {
     const session = await createTestSession({
       ...BULLY,
       commands: [{ atMs: 0, do: 'block', types: ['COORDINATOR'], to: 'n1' }],
     });
     expect(listCrownsAndCaptions(session)).toEqual([
       'elected narration:stateElected',
-      'claims narration:stateAllButOne',
+      'leads narration:stateAllButOne',
     ]);
   });
 });

@@ -1,3 +1,4 @@
+/** Checks that the manual defines each metric as the views do. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { METRICS, METRIC_IDS } from '../../measure/metrics';

@@ -93,7 +93,7 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
   });
 });
 
-it('calls a partitioned leader stale only once it has been replaced', async () => {
+it('calls a partitioned leader stale as soon as it cannot act', async () => {
   const session = await createTestSession({
     algorithm: 'raft',
     nodes: 5,
@@ -108,8 +108,7 @@ it('calls a partitioned leader stale only once it has been replaced', async () =
       session.algorithm,
     );
   };
-  expect(getLabelAt(2_010_000)).toMatch(/^claims leadership/);
-  expect(getLabelAt(4_000_000)).toMatch(/^stale leader/);
+  for (const us of [2_010_000, 4_000_000]) expect(getLabelAt(us)).toMatch(/^stale leader/);
 });
 
 it('lists a message once if it is drawn both as a heart and as a pill', () => {
