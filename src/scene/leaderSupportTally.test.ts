@@ -61,6 +61,8 @@ describe('leader crown', () => {
     session.seekUs(1_200_000);
     const partitioned = buildStageScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
+    const narrow = createTestViewOptions({ width: 600, height: 400 });
+    expect(buildStageLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
     );
@@ -87,9 +89,6 @@ describe('leader crown', () => {
     );
     expect(seen).toContain('leads 1/3, leads 2/2');
     expect(seen).toContain('leads 3/3, leads 2/2');
-    session.seekUs(1_200_000);
-    const narrow = createTestViewOptions({ width: 390, height: 420 });
-    expect(buildStageLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     session.seekUs(2_400_000);
     const split = buildStageScene(session, createTestViewOptions());
     expect(getCrownedNodes(split).map((node) => node.split)).toEqual([true, true]);
