@@ -211,7 +211,7 @@ async function changeRun(page, url) {
   await dialog.getByRole('combobox', { name: 'Runs' }).click();
   await page.getByRole('option', { name: '100', exact: true }).click();
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  await dialog.getByRole('slider', { name: / of each run/ }).waitFor();
+  await dialog.getByRole('slider', { name: /, in each run/ }).waitFor();
 }
 
 /**
