@@ -139,7 +139,9 @@ test(
         frame.replaceWith(Object.assign(frame.cloneNode(), { src }));
       }, `http://127.0.0.1:${site.port}/embed.html${fragment}`);
       await expect(region, scenario.workload?.kind ?? scenario.algorithm).toContainText(
-        new RegExp(`after event ${event}\\. The run (is paused|has ended)\\..*is the leader`),
+        new RegExp(
+          `after event ${event}\\. The run (is paused|has ended)\\. ${scenario.algorithm === 'chubby' ? 'No working primary' : 'Leader:'}`,
+        ),
       );
     }
   },
