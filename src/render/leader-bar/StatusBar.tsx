@@ -38,7 +38,7 @@ const LABEL_CLASSES = {
   conflict: 'strip__name strip__name--conflict',
 };
 
-export const WARNING_PATH = 'M0 -7 8 7H-8Z M0 -2V2 M0 4.5V4.6';
+const WARNING_PATH = 'M0 -7 8 7H-8Z M0 -2V2 M0 4.5V4.6';
 const HOLLOW_CROWN_PATH = 'M-8 -4 -4 0 0 -6 4 0 8 -4 6 6H-6Z';
 
 export function StatusBar({

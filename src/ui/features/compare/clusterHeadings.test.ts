@@ -44,6 +44,7 @@ it('groups the five by their status, and says the same after computing ahead', a
   );
   const early = summarizeAt(400);
   expect(early.groups).toMatchObject([{ heading: 'No working leader', rule: '', size: 5 }]);
+  expect(early.clusters[0].line).toMatch(/^For 100.ms so far$/);
   const { groups, clusters, columns, settings, range } = summarizeAt(1100);
   expect(groups).toMatchObject([
     { heading: 'Two active leaders', rule: 'No majority needed', size: 3 },

@@ -5,6 +5,7 @@ import { formatFullList } from '../../../lib/formatNameList';
 import { hasPrimary, listServers, needsQuorum } from '../../../measure/clusterStatus';
 import { getStatus, hasHadConflict, listIntervalsSoFar } from '../../../measure/measureAtPlayhead';
 import { METRICS } from '../../../measure/metrics';
+import { findOutageStart } from '../../../measure/statusHistory';
 import { areBugTwins } from '../../../scenario/bugSettings';
 import type { ClusterHeading, HeadingGroup } from '../../../scene/leader-bar/comparisonSummary';
 import {
@@ -29,17 +30,14 @@ function describeNodes(t: TFunction, run: RunView, language: string): string {
     t(`compare.line.${key}`, { nodes: formatFullList(ids), count: ids.length });
   if (conflicting.length > 0) return name(conflicting.length > 2 ? 'all' : 'both', conflicting);
   if (stale.length > 0) return name('stale', stale);
-  const last = listIntervalsSoFar(run).findLast(
-    (one) => one.working !== null && one.working !== working,
-  );
-  if (working === null)
-    return t('compare.line.outage', {
-      time: formatTime(run.playhead.us - (last?.toUs ?? 0), language),
-    });
+  if (working === null) {
+    const { us } = findOutageStart(run.statusChanges, run.playhead)!;
+    return t('compare.line.outage', { time: formatTime(run.playhead.us - us, language) });
+  }
   if (hasPrimary(run)) return name('primary', [working]);
+  const last = listIntervalsSoFar(run).findLast((one) => one.working && one.working !== working);
   const former = last && run.world.node(last.working!);
-  if (former === undefined) return name('leads', [working]);
-  if (former.belief.leader === former.id && former.up) return name('leads', [working]);
+  if (!former || (former.up && former.belief.leader === former.id)) return name('leads', [working]);
   return t(
     former.up && former.incarnation === 1 ? 'compare.line.steppedDown' : 'compare.line.replaced',
     { nodes: working, former: former.id },

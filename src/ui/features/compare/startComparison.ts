@@ -43,10 +43,7 @@ const SETTLED_US = 200_000;
  * Returns the slowest automatic playback speed that any compared run needs, so that no event is
  * missed. Idle runs are ignored while another run is active.
  */
-export function getSharedAutoPlaybackSpeed(
-  runs: readonly Session[],
-  us: Micros,
-): AutoPlaybackSpeed {
+function getSharedAutoPlaybackSpeed(runs: readonly Session[], us: Micros): AutoPlaybackSpeed {
   const paces = runs.map((run) => computeAutoPlaybackSpeed(run, us));
   const busy = paces.filter(({ why }) => why !== 'default');
   return (busy.length > 0 ? busy : paces).reduce((slowest, one) =>
