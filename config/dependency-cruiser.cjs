@@ -3,7 +3,7 @@
  * `scripts/importRules.test.ts` checks that the rules report violations.
  */
 
-/** Types that every module may import with `import type`. */
+/** Types that every module above the engine may import with `import type`. */
 const SHARED_TYPES = '^src/(engine/protocol|scenario/types)\\.ts$';
 const SESSION_TYPES = '^src/session/types\\.ts$';
 const REGISTRY = '^src/algorithms/registry\\.ts$';
@@ -51,7 +51,7 @@ const modulePaths = (...names) => names.map(modulePath);
 /** For each module, the internal paths and the npm packages that it may import. */
 const ALLOWED_IMPORTS = {
   lib: { internal: [], packages: ['seedrandom', 'fflate'] },
-  engine: { internal: [SHARED_TYPES, ...modulePaths('lib')], packages: [] },
+  engine: { internal: modulePaths('lib'), packages: [] },
   sdk: { internal: [SHARED_TYPES, ...modulePaths('lib')], packages: [] },
   workloads: { internal: [SHARED_TYPES, ...modulePaths('sdk', 'lib')], packages: [] },
   properties: {
@@ -422,8 +422,8 @@ module.exports = {
       name: 'tests-lib-engine',
       comment: 'Tests of lib and engine must not import other modules.',
       severity: 'error',
-      from: { path: `^src/(lib|engine)/.*${TESTS}` },
-      to: { path: '^src/', pathNot: modulePaths('lib', 'engine').concat(SHARED_TYPES) },
+      from: { path: `^src/(lib|engine)(?=/).*${TESTS}` },
+      to: { path: '^src/', pathNot: modulePaths('lib', 'engine') },
     },
     {
       name: 'tests-without-dom',

@@ -93,7 +93,11 @@ const moduleCases: Case[] = MODULE_EXAMPLES.flatMap(([moduleName, allowed, forbi
 const typeCases: Case[] = MODULE_EXAMPLES.filter(([moduleName]) => moduleName !== 'lib').flatMap(
   ([moduleName]): Case[] => [
     [`${moduleName}/types1.ts`, createImport(`${moduleName}/x.ts`, `type ${PROTOCOL}`), null],
-    [`${moduleName}/types2.ts`, createImport(`${moduleName}/x.ts`, `type ${SCENARIO_TYPES}`), null],
+    [
+      `${moduleName}/types2.ts`,
+      createImport(`${moduleName}/x.ts`, `type ${SCENARIO_TYPES}`),
+      moduleName === 'engine' ? 'imports-engine' : null,
+    ],
     [
       `${moduleName}/types3.ts`,
       createImport(`${moduleName}/x.ts`, PROTOCOL),
@@ -136,6 +140,12 @@ const otherCases: Case[] = [
   ['ui/nowhere.ts', `import { a } from './missing';`, 'no-unresolved'],
   ['lib/one.ts', `import { a } from './two';`, 'no-circular'],
   ['lib/two.ts', `import { b } from './one';`, null],
+  ['engine/a.test.ts', createImport('engine/x.ts', `type ${SCENARIO_TYPES}`), 'tests-lib-engine'],
+  [
+    'engine/testing/a.ts',
+    createImport('engine/testing/x.ts', `type ${SCENARIO_TYPES}`),
+    'tests-lib-engine',
+  ],
   ['lib/a.test.ts', createImport('lib/x.ts', 'scenario/a'), 'tests-lib-engine'],
   [
     'algorithms/raft/raft.test.ts',

@@ -2,7 +2,8 @@
  * Tests captions for two leaders and for stuck runs, that screen readers announce them, and that
  * they are never clipped on small screens.
  */
-import type { Command, Scenario } from '../../src/scenario/types';
+import type { Command } from '../../src/engine/protocol';
+import type { Scenario } from '../../src/scenario/types';
 import { Caption } from '../support/captionPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import {

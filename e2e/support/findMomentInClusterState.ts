@@ -4,9 +4,9 @@
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import { selectAlgorithmVariant } from '../../src/engine/algorithmVariants';
-import type { InFlightMessage } from '../../src/engine/protocol';
+import type { Command, InFlightMessage } from '../../src/engine/protocol';
 import { supportsInitialState } from '../../src/scenario/algorithmCompatibility';
-import type { Command, Scenario } from '../../src/scenario/types';
+import type { Scenario } from '../../src/scenario/types';
 import type { MomentPredicateInput, RunMomentWithShareLink } from './runMomentShareLinks';
 import { getSelfDeclaredLeaders, findHighestScoringMoment } from './runMomentShareLinks';
 import {

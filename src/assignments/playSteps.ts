@@ -2,14 +2,14 @@
  * Plays the steps of a test. Each step starts when the one before it ends, so a test follows the program's own pace.
  * The commands are recorded with their times, so the run replays as an ordinary scenario.
  */
-import type { Algorithm, Micros } from '../engine/protocol';
+import type { Algorithm, Command, CommandAction, Micros } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import type { ScenarioSize } from '../fuzz/search/types';
 import { ProgramError } from '../lib/programError';
 import type { Property } from '../properties/types';
 import { buildCommandSpec, buildRunSpec } from '../scenario/buildRunSpec';
-import type { Command, CommandAction, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { evaluateGoal } from '../session/goalEvaluation';
 import { RUN_METRICS, getMetricOverRange } from '../measure/released/lessonMetrics';
 import type { RunMetricName } from '../measure/released/lessonMetrics';

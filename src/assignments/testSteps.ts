@@ -1,5 +1,5 @@
 /** The defaults of an assignment file, and helpers for its steps. */
-import type { CommandAction } from '../scenario/types';
+import type { CommandAction } from '../engine/protocol';
 import type { AssignmentTest, TestStep } from './types';
 
 export const DEFAULT_NODES = 5;

@@ -1,11 +1,11 @@
 /** Assignments and their results. Everything here is plain JSON, so it can be passed to and from a worker. */
-import type { ElectionPropertyId, NodeId } from '../engine/protocol';
+import type { CommandAction, ElectionPropertyId, NodeId } from '../engine/protocol';
 import type { Explanation } from '../explanation/types';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import type { ProgramErrorDetails } from '../lib/programError';
 import type { ProgramLanguage } from '../lib/programLanguage';
 import type { ProgramWarning } from '../lib/programWarnings';
-import type { CommandAction, Goal, Scenario } from '../scenario/types';
+import type { Goal, Scenario } from '../scenario/types';
 
 /** Safety properties that only assignments check. */
 export type AssignmentPropertyId =

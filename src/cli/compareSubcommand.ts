@@ -3,7 +3,7 @@
  * scenario's faults to all of them. Prints statistics for each cluster, with a share link for every
  * run. Exercises are compared by their answers.
  */
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, Command } from '../engine/protocol';
 import { listDeviations } from '../lab/listDeviations';
 import type {
   ClusterComparisonRow,
@@ -17,7 +17,7 @@ import {
 } from '../lab/clusterComparison';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import { isStartCommand } from '../scenario/exercise/exerciseScenario';
-import type { Command, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import { encodeShareLink } from '../scenario/shareLink';

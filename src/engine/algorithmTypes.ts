@@ -2,7 +2,7 @@
 import type { ProgramLanguage } from '../lib/programLanguage';
 import type { ProgramWarningLog } from '../lib/programWarnings';
 import type { GraphLayoutFunction, GraphSize, Topology, TopologySpec } from '../lib/topologyTypes';
-import type { ScenarioHighlight } from '../scenario/types';
+import type { ScenarioHighlight } from './eventConditionTypes';
 import type { BugDescription } from './bugTypes';
 import type { NodeKind } from './layerTypes';
 import type { AnyMessage } from './messageTypes';

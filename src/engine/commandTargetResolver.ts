@@ -4,11 +4,10 @@
 import { RandomStream } from '../lib/seededRandomStream';
 import { findNodeStillDown } from './initiallyDownNodes';
 import { findLastNaming, findStartingLeader, findTargetLeader, listFollowers } from './nodeRoles';
-import type { NodeId } from './protocol';
+import type { CommandTarget, CommandTargets, NodeId } from './protocol';
 import type { Actor } from './simulatedNode';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandSpec } from './runSpec';
-import type { CommandTarget, CommandTargets } from '../scenario/types';
 import type { World } from './simulationState';
 
 /**

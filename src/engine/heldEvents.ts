@@ -2,7 +2,7 @@
  * Tracks the deliveries, timers and disk writes that are due but on hold until the user releases
  * them. The hold commands decide what releasing does.
  */
-import type { HeldEventKind } from '../scenario/types';
+import type { HeldEventKind } from './protocol';
 import type { EventQueueItem } from './simulationState';
 
 /** Selects the events to hold back. `nodes` lists node indices, or is null for all nodes. */

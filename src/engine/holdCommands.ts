@@ -5,7 +5,7 @@
 import type { Actor, MessageEnvelope, TimerSlot } from './simulatedNode';
 import { findDiskWriteQueueEntry } from './pendingEventQueries';
 import { findMessageInFlight } from './messageCommands';
-import type { CommandAction, HeldEventKind, MessageSelector } from '../scenario/types';
+import type { CommandAction, HeldEventKind, MessageSelector } from './protocol';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandResult, CommandTargetResolver } from './commandTargetResolver';
 import type { EventQueueItem, World } from './simulationState';

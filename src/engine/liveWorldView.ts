@@ -10,16 +10,16 @@ import type { NamedNodes } from './nodeRoles';
 import type { ParamTable } from './nodeParams';
 import type {
   Attempt,
-  NodeId,
-  NodeView,
+  HeldEventKind,
   LayerState,
   Leadership,
+  Micros,
+  NodeId,
+  NodeView,
   TimerView,
   Topology,
-  Micros,
   WorldView,
 } from './protocol';
-import type { HeldEventKind } from '../scenario/types';
 
 export interface WorldViewSource {
   readonly us: Micros;

@@ -1,7 +1,6 @@
 /** Tests the commands that act on a single in-flight message, using the toy algorithm. */
 import { describe, expect, it } from 'vitest';
-import type { CommandAction } from '../scenario/types';
-import type { Fact, NodeId } from './protocol';
+import type { CommandAction, Fact, NodeId } from './protocol';
 import { TestClusterDriver } from './testing/clusterDriver';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import type { ToyState } from './testing/toyAlgorithm';

@@ -3,7 +3,7 @@ import type { Actor, MessageEnvelope } from './simulatedNode';
 import { sampleNetworkDelay } from './networkDelay';
 import type { EffectExecutor } from './handlerEffectExecutor';
 import { forEachInFlightMessage } from './pendingEventQueries';
-import type { CommandAction, MessageSelector } from '../scenario/types';
+import type { CommandAction, MessageSelector } from './protocol';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandResult, CommandTargetResolver } from './commandTargetResolver';
 import { MESSAGE_STATUS_CODES, formatMessageName } from './packedTrace';

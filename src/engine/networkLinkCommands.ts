@@ -3,7 +3,7 @@ import type { Actor } from './simulatedNode';
 import { getNetworkDelayBounds } from './networkDelay';
 import type { MessageDropFilter } from './networkLinks';
 import type { NetworkLinkSpec } from './runSpec';
-import type { CommandAction, LinkSettingsChange, NetworkLinkSettings } from '../scenario/types';
+import type { CommandAction, LinkSettingsChange, NetworkLinkSettings } from './protocol';
 import type { CommandResult, CommandTargetResolver } from './commandTargetResolver';
 import type { World } from './simulationState';
 

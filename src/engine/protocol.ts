@@ -5,6 +5,8 @@
 export type * from '../lib/topologyTypes';
 export type * from './algorithmTypes';
 export type * from './bugTypes';
+export type * from './commandTypes';
+export type * from './eventConditionTypes';
 export type * from './layerTypes';
 export type * from './messageTypes';
 export type * from './paramSpec';

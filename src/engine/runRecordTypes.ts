@@ -4,7 +4,7 @@
  */
 import type { Topology } from '../lib/topologyTypes';
 import type { CommandSkipReason } from './skipReasons';
-import type { CommandAction, HeldEventKind, NetworkLinkSettings } from '../scenario/types';
+import type { CommandAction, HeldEventKind, NetworkLinkSettings } from './commandTypes';
 import type { LayerState } from './layerTypes';
 import type { NamedNodes } from './nodeRoles';
 import type { AnyMessage } from './messageTypes';

@@ -2,8 +2,7 @@
  * Types for the kernel's input: a scenario with all defaults filled in and all times in
  * microseconds.
  */
-import type { Algorithm, Json, NodeId, InitialState, Micros, Topology } from './protocol';
-import type { Command } from '../scenario/types';
+import type { Algorithm, Command, InitialState, Json, Micros, NodeId, Topology } from './protocol';
 
 /** A one-way delay distribution in microseconds. Each sample uses one random draw. */
 export type NetworkDelaySpec =

@@ -5,10 +5,10 @@
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, NodeId, Micros } from '../engine/protocol';
+import type { Algorithm, Command, Micros, NodeId } from '../engine/protocol';
 import { getGraphSize } from '../lib/graphSearch';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import type { Command, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { buildRecoveryCommands, pickNodesToRepair, getMinNodesToRepair } from './recoveryPhase';
 import type { FuzzRecoveryPhasePlan } from './recoveryPhase';
 import { FuzzTrialRandom } from './trialRandom';

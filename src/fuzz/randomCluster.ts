@@ -2,16 +2,22 @@
  * Generates the initial cluster of a fuzz trial: its size, parameters, network, disks and clocks.
  * Uses only the algorithm's declarations, with no special cases per algorithm.
  */
-import type { Algorithm, Json, NodeId, ParamSpec, Topology } from '../engine/protocol';
+import type {
+  Algorithm,
+  Json,
+  NetworkDelay,
+  NetworkLinkSettings,
+  NodeId,
+  ParamSpec,
+  Topology,
+} from '../engine/protocol';
 import { getNonCandidateIds } from '../engine/nonCandidateNodeSpecs';
 import { applyAlgorithmVariant, listUsedParams } from '../engine/algorithmVariants';
 import { hasEdge } from '../lib/graphSearch';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { getCandidateIds, getCandidatePriorities } from '../scenario/expandNodeList';
 import type {
-  NetworkDelay,
   InitialStateConfig,
-  NetworkLinkSettings,
   NetworkConfig,
   Scenario,
   WorkloadConfig,

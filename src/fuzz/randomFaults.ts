@@ -3,7 +3,15 @@
  * command that ends them. Faults that depend on the running simulation, such as dropping a specific
  * message, are generated separately.
  */
-import type { Algorithm, Json } from '../engine/protocol';
+import type {
+  Algorithm,
+  Command,
+  CommandAction,
+  CommandTarget,
+  CommandTargets,
+  Json,
+  NetworkLinkSettings,
+} from '../engine/protocol';
 import {
   getAlgorithmActionNames,
   getAlgorithmTimerNames,
@@ -12,13 +20,6 @@ import {
 import { hasEdge } from '../lib/graphSearch';
 import { usesNetworkConnections } from '../scenario/algorithmFaultTraits';
 import { HOLDABLE_EVENT_KINDS } from '../scenario/commandSchema';
-import type {
-  Command,
-  CommandAction,
-  NetworkLinkSettings,
-  CommandTarget,
-  CommandTargets,
-} from '../scenario/types';
 import type { FuzzTrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
 import type { RandomClusterSetup } from './randomCluster';

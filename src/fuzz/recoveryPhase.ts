@@ -3,10 +3,9 @@
  * excluded. The repaired nodes must then elect a leader. That leader is often crashed, to check
  * that the others detect the failure by themselves.
  */
-import type { Algorithm, NodeId } from '../engine/protocol';
+import type { Algorithm, Command, NodeId } from '../engine/protocol';
 import { listServerKinds } from '../lib/listServerKinds';
 import { supportsClientRequests } from '../scenario/algorithmCompatibility';
-import type { Command } from '../scenario/types';
 import type { FuzzTrialRandom } from './trialRandom';
 import type { RandomClusterSetup } from './randomCluster';
 

@@ -4,9 +4,16 @@
  * ordinary scenario.
  */
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, InFlightMessage, PendingEvent, Micros } from '../engine/protocol';
+import type {
+  Algorithm,
+  Command,
+  CommandAction,
+  InFlightMessage,
+  Micros,
+  PendingEvent,
+} from '../engine/protocol';
 import { buildRunSpec, buildCommandSpec } from '../scenario/buildRunSpec';
-import type { Command, CommandAction, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import type { FuzzTrialRandom } from './trialRandom';
 
 /** The times at which the simulated user acts, and the longest delay it may add to a message. */

@@ -5,14 +5,14 @@
  * times (`shiftMs`, `untilMs`), so that it can be replayed exactly.
  */
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Fact, Micros } from '../engine/protocol';
+import type { Algorithm, Command, Fact, Micros } from '../engine/protocol';
 import { LeadershipHistory } from '../properties/leadershipHistory';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_TIME_MS } from '../scenario/limits';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import type { NodeSwap } from '../scenario/swapNodes';
 import { swapNodesInCommands } from '../scenario/swapNodes';
-import type { Command, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { findLeaderSwapBetweenClusters } from '../session/alignComparedClusterLeaders';
 import { getSharedCommands } from '../session/alignComparedExercises';
 import { getDetectionUs } from '../session/detectionTime';

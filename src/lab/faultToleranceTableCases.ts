@@ -2,8 +2,8 @@
  * The rows of the table that compares how algorithms tolerate faults. Each fault is expressed as
  * commands that work for any algorithm, scaled to its timeouts.
  */
-import type { NodeId } from '../engine/protocol';
-import type { Command, NetworkConfig, Scenario } from '../scenario/types';
+import type { Command, NodeId } from '../engine/protocol';
+import type { NetworkConfig, Scenario } from '../scenario/types';
 
 /** The state of the stable cluster that a fault is injected into. */
 export interface ClusterBeforeFault {

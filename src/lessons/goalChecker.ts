@@ -1,9 +1,9 @@
 /** Checks that a goal can be evaluated, and that the nodes, messages, rules and metrics that it names exist. */
-import type { Algorithm, NodeId } from '../engine/protocol';
+import type { Algorithm, EventCondition, NodeId } from '../engine/protocol';
 import { findEventConditionKeyProblem } from '../scenario/eventConditionSchema';
 import { formatDidYouMeanHint } from '../scenario/fuzzyMatch';
 import type { ValidationProblemCollector } from '../scenario/semanticValidation';
-import type { EventCondition, Goal, MetricGoal, StateCondition } from '../scenario/types';
+import type { Goal, MetricGoal, StateCondition } from '../scenario/types';
 import { formatOrList, formatValueForErrorMessage } from '../scenario/validationProblems';
 import type { PathSegment } from '../scenario/validationProblems';
 import { getEventConditionNodes } from '../session/findMatchingEvents';

@@ -6,7 +6,8 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packScenarioFragment, unpackScenarioFragment } from '../scenario/shareLink';
-import type { Command, ShareLinkContent } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { ShareLinkContent } from '../scenario/types';
 import { startGradingAnswers, findLessonTitleInAnswers } from './grading';
 import type { GradedAnswer, GradingJob } from './grading';
 import { loadLessonCatalog } from './lessonCatalog';

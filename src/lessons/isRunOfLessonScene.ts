@@ -1,7 +1,8 @@
 /**
  * Checks that a student's submitted run is the lesson's own scenario with only user commands added.
  */
-import type { Command, Scenario } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 
 /**
  * Serializes everything that determines a run except its commands. Validation fixes the key order,

@@ -1,5 +1,5 @@
 /** Checks a whole lesson: plays each scene, and samples the instances of each template. */
-import type { Command } from '../scenario/types';
+import type { Command } from '../engine/protocol';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';
 import type { TaskSolutions } from './readTaskSolutions';
 import { createLessonSceneCheckReport } from './sceneCheckReport';

@@ -2,7 +2,7 @@
  * Turns a lesson document into a playable lesson: validates it and loads each scene's scenario and
  * algorithm.
  */
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, Command } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import type { FormerRelease } from '../scenario/formerReleases';
 import { listPossibleReleases } from '../scenario/formerReleases';
@@ -16,7 +16,7 @@ import {
   failWithProblem,
 } from '../scenario/validationProblems';
 import type { ValidationMode } from '../scenario/validateScenario';
-import type { Command, Problem, Result, Scenario, SimulatorVersions } from '../scenario/types';
+import type { Problem, Result, Scenario, SimulatorVersions } from '../scenario/types';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import { msToUs } from '../scenario/timeUnits';
 import { findVersionWarning } from '../scenario/versionWarning';

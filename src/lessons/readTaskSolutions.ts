@@ -11,7 +11,8 @@ import {
   failWithProblem,
 } from '../scenario/validationProblems';
 import { validateScenario } from '../scenario/validateScenario';
-import type { Command, Problem, Result } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Problem, Result } from '../scenario/types';
 import { findTaskByTitle } from './findByCurrentOrFormerTitle';
 import type { LoadedLesson } from './readLesson';
 

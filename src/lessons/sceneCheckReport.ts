@@ -4,7 +4,8 @@
  */
 import { formatProgramError } from '../lib/programError';
 import { msToUs } from '../scenario/buildRunSpec';
-import type { Command, Goal } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Goal } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import { describeCommandOutcome } from '../session/describeCommand';
 import { getMetricOverRange } from '../measure/released/lessonMetrics';

@@ -2,8 +2,8 @@
  * Types of the lesson document. A lesson is a sequence of steps, called scenes. The built-in
  * course, lectures and student exercises all use this format.
  */
-import type { NodeId, TopologyKind } from '../engine/protocol';
-import type { Goal, NumberOrRange, Scenario } from '../scenario/types';
+import type { NodeId, NumberOrRange, TopologyKind } from '../engine/protocol';
+import type { Goal, Scenario } from '../scenario/types';
 
 /** The current lesson format version. */
 export type LessonFormatVersion = 1;

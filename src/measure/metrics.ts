@@ -1,6 +1,5 @@
 /** Every metric that users see. Views, experiments, the CLI and the manual all read this table. */
-import type { Fact } from '../engine/protocol';
-import type { CommandAction } from '../scenario/types';
+import type { CommandAction, Fact } from '../engine/protocol';
 import type { Playhead } from '../session/types';
 import type { ClusterStatus } from './clusterStatus';
 import type { RunRange, StatusChange } from './statusHistory';

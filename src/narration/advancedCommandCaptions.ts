@@ -2,14 +2,15 @@
  * Builds one-sentence captions for commands that affect single messages, clocks, network settings
  * or the order of events. What later happens to an affected message has its own caption.
  */
-import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type {
   CommandAction,
+  CommandTargets,
   DiskSettingsChange,
   HeldEventKind,
   NetworkLinkSettings,
-  CommandTargets,
-} from '../scenario/types';
+  NodeId,
+  TranslatablePhrase,
+} from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { CommandFact } from './summarizeLeadershipChanges';
 import { formatCaptionMessageName } from './captionMessageName';

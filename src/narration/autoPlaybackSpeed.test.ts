@@ -8,7 +8,8 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import type { Command, Scenario } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import { advanceAutoPlayback } from './advanceAutoPlayback';
 import {
   computeAutoPlaybackSpeed,

@@ -4,8 +4,7 @@
  * the leader.
  */
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
-import type { NodeId, TranslatablePhrase } from '../engine/protocol';
-import type { CommandAction } from '../scenario/types';
+import type { CommandAction, NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
-import type { Command } from '../scenario/types';
+import type { Command } from '../engine/protocol';
 import type { PropertyResult } from '../properties/types';
 import type { KeyEvent } from './keyEvent';
 import { isEventSymbolAlwaysShown } from './keyEvent';

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import type { Algorithm } from '../engine/protocol';
-import type { Command, Scenario } from '../scenario/types';
+import type { Algorithm, Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import { getKeyEvents } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';

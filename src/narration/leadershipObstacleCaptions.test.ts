@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, Command } from '../engine/protocol';
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
-import type { Command, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getPlaybackCaption } from './playbackCaption';

@@ -2,8 +2,7 @@
  * The network settings and blocked message types that commands have set so far. The object is
  * immutable.
  */
-import type { BlockedMessages, Fact, LinkName } from '../engine/protocol';
-import type { NetworkLinkSettings } from '../scenario/types';
+import type { BlockedMessages, Fact, LinkName, NetworkLinkSettings } from '../engine/protocol';
 
 export interface NetworkSettingsState {
   /**

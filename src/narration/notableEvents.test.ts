@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { getRunHistory } from './runHistoryIndex';
-import type { Command } from '../scenario/types';
+import type { Command } from '../engine/protocol';
 import {
   isRoutineMessage,
   isNotableEvent,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import type { Command } from '../scenario/types';
+import type { Command } from '../engine/protocol';
 import { computeAutoPlaybackSpeed } from './autoPlaybackSpeed';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeClusterState } from './clusterStateCaptions';

@@ -2,10 +2,17 @@
  * Indexes a run's records, so that the live nodes and leaders at any time can be found by binary
  * search. The index grows with the run, and is rebuilt when an action in the past changes the run.
  */
-import type { Attempt, Fact, LinkName, NodeId, Leadership, Micros } from '../engine/protocol';
+import type {
+  Attempt,
+  Fact,
+  HeldEventKind,
+  Leadership,
+  LinkName,
+  Micros,
+  NodeId,
+} from '../engine/protocol';
 import { findDistances } from '../lib/graphSearch';
 import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
-import type { HeldEventKind } from '../scenario/types';
 import type { RunView } from '../session/types';
 import type { NetworkSettingsState } from './networkSettingsState';
 import { INITIAL_NETWORK_SETTINGS, applyLinkSettingsChange } from './networkSettingsState';

@@ -3,12 +3,11 @@
  * The trial is the same for every scenario, so its result depends only on the source.
  */
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Micros } from '../engine/protocol';
+import type { Algorithm, Command, Micros } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
 import { mergeWarnings } from '../lib/programWarnings';
 import type { ProgramWarning } from '../lib/programWarnings';
 import { buildCommandSpecs, buildRunSpec } from '../scenario/buildRunSpec';
-import type { Command } from '../scenario/types';
 import type { CallSite } from './callMonitor';
 import type { Sandbox, StepRunner } from './sandbox';
 

@@ -2,8 +2,7 @@
  * Tracks what actually happened to delays, links, nodes, clocks and disks in a run, from observed
  * events rather than settings. Verdicts use these statistics to decide whether assumptions held.
  */
-import type { Fact, NodeId, Step, Micros } from '../engine/protocol';
-import type { CommandAction } from '../scenario/types';
+import type { CommandAction, Fact, Micros, NodeId, Step } from '../engine/protocol';
 import type { FaultStats, NodeStall } from './types';
 
 /** The part of the packed trace that the tracker reads. */

@@ -4,8 +4,16 @@
  * Everything is read from the algorithm's definition, so no check is specific to one algorithm.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
-import type { Algorithm, Json, NodeId, ParamSpec, ProtocolLayer } from '../engine/protocol';
-import type { Command, ScenarioHighlight, Problem, Scenario, WorkloadConfig } from './types';
+import type {
+  Algorithm,
+  Command,
+  Json,
+  NodeId,
+  ParamSpec,
+  ProtocolLayer,
+  ScenarioHighlight,
+} from '../engine/protocol';
+import type { Problem, Scenario, WorkloadConfig } from './types';
 import type { NumberBounds } from './valueSchemas';
 import type { ProblemReporter } from './schemaCombinators';
 import type { PathSegment } from './validationProblems';

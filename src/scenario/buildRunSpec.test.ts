@@ -5,7 +5,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RunSpec } from '../engine/runSpec';
-import type { CommandAction, Scenario } from './types';
+import type { CommandAction } from '../engine/protocol';
+import type { Scenario } from './types';
 import { buildRunSpec, buildCommandSpec, getParamsWithDefaults, msToUs } from './buildRunSpec';
 import { arbitraryScenario } from './testing/arbitraryScenarios';
 import { minimalStubAlgorithm, fullStubAlgorithm } from './testing/stubAlgorithms';

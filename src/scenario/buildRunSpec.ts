@@ -3,7 +3,17 @@
  * integer microseconds. Time ranges stay ranges. Only the random values that apply to the
  * entire run are drawn here: the node order, the topology and the command shift.
  */
-import type { Algorithm, Json, NodeId, InitialState, Micros } from '../engine/protocol';
+import type {
+  Algorithm,
+  Command,
+  InitialState,
+  Json,
+  Micros,
+  NetworkDelay,
+  NetworkLinkSettings,
+  NodeId,
+  NumberOrRange,
+} from '../engine/protocol';
 import type {
   ActorSpec,
   CommandSpec,
@@ -12,7 +22,7 @@ import type {
   NetworkLinkSpec,
   RunSpec,
 } from '../engine/runSpec';
-import type { Command, NetworkDelay, NetworkLinkSettings, NumberOrRange, Scenario } from './types';
+import type { Scenario } from './types';
 import {
   DEFAULT_CRASHED_NODE_INBOX_POLICY,
   DEFAULT_NETWORK_DELAY_MS,

@@ -3,8 +3,8 @@
  * links. Parameters and arguments are sorted by name, and keys that name nodes by node order.
  * Values are unchanged.
  */
-import type { Json } from '../engine/protocol';
-import type { Command, Scenario, WorkloadConfig } from './types';
+import type { Command, Json } from '../engine/protocol';
+import type { Scenario, WorkloadConfig } from './types';
 import { getCandidateIds, mapNodeParams } from './expandNodeList';
 
 function sortKeys<T>(

@@ -8,7 +8,8 @@ import {
   SCENARIO_TOPICS,
   getScenarioTopic,
 } from './classifyScenario';
-import type { Command, Scenario } from './types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from './types';
 
 const createScenario = (overrides: Partial<Scenario>): Scenario => ({
   v: 2,

@@ -2,7 +2,8 @@
  * Classifies library scenarios by topic and difficulty. Both are derived from the scenario itself,
  * so a new preset needs no manual classification.
  */
-import type { Command, Scenario } from './types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from './types';
 
 /** Topics in display order, starting with those most relevant to a beginner. */
 export const SCENARIO_TOPICS = [

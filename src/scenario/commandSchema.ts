@@ -4,8 +4,7 @@
  * and algorithm compatibility checks.
  */
 import * as z from 'zod/mini';
-import type { ClientOperation } from '../engine/protocol';
-import type { Command } from './types';
+import type { ClientOperation, Command } from '../engine/protocol';
 import type { FieldSchema } from './schemaCombinators';
 import type { ObjectSchemaFactory } from './sharedSchemas';
 import {

@@ -4,8 +4,8 @@
  * batch results. The offset depends only on the seed and the range, so compared clusters get the
  * same one.
  */
-import type { Micros } from '../engine/protocol';
-import type { Command, Scenario } from './types';
+import type { Command, Micros } from '../engine/protocol';
+import type { Scenario } from './types';
 import { RandomStream } from '../lib/seededRandomStream';
 import { DEFAULT_SEED } from './defaultSettings';
 import { rangeMsToUs, msToUs } from './timeUnits';

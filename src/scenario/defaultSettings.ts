@@ -2,7 +2,7 @@
  * Default values for omitted scenario keys. Changing a default changes saved runs, so increase the
  * engine version and add a migration that writes the old value into older documents.
  */
-import type { NetworkDelay, NumberOrRange } from './types';
+import type { NetworkDelay, NumberOrRange } from '../engine/protocol';
 
 export const DEFAULT_SEED = '1';
 /** One-way message delay in ms, uniformly distributed. */

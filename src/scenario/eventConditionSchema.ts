@@ -2,7 +2,7 @@
  * Schema fields for conditions that match an event, including the event that a scenario highlights
  * (`point`).
  */
-import type { EventCondition, EventConditionName } from './types';
+import type { EventCondition, EventConditionName } from '../engine/protocol';
 import { selectSchemaByValue } from './schemaCombinators';
 import type { FieldSchema } from './schemaCombinators';
 import {

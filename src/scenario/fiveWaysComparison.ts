@@ -1,6 +1,7 @@
 /** The setup in which the five main algorithms are compared: in the page, and in the manual's results. */
 import { menuGroups } from './algorithmCatalog';
-import type { CommandAction, Scenario } from './types';
+import type { CommandAction } from '../engine/protocol';
+import type { Scenario } from './types';
 
 export const FIVE_WAYS_DETECTION_MS = 300;
 export const FIVE_WAYS_FAULT_MS = 300;

@@ -4,7 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Command, ShareLinkContent, Scenario } from './types';
+import type { Command } from '../engine/protocol';
+import type { ShareLinkContent, Scenario } from './types';
 import { algorithmRegistry } from '../algorithms/registry';
 import { buildRunSpec } from './buildRunSpec';
 import { loadScenarioLibrary } from './scenarioLibrary';

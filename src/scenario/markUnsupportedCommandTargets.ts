@@ -3,14 +3,14 @@
  * command to some nodes, as in `{"do": "heal", "node": "n2"}`: without the key, the
  * command would affect all nodes. Such a command is marked instead, and the engine skips it.
  */
-import type { Json, NodeId } from '../engine/protocol';
+import type { Command, Json, NodeId } from '../engine/protocol';
 import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
 import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { isJsonObject } from './copyAsPlainJson';
 import type { JsonObject } from './copyAsPlainJson';
 import { createValidationProblem, formatValueForErrorMessage } from './validationProblems';
 import type { PathSegment } from './validationProblems';
-import type { Command, Problem, Scenario } from './types';
+import type { Problem, Scenario } from './types';
 
 const TARGET_KEY = /^(nodes?|from|to|links?|groups?|targets?)$/i;
 /** Matches keys used for comments, which are never targets even if their value is a node ID. */

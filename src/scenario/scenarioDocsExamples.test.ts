@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
-import type { Fact, Step } from '../engine/protocol';
+import type { Command, Fact, Step } from '../engine/protocol';
 import { Trace } from '../engine/packedTrace';
 import { buildRunSpec } from './buildRunSpec';
 import { COMMAND_NAMES } from './commandSchema';
@@ -15,7 +15,7 @@ import { EVENT_CONDITION_NAMES } from './eventConditionSchema';
 import { validateScenario } from './validateScenario';
 import { strictScenarioSchema } from './scenarioSchema';
 import { fullStubAlgorithm } from './testing/stubAlgorithms';
-import type { Command, Scenario } from './types';
+import type { Scenario } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/reference/scenarios.md'), 'utf8');
 

@@ -3,15 +3,8 @@
  * impossible delay distributions. Valid but unwise values are accepted. Algorithm compatibility is
  * checked separately.
  */
-import type { NodeId } from '../engine/protocol';
-import type {
-  Command,
-  NetworkLinkSettings,
-  NetworkConfig,
-  Problem,
-  Scenario,
-  CommandTargets,
-} from './types';
+import type { Command, CommandTargets, NetworkLinkSettings, NodeId } from '../engine/protocol';
+import type { NetworkConfig, Problem, Scenario } from './types';
 import type { PathSegment } from './validationProblems';
 import { isNumericNodeId } from '../lib/numericNodeId';
 import { MAX_NODES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';

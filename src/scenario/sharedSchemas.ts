@@ -3,8 +3,7 @@
  * and schemas for network link names, link settings and message names.
  */
 import * as z from 'zod/mini';
-import type { Json } from '../engine/protocol';
-import type { NetworkDelay, NetworkLinkSettings } from './types';
+import type { Json, NetworkDelay, NetworkLinkSettings } from '../engine/protocol';
 import type { FieldSchema } from './schemaCombinators';
 import { MAX_MESSAGE_NUMBER } from './limits';
 import { selectSchemaByValue, customSchema } from './schemaCombinators';

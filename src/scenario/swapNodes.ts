@@ -1,6 +1,6 @@
 /** Swaps two node IDs in parts of a scenario, or renames any number of them. */
-import type { NodeId } from '../engine/protocol';
-import type { Command, Scenario } from './types';
+import type { Command, NodeId } from '../engine/protocol';
+import type { Scenario } from './types';
 
 export type NodeSwap = readonly [NodeId, NodeId];
 type NodeRenaming = NodeSwap | ((id: NodeId) => NodeId);

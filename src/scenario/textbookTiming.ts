@@ -4,10 +4,10 @@
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import type { ScenarioParams } from '../engine/applyParamChanges';
-import type { Algorithm, NodeId, TextbookTiming } from '../engine/protocol';
+import type { Algorithm, NetworkLinkSettings, NodeId, TextbookTiming } from '../engine/protocol';
 import { getOwnProperty } from '../lib/getOwnProperty';
 import { getCandidateIds } from './expandNodeList';
-import type { NetworkLinkSettings, Scenario } from './types';
+import type { Scenario } from './types';
 
 /** One message delay under textbook timing, in microseconds. */
 export const TEXTBOOK_DELAY_US = 1000;

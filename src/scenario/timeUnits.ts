@@ -1,6 +1,5 @@
 /** Converts the milliseconds used in documents to the integer microseconds used in runs. */
-import type { Micros } from '../engine/protocol';
-import type { NumberOrRange } from './types';
+import type { Micros, NumberOrRange } from '../engine/protocol';
 
 /** Converts milliseconds to microseconds, rounding to the nearest microsecond. */
 export function msToUs(ms: number): Micros {

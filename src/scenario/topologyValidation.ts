@@ -1,6 +1,7 @@
 /** Checks a scenario's topology: the edge list, the algorithm's needs, and the links that it names. */
 import type {
   Algorithm,
+  CommandTargets,
   Edge,
   NodeId,
   Topology,
@@ -14,7 +15,7 @@ import { formatDidYouMeanHint } from './fuzzyMatch';
 import { getTopologySpec, isRandomTopology } from './getTopologySpec';
 import type { ValidationProblemCollector } from './semanticValidation';
 import { TOPOLOGY_KINDS } from './topologySchema';
-import type { CommandTargets, Problem, Scenario } from './types';
+import type { Problem, Scenario } from './types';
 import { formatOrList, formatValueForErrorMessage } from './validationProblems';
 import type { PathSegment } from './validationProblems';
 

@@ -1,5 +1,5 @@
 /**
- * Types of the scenario, the versioned document that determines a run. Any module may import them.
+ * Types of the scenario, the versioned document that determines a run. Any module above the engine may import them.
  *
  * Times are milliseconds with at most three decimals; `buildRunSpec` converts them to microseconds.
  * `validateScenario` is the only way to create a `Scenario` from JSON.
@@ -8,7 +8,11 @@ import type {
   ElectionPropertyId,
   Json,
   NodeId,
-  ClientOperation,
+  Command,
+  EventCondition,
+  NetworkLinkSettings,
+  NumberOrRange,
+  ScenarioHighlight,
   TopologySpec,
 } from '../engine/protocol';
 import type { ProgramErrorDetails } from '../lib/programError';
@@ -18,30 +22,6 @@ export type * from './exercise/definitionTypes';
 
 /** The current scenario format version. */
 export type ScenarioVersion = 2;
-
-/** A fixed number, or a range [lo, hi] that is sampled uniformly. */
-export type NumberOrRange = number | readonly [number, number];
-
-/** One-way message delay in ms: fixed, uniform, approximately normal or long-tailed. */
-export type NetworkDelay =
-  | NumberOrRange
-  | {
-      readonly dist: 'normal' | 'longTail';
-      /** Median delay. */
-      readonly p50: number;
-      /** 99th percentile delay. Must be greater than `p50`. */
-      readonly p99: number;
-      /** Minimum delay. */
-      readonly min: number;
-    };
-
-/** Settings of a network link. `loss` and `duplicate` are probabilities from 0 to 1. */
-export interface NetworkLinkSettings {
-  readonly delayMs?: NetworkDelay;
-  readonly loss?: number;
-  readonly duplicate?: number;
-  readonly fifo?: boolean;
-}
 
 export interface NetworkConfig extends NetworkLinkSettings {
   /** Overrides by directed link name, such as `n1>n2`. */
@@ -53,184 +33,11 @@ export interface NetworkConfig extends NetworkLinkSettings {
   readonly crashedInbox?: 'lost' | 'kept';
 }
 
-/** A node ID, or a role that is resolved when the command fires. */
-export type CommandTarget =
-  | NodeId
-  | 'leader'
-  | 'store-leader'
-  | 'follower'
-  | 'any'
-  | `follower:${number}`
-  | `target:${string}`
-  | 'crashed'
-  | 'rest';
-
-/**
- * Fields common to all commands. For a user action, `after` is the number of events with the same
- * timestamp that happen before it.
- */
-export interface CommandBase {
-  readonly atMs: NumberOrRange;
-  readonly after?: number;
-  /** A stable ID for the command. It also determines the command's random numbers. */
-  readonly id?: string;
-  /** Set on commands issued by the user. Absent on scripted commands. */
-  readonly origin?: 'hand';
-  /**
-   * True if the file tried to limit the command to some nodes using an unsupported key. The command
-   * is then skipped.
-   */
-  readonly unsupportedTarget?: true;
-}
-
-export type CommandTargets = CommandTarget | readonly CommandTarget[];
-
-/** A command without its timing fields. */
-export type CommandAction =
-  /**
-   * Kills the process. Connected peers are notified after one network delay. With `how: 'power'`,
-   * the entire machine fails and no peer is notified.
-   */
-  | { readonly do: 'crash'; readonly node: CommandTargets; readonly how?: 'power' }
-  | { readonly do: 'restart'; readonly node: CommandTargets }
-  | {
-      readonly do: 'pause';
-      readonly node: CommandTargets;
-      readonly forMs?: number;
-      /**
-       * Whether pending timers or pending messages are handled first on resume. Defaults to
-       * `timers`.
-       */
-      readonly resumeFirst?: 'timers' | 'messages';
-    }
-  | { readonly do: 'resume'; readonly node: CommandTargets }
-  | { readonly do: 'partition'; readonly groups: readonly (readonly CommandTarget[])[] }
-  | { readonly do: 'heal' }
-  | {
-      readonly do: 'cut';
-      readonly from: CommandTargets;
-      readonly to: CommandTargets;
-      readonly oneWay?: boolean;
-    }
-  | {
-      readonly do: 'join';
-      readonly from: CommandTargets;
-      readonly to: CommandTargets;
-      readonly oneWay?: boolean;
-    }
-  | {
-      readonly do: 'block';
-      readonly types: readonly string[];
-      readonly from?: CommandTargets;
-      readonly to?: CommandTargets;
-    }
-  | {
-      readonly do: 'unblock';
-      readonly types: readonly string[];
-      readonly from?: CommandTargets;
-      readonly to?: CommandTargets;
-    }
-  | {
-      readonly do: 'timeout';
-      readonly node: CommandTargets;
-      readonly timer?: string;
-      readonly key?: string;
-    }
-  | { readonly do: 'request'; readonly node: CommandTargets; readonly op: ClientOperation }
-  /**
-   * Crashes the node if it is up and erases its disk. It restarts with no persisted state except
-   * the variables in `keep`.
-   */
-  | { readonly do: 'wipe'; readonly node: CommandTargets; readonly keep?: readonly string[] }
-  /**
-   * `ppm` sets the drift of both of the node's clocks, in parts per million. `jumpMs` makes its
-   * wall clock jump.
-   */
-  | {
-      readonly do: 'clock';
-      readonly node: CommandTargets;
-      readonly ppm?: number;
-      readonly jumpMs?: number;
-    }
-  /** Acts on one in-flight message, such as `n1>n2#14` or its duplicate `n1>n2#14b`. */
-  | ({ readonly do: 'drop' | 'duplicate' | 'deliver' } & MessageSelector)
-  | ({ readonly do: 'delay'; readonly byMs: number } & MessageSelector)
-  /** Invokes an algorithm-specific action on a node, such as transfer, resign or release. */
-  | {
-      readonly do: 'act';
-      readonly node: CommandTargets;
-      readonly action: string;
-      readonly args?: Json;
-    }
-  /**
-   * Changes the settings of all network links. The following forms change selected links, disks or
-   * parameters.
-   */
-  | { readonly do: 'set'; readonly network: NetworkLinkSettings }
-  | { readonly do: 'set'; readonly link: LinkSettingsChange }
-  | { readonly do: 'set'; readonly disk: DiskSettingsChange }
-  /** With `node`, only these nodes get the new values. */
-  | {
-      readonly do: 'set';
-      readonly node?: CommandTargets;
-      readonly params: { readonly [name: string]: Json };
-    }
-  /**
-   * Holds due events until a `choose` or `unhold` command releases them. Defaults to all event
-   * kinds on all nodes.
-   */
-  | {
-      readonly do: 'hold';
-      readonly kinds?: readonly HeldEventKind[];
-      readonly nodes?: CommandTargets;
-    }
-  /** Releases one held event, immediately or as soon as it is due. */
-  | ({ readonly do: 'choose' } & HeldEventToRelease)
-  | { readonly do: 'unhold' };
-
-/** The kinds of event that can be held: message deliveries, timers and disk write completions. */
-export type HeldEventKind = 'messages' | 'timers' | 'writes';
-
-/**
- * The event released by a `choose` command: a named message, a node's timer or a node's disk write.
- */
-export type HeldEventToRelease =
-  | MessageSelector
-  | { readonly node: CommandTargets; readonly timer: string; readonly key?: string }
-  | { readonly node: CommandTargets; readonly write: true };
-
-/**
- * Identifies an in-flight message. If `type` is set and does not match, the run has changed and the
- * command is skipped.
- */
-export interface MessageSelector {
-  readonly message: string;
-  readonly type?: string;
-}
-
-/**
- * New settings for the links from `from` to `to`, and for the reverse links unless `oneWay` is set.
- */
-export interface LinkSettingsChange extends NetworkLinkSettings {
-  readonly from: CommandTargets;
-  readonly to: CommandTargets;
-  readonly oneWay?: boolean;
-}
-
-/** New disk settings for some nodes. While a disk is `stuck`, no write completes. */
-export interface DiskSettingsChange {
-  readonly node: CommandTargets;
-  readonly writeMs?: NumberOrRange;
-  readonly stuck?: boolean;
-}
-
 /** Disk write latency, with per-node overrides in `nodes`. */
 export interface DiskConfig {
   readonly writeMs?: NumberOrRange;
   readonly nodes?: { readonly [node: NodeId]: NumberOrRange };
 }
-
-export type Command = CommandBase & CommandAction;
 
 /** The state in which the cluster starts, such as an existing leader and logs. */
 export interface InitialStateConfig {
@@ -248,39 +55,6 @@ export interface InitialStateConfig {
   readonly terms?: { readonly [node: NodeId]: number };
   /** Each node's vote in its current term (Raft). Null if it has not voted. */
   readonly votedFor?: { readonly [node: NodeId]: NodeId | null };
-}
-
-/**
- * The kinds of event that a condition can wait for. The session module defines how each is
- * detected.
- */
-export type EventConditionName =
-  | 'grants'
-  | 'stands'
-  | 'seated'
-  | 'unseated'
-  | 'election'
-  | 'rivals'
-  | 'broken'
-  | 'crashes'
-  | 'acts'
-  | 'delivered'
-  | 'lost'
-  | 'applies';
-
-/** A condition that is met by an event of a given kind. */
-export interface EventCondition {
-  readonly when: EventConditionName;
-  /** Matches only events at these nodes. Defaults to any node. */
-  readonly node?: NodeId | readonly NodeId[];
-  /** The message type to match, for conditions on messages. */
-  readonly type?: string;
-  /** Rule ID, for the `applies` condition. */
-  readonly rule?: string;
-  /** Matches only the nth such event. By default, every one matches. */
-  readonly nth?: number;
-  /** Ignores events before this time. */
-  readonly afterMs?: number;
 }
 
 /** A condition that is met when a state holds continuously for `forMs`. */
@@ -315,16 +89,6 @@ export type Goal =
   | { readonly not: Goal }
   /** The goals must be met one after another, in this order. */
   | { readonly then: readonly Goal[] };
-
-/** The event that a scenario is meant to demonstrate. */
-export interface ScenarioHighlight extends EventCondition {
-  /**
-   * Caption shown when the event occurs, for cases where the default caption is not clear enough.
-   */
-  readonly say?: string;
-  /** Earlier events that lead up to this one, such as the panels of a figure. Each is highlighted too. */
-  readonly steps?: readonly Omit<ScenarioHighlight, 'steps'>[];
-}
 
 /** How the library lists an algorithm or workload. Its `scenarios.ts` may export one as `listing`. */
 export interface LibraryListing {

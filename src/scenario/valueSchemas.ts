@@ -2,7 +2,7 @@
  * Schemas for the primitive values of a scenario: numbers, times, ranges, text, IDs and command
  * targets. Each reports what it expected, independently of the key it is used for.
  */
-import type { NumberOrRange, CommandTargets } from './types';
+import type { NumberOrRange, CommandTargets } from '../engine/protocol';
 import type { FieldSchema, ProblemReporter } from './schemaCombinators';
 import type { PathSegment } from './validationProblems';
 import {

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from './buildLegend';
-import type { CommandAction } from '../scenario/types';
+import type { CommandAction } from '../engine/protocol';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
 import {

@@ -2,10 +2,9 @@
  * Reads the network settings that commands have changed up to the playhead. Cut links are not
  * included, because the simulation state tracks them.
  */
-import type { BlockedMessages, NodeId } from '../engine/protocol';
+import type { BlockedMessages, NetworkLinkSettings, NodeId } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistoryIndex';
 import type { NetworkSettingsState } from '../narration/networkSettingsState';
-import type { NetworkLinkSettings } from '../scenario/types';
 import type { RunView } from '../session/types';
 
 /**

@@ -2,9 +2,8 @@
  * Geometry for the partition tool, with which the user draws a line across network links to cut
  * them. Finds the links that the line crosses and the resulting command.
  */
-import type { NodeId, WorldView } from '../engine/protocol';
+import type { CommandAction, NodeId, WorldView } from '../engine/protocol';
 import { hasEdge } from '../lib/graphSearch';
-import type { CommandAction } from '../scenario/types';
 import { findSegmentIntersection } from './geometry';
 import type { Point, PartitionStrokePreview } from './types';
 

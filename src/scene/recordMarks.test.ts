@@ -5,7 +5,8 @@
  */
 import { expect, it } from 'vitest';
 import { fillTemplate } from '../narration/testing/testTranslator';
-import type { Command, Scenario } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
 import { distance, distanceToBox, doBoxesOverlap, isBoxWithinBounds } from './geometry';

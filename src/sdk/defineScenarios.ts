@@ -1,7 +1,6 @@
 /** Declares the library scenarios of an algorithm or workload. */
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the scenarios is that of the library; it decides no run */
-import type { Json, ScenarioPreset } from '../engine/protocol';
-import type { ScenarioHighlight } from '../scenario/types';
+import type { Json, ScenarioHighlight, ScenarioPreset } from '../engine/protocol';
 
 export type ScenarioFields = { readonly [field: string]: Json };
 

@@ -1,6 +1,7 @@
 /** Tests runs on a topology: delivery, faults, who leads, and how the generic properties judge them. */
 import { describe, expect, it } from 'vitest';
-import type { Command, Scenario } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import { defineAlgorithm } from './defineAlgorithm';
 import { defineTopology } from './defineTopology';
 import { floodingAlgorithm } from './testing/floodingAlgorithm';

@@ -1,8 +1,8 @@
 /** Sets up compared exercises so that each cluster gives the answer that it gives alone. */
-import type { Algorithm, NodeId } from '../engine/protocol';
+import type { Algorithm, Command, NodeId } from '../engine/protocol';
 import { isStartCommand } from '../scenario/exercise/exerciseScenario';
 import { getCandidateIds } from '../scenario/expandNodeList';
-import type { Command, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import type { ComparedCluster } from './alignComparedClusterLeaders';
 import { createSession } from './createSession';
 import { listStarters } from './describeExercise';

@@ -1,7 +1,6 @@
 /** The log of a run's scripted and manual commands, with their sampled times and outcomes. */
-import type { Fact, Micros } from '../engine/protocol';
+import type { Command, CommandAction, Fact, Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
-import type { Command, CommandAction } from '../scenario/types';
 import type { CommandRecord } from './types';
 
 type Outcome = NonNullable<CommandRecord['outcome']>;

@@ -5,11 +5,13 @@
 import type {
   Algorithm,
   AnyMessage,
+  Command,
+  CommandAction,
   InFlightMessage,
+  Micros,
   NodeId,
   PendingEvent,
   Step,
-  Micros,
   WorldView,
 } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
@@ -19,7 +21,7 @@ import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
-import type { Command, CommandAction, ShareLinkContent, Scenario } from '../scenario/types';
+import type { ShareLinkContent, Scenario } from '../scenario/types';
 import {
   CommandLog,
   createManualCommand,

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { loadProperties } from '../properties/registry';
-import type { Command, CommandAction, Scenario } from '../scenario/types';
+import type { Command, CommandAction } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
 import { buildRunSummary } from './runSummary';
 

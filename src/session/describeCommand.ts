@@ -2,8 +2,14 @@
  * Describes executed commands in plain English for the CLI summary. Each description covers the
  * action and its targets, but not its consequences.
  */
-import type { Fact, Json, NodeId } from '../engine/protocol';
-import type { CommandAction, NetworkLinkSettings, CommandTargets } from '../scenario/types';
+import type {
+  CommandAction,
+  CommandTargets,
+  Fact,
+  Json,
+  NetworkLinkSettings,
+  NodeId,
+} from '../engine/protocol';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { CommandRecord, Session } from './types';
 import { formatClause } from '../lib/nodeNames';

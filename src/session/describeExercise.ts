@@ -1,5 +1,5 @@
 /** States an exercise in words, from its scenario. Nothing here gives away the answer. */
-import type { Micros, NodeId, SentMessageRecord } from '../engine/protocol';
+import type { Command, Micros, NodeId, SentMessageRecord } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { groupBy } from '../lib/groupBy';
 import { findDefinition, getNamedVariant } from '../scenario/exercise/definitions';
@@ -11,7 +11,7 @@ import {
   getTextbookTiming,
 } from '../scenario/textbookTiming';
 import { getCandidateIds } from '../scenario/expandNodeList';
-import type { Command, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { describeCommandOutcome } from './describeCommand';
 import {
   describeLinkDelays,

@@ -1,5 +1,6 @@
 /** The unit in which a scenario's times are shown. */
-import type { NetworkDelay, Scenario } from '../scenario/types';
+import type { NetworkDelay } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 
 /** Returns null if the delay is random or not given. */
 export function getFixedDelayMs(delay: NetworkDelay | undefined): number | null {

@@ -3,7 +3,7 @@
  * `Session.amend`.
  */
 import { msToUs } from '../scenario/buildRunSpec';
-import type { Command, CommandAction } from '../scenario/types';
+import type { Command, CommandAction } from '../engine/protocol';
 import { countScriptedCommands } from './commandLog';
 import type { CommandRecord, RunView } from './types';
 

@@ -3,8 +3,7 @@
  * algorithm using facts, elections, property results and the trace. To add a kind, add one entry to
  * the table.
  */
-import type { EventKind, Fact, NodeId } from '../engine/protocol';
-import type { EventConditionName } from '../scenario/types';
+import type { EventConditionName, EventKind, Fact, NodeId } from '../engine/protocol';
 import { hasVoteGrantMessages, isVoteGrantMessage } from './isVoteGrantMessage';
 import type { RunView } from './types';
 

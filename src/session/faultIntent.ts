@@ -3,9 +3,9 @@
  * by role, and the engine resolves the roles in each run.
  */
 import { getNodeRole } from '../engine/nodeRoles';
-import type { Algorithm, NodeId } from '../engine/protocol';
+import type { Algorithm, Command, CommandAction, CommandTarget, NodeId } from '../engine/protocol';
 import { swapNodesInCommands } from '../scenario/swapNodes';
-import type { Command, CommandAction, CommandTarget, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
 import { createSession } from './createSession';
 import type { RunView, Session } from './types';

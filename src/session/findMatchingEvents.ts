@@ -3,9 +3,8 @@
  * "n2"], "nth": 2 }`. Used to wait for events and to evaluate runs. `EVENT_CONDITIONS` lists the
  * supported kinds.
  */
-import type { NodeId } from '../engine/protocol';
+import type { EventCondition, NodeId } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
-import type { EventCondition } from '../scenario/types';
 import { EVENT_CONDITIONS } from './eventConditionKinds';
 import type { RunDataForConditions } from './eventConditionKinds';
 import type { RunView } from './types';

@@ -8,9 +8,9 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, Command, CommandAction } from '../engine/protocol';
 import { Trace } from '../engine/packedTrace';
-import type { Command, CommandAction, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import {
   createManualCommandAtMs,
   sortCommandsByTime,

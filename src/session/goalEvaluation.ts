@@ -3,9 +3,9 @@
  * can be queried repeatedly as the run grows; `evaluateGoal` evaluates once. Most goals stay met
  * once reached, but `not` and `atMost` can be decided only at the end of the range.
  */
-import type { Micros } from '../engine/protocol';
+import type { EventCondition, Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
-import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
+import type { MetricGoal, Goal, StateCondition } from '../scenario/types';
 import { findFirstMatchingEvent, getEventConditionNodes } from './findMatchingEvents';
 import {
   isCumulativeMetric,

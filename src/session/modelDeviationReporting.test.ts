@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
-import type { Command, Scenario } from '../scenario/types';
+import type { Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
 import { buildRunSummary } from './runSummary';
 import type { Session } from './types';

@@ -8,10 +8,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, CommandAction } from '../engine/protocol';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
-import type { CommandAction, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
 import {
   runFromStart,

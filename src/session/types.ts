@@ -9,24 +9,26 @@ import type {
   Algorithm,
   AnyMessage,
   Attempt,
+  Command,
+  CommandAction,
   EventKind,
   EventRecord,
   Fact,
-  MessageDeliveryStatus,
   InFlightMessage,
+  LeadershipEndReason,
+  MessageDeliveryStatus,
+  Micros,
   NodeId,
   PendingEvent,
   SentMessageRecord,
   Step,
-  LeadershipEndReason,
-  Micros,
   WorldView,
 } from '../engine/protocol';
 import type { RunLimitReason } from '../engine/runLimits';
 import type { CommandSkipReason } from '../engine/skipReasons';
 import type { StatusChange } from '../measure/statusHistory';
 import type { PropertyResult } from '../properties/types';
-import type { Command, CommandAction, ShareLinkContent, Scenario } from '../scenario/types';
+import type { ShareLinkContent, Scenario } from '../scenario/types';
 
 /** A position in a run: the number of events handled, and a time at or after the last of them. */
 export interface Playhead {

@@ -6,10 +6,11 @@ import { selectAlgorithmVariant, applyAlgorithmVariant } from '../../engine/algo
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
+  CommandAction,
   Fact,
-  RuleConditionTable,
   Json,
   ParamSpec,
+  RuleConditionTable,
   Step,
 } from '../../engine/protocol';
 import type { CommandSpec, RunSpec } from '../../engine/runSpec';
@@ -17,7 +18,6 @@ import { createTestRunSpec } from '../../engine/testing/clusterDriver';
 import { Trace } from '../../engine/packedTrace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { validateScenario } from '../../scenario/validateScenario';
-import type { CommandAction } from '../../scenario/types';
 import { algorithmRegistry } from '../registry';
 import {
   SERVER_TWO_TERMS_BEHIND,

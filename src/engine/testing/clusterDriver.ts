@@ -3,18 +3,18 @@
  * test cases: `hup`, `cut`, `settle` and `expectSent`. By default, timers fire only through `hup`
  * and `fire`, and `settle` delivers messages until none are left.
  */
-import type { CommandAction } from '../../scenario/types';
 import { getNonCandidateNodeSpecs } from '../nonCandidateNodeSpecs';
 import { selectAlgorithmVariant } from '../algorithmVariants';
 import { Kernel } from '../kernel';
 import type {
   Algorithm,
   AnyMessage,
+  ClientOperation,
+  CommandAction,
   Fact,
   Json,
-  NodeId,
-  ClientOperation,
   LayerState,
+  NodeId,
   Step,
   TopologySpec,
 } from '../protocol';

@@ -1,9 +1,8 @@
 /** Runs of the toy algorithm with a mix of faults, for kernel tests. */
 import { Kernel } from '../kernel';
-import type { Fact, Step } from '../protocol';
+import type { CommandAction, Fact, Step } from '../protocol';
 import type { CommandSpec, RunSpec } from '../runSpec';
 import { Trace } from '../packedTrace';
-import type { CommandAction } from '../../scenario/types';
 import { createTestRunSpec } from './clusterDriver';
 import { toyAlgorithm } from './toyAlgorithm';
 

@@ -2,7 +2,8 @@
  * Scripted scenarios for services built on Raft (etcd, Consul). They reach Raft states that random
  * runs rarely reach, because random runs mostly exercise the clients.
  */
-import type { Command, Scenario } from '../../scenario/types';
+import type { Command } from '../../engine/protocol';
+import type { Scenario } from '../../scenario/types';
 
 type ScenarioFactory = (seed: string) => Scenario;
 

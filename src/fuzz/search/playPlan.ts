@@ -1,8 +1,14 @@
 /** Plays a run plan. The moves are recorded as commands, so the run replays as an ordinary scenario. */
-import type { InFlightMessage, Micros, NodeId } from '../../engine/protocol';
+import type {
+  Command,
+  CommandAction,
+  InFlightMessage,
+  Micros,
+  NodeId,
+} from '../../engine/protocol';
 import { getLongestTimeLimitUs } from '../propertyCheckedRun';
 import { buildCommandSpec } from '../../scenario/buildRunSpec';
-import type { Command, CommandAction, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { sortByTime } from '../generateTrial';
 import { isSameJson } from '../shrink/reductions';
 import type { FuzzTrialRandom } from '../trialRandom';

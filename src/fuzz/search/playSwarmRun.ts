@@ -4,7 +4,8 @@ import {
   supportsClientRequests,
 } from '../../scenario/algorithmCompatibility';
 import { DEFAULT_NETWORK_DELAY_MS } from '../../scenario/defaultSettings';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Command } from '../../engine/protocol';
+import type { Scenario } from '../../scenario/types';
 import { pickRandomFaultClasses } from '../faultClasses';
 import type { FaultClass } from '../faultClasses';
 import { roundToMicrosecond, sortByTime } from '../generateTrial';

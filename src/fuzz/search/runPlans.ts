@@ -7,8 +7,8 @@ import {
   supportsInitialState,
 } from '../../scenario/algorithmCompatibility';
 import { getCandidatePriorities } from '../../scenario/expandNodeList';
-import type { NodeId } from '../../engine/protocol';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Command, NodeId } from '../../engine/protocol';
+import type { Scenario } from '../../scenario/types';
 import type { FuzzTrialRandom } from '../trialRandom';
 import { MOVES, NO_MOVE, isMoveAllowed, listAllowedMoves } from './searchMoves';
 import type { Move } from './searchMoves';

@@ -2,13 +2,18 @@
  * The moves of the search. A move turns a moment of a running simulation into a few commands, such
  * as "restart the node that has just sent a message".
  */
-import type { InFlightMessage, NodeId, WorldView } from '../../engine/protocol';
+import type {
+  CommandAction,
+  InFlightMessage,
+  NetworkLinkSettings,
+  NodeId,
+  WorldView,
+} from '../../engine/protocol';
 import { hasEdge } from '../../lib/graphSearch';
 import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
 import { usesNetworkConnections } from '../../scenario/algorithmFaultTraits';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_DISK_WRITE_MS } from '../../scenario/defaultSettings';
 import { MAX_CLOCK_DRIFT_PPM } from '../../scenario/limits';
-import type { CommandAction, NetworkLinkSettings } from '../../scenario/types';
 import type { FuzzTrialRandom } from '../trialRandom';
 import type { SearchFault } from './searchFaults';
 import type { SearchCluster, SearchSpace } from './searchSpace';

@@ -1,8 +1,8 @@
 /** The clusters on which a search runs: the user's own, and smaller ones with the same settings. */
-import type { Algorithm, NodeId, Topology } from '../../engine/protocol';
+import type { Algorithm, NetworkLinkSettings, NodeId, Topology } from '../../engine/protocol';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import type { NetworkLinkSettings, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validateScenario';
 import { MIN_SHRUNK_NODES, removeNode } from '../shrink/removeNode';
 import type { SearchFault } from './searchFaults';

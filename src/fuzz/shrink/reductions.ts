@@ -1,6 +1,6 @@
 /** The ways to make a scenario simpler. Each lists candidates, and the shrinker tests them. */
-import type { Fact } from '../../engine/protocol';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Command, Fact } from '../../engine/protocol';
+import type { Scenario } from '../../scenario/types';
 import { roundToMicrosecond } from '../generateTrial';
 
 /** Settings are compared as JSON text, so a different key order costs at most one extra replay. */

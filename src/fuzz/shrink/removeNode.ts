@@ -1,8 +1,8 @@
 /** Removes a candidate from a scenario, together with everything that refers to it. */
-import type { NodeId } from '../../engine/protocol';
+import type { Command, NodeId } from '../../engine/protocol';
 import { removeNodeFromEdges } from '../../scenario/adaptTopology';
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 
 /** In a smaller cluster, a majority is every node, which makes a counterexample misleading. */
 export const MIN_SHRUNK_NODES = 3;

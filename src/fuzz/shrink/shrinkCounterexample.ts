@@ -4,11 +4,11 @@
  * helps, and rounds the times last.
  */
 import { getNetworkDelayBounds } from '../../engine/networkDelay';
-import type { Micros } from '../../engine/protocol';
+import type { Command, Micros } from '../../engine/protocol';
 import { buildCommandSpec, buildRunSpec } from '../../scenario/buildRunSpec';
 import { getTopologySpec, isRandomTopology } from '../../scenario/getTopologySpec';
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validateScenario';
 import { sortByTime } from '../generateTrial';
 import { replayScenario } from '../search/judgedRun';

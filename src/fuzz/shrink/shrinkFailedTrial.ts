@@ -1,7 +1,7 @@
 /** Shrinks a failed trial of the swarm fuzzer. */
-import type { Algorithm } from '../../engine/protocol';
+import type { Algorithm, Command } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import type { FuzzTrial } from '../generateTrial';
 import { runFuzzTrial } from '../runTrial';
 import type { FuzzTrialOutcome } from '../runTrial';

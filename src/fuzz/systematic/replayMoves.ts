@@ -3,10 +3,17 @@
  * each move its time. The scenario then delays, drops and duplicates messages so that they arrive at those times.
  */
 import { getNetworkDelayBounds } from '../../engine/networkDelay';
-import type { InFlightMessage, Micros, NodeId, Step } from '../../engine/protocol';
+import type {
+  Command,
+  CommandAction,
+  InFlightMessage,
+  Micros,
+  NodeId,
+  Step,
+} from '../../engine/protocol';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { MAX_TIME_MS } from '../../scenario/limits';
-import type { Command, CommandAction, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { sortByTime } from '../generateTrial';
 import type { ExplorationContext } from './explorationContext';
 import type { ModelMessage, Move, NodeModel } from './nodeModel';

@@ -1,9 +1,9 @@
 /** A run that gets its commands while it is computed, and that can go back to try other commands. */
-import type { Algorithm, Micros, Step } from '../../engine/protocol';
+import type { Algorithm, Command, CommandAction, Micros, Step } from '../../engine/protocol';
 import type { CommandSpec } from '../../engine/runSpec';
 import type { Property } from '../../properties/types';
 import { buildCommandSpec } from '../../scenario/buildRunSpec';
-import type { Command, CommandAction, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { JudgedRun } from '../search/judgedRun';
 
 export class SteeredRun extends JudgedRun {

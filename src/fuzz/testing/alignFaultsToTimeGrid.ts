@@ -3,7 +3,7 @@
  * coincide. Ordering within one timestamp is a likely source of engine bugs, and random times
  * almost never collide.
  */
-import type { Command } from '../../scenario/types';
+import type { Command } from '../../engine/protocol';
 import type { FuzzTrial } from '../generateTrial';
 
 /** Moves the faults to multiples of `gridMs`. The recovery phase is unchanged. */

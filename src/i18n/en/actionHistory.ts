@@ -1,5 +1,5 @@
 /** English texts for the "Your actions" panel. Loaded with that panel. */
-import type { CommandAction } from '../../scenario/types';
+import type { CommandAction } from '../../engine/protocol';
 
 /** An imperative label for each command. The panel shows it after the command's time. */
 const commandLabels: Readonly<Record<CommandAction['do'], string>> = {

@@ -1,5 +1,5 @@
 /** Scores a submission against one student's instance. Answers are recomputed and tasks are replayed. */
-import type { Command } from '../../scenario/types';
+import type { Command } from '../../engine/protocol';
 import { validateScenario } from '../../scenario/validateScenario';
 import { listReleasesSince, withFormerAlgorithm } from '../../scenario/formerReleases';
 import { isRunOfLessonScene } from '../isRunOfLessonScene';

@@ -3,11 +3,11 @@
  * the link. The checksum detects damage in transit. It is not a signature, so grading trusts
  * nothing in a submission.
  */
-import type { Json } from '../../engine/protocol';
+import type { Command, Json } from '../../engine/protocol';
 import { hashText } from '../../lib/rollingHash';
 import { findPastedLinks } from '../../scenario/findPastedLinks';
 import { CURRENT_REVISION, FIRST_REVISION } from '../../scenario/formerReleases';
-import type { Command, Result, Scenario } from '../../scenario/types';
+import type { Result, Scenario } from '../../scenario/types';
 import type { ShareLinkKind } from '../../scenario/urlFragmentCodec';
 import {
   compressToUrlFragment,

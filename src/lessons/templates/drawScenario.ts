@@ -2,14 +2,14 @@
  * Draws one scenario from a template. Grading recreates each student's instance, so a draw must never
  * change between releases. Each key of `vary` has its own random stream, so a new key shifts no other.
  */
-import type { NodeId, TopologySpec } from '../../engine/protocol';
+import type { Command, NodeId, TopologySpec } from '../../engine/protocol';
 import { RandomStream } from '../../lib/seededRandomStream';
 import { findDefinition } from '../../scenario/exercise/definitions';
 import { listStarters } from '../../scenario/exercise/exerciseScenario';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import { isRandomTopology } from '../../scenario/getTopologySpec';
 import { swapNodesInCommands, swapNodesInScenarioSetup } from '../../scenario/swapNodes';
-import type { Command, ExerciseDefinition, Scenario } from '../../scenario/types';
+import type { ExerciseDefinition, Scenario } from '../../scenario/types';
 import type { PlayableScene } from '../readLesson';
 import type { SceneTemplate } from '../types';
 import { drawRaftLogs, drawZxidLogs } from './drawLogs';

@@ -2,10 +2,10 @@
  * Decides whether a drawn instance is trivial or ambiguous, as docs/reference/lessons.md defines it. These rules
  * select the instances of lessons that record no variants, so they are as stable as the draw itself.
  */
-import type { NodeId } from '../../engine/protocol';
+import type { NetworkLinkSettings, NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/groupBy';
 import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
-import type { NetworkLinkSettings, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import { listStarters } from '../../session/describeExercise';
 import { listSends } from '../../session/exerciseAnswer';

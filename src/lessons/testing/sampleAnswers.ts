@@ -4,7 +4,8 @@
  */
 import { encodeShareLink } from '../../scenario/shareLink';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import type { Command, ShareLinkContent } from '../../scenario/types';
+import type { Command } from '../../engine/protocol';
+import type { ShareLinkContent } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import type { LoadedLesson, LoadedLessonScene } from '../readLesson';

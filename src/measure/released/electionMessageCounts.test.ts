@@ -3,8 +3,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
-import type { Algorithm } from '../../engine/protocol';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Algorithm, Command } from '../../engine/protocol';
+import type { Scenario } from '../../scenario/types';
 import { runToEnd } from '../../session/runToEnd';
 import { buildRunSummary } from '../../session/runSummary';
 import type { MessageCounts, Summary } from '../../session/runSummary';

@@ -2,8 +2,7 @@
  * Engine self-check E12: an event that the user holds back does not occur until it is released. It
  * then occurs immediately, or at its due time if that is later.
  */
-import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
-import type { HeldEventKind } from '../../scenario/types';
+import type { Fact, HeldEventKind, Micros, NodeId, Step, TimerView } from '../../engine/protocol';
 import {
   createViolation,
   createRewindableValue,

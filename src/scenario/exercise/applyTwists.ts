@@ -1,6 +1,6 @@
 /** Adds the twists that were typed into the exercise form to a scenario. */
-import type { Algorithm, NodeId } from '../../engine/protocol';
-import type { Command, Problem, Result, Scenario } from '../types';
+import type { Algorithm, Command, NodeId } from '../../engine/protocol';
+import type { Problem, Result, Scenario } from '../types';
 import { validateScenario } from '../validateScenario';
 import { failWithProblem, formatValueForErrorMessage } from '../validationProblems';
 import { getNamedVariant } from './definitions';

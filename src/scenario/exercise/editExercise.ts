@@ -2,10 +2,10 @@
  * Applies the exercise form to an existing exercise, and keeps everything that the form does not
  * show. This is a three-way merge of the exercise, the form as it opened and the form as it is now.
  */
-import type { Algorithm } from '../../engine/protocol';
+import type { Algorithm, Command } from '../../engine/protocol';
 import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
 import { hasLibraryDescription } from '../scenarioLibrary';
-import type { Command, ExerciseDefinition, NetworkConfig, Problem, Scenario } from '../types';
+import type { ExerciseDefinition, NetworkConfig, Problem, Scenario } from '../types';
 import { validateScenario } from '../validateScenario';
 import { findDefinition, listStartersByParam } from './definitions';
 import type { ExerciseResult, ExerciseValues } from './exerciseScenario';

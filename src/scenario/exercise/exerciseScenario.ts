@@ -1,12 +1,11 @@
 /** Converts the values of the exercise form to an ordinary scenario, and back. */
 import { assumesFifoChannels } from '../../algorithms/registry';
-import type { Algorithm, NodeId, TopologyKind, TopologySpec } from '../../engine/protocol';
+import type { Algorithm, Command, NodeId, TopologyKind, TopologySpec } from '../../engine/protocol';
 import { getOwnProperty } from '../../lib/getOwnProperty';
 import { getParamsWithDefaults } from '../buildRunSpec';
 import { getCandidateIds } from '../expandNodeList';
 import { getTopologySpec } from '../getTopologySpec';
 import type {
-  Command,
   ConventionValues,
   ExerciseDefinition,
   OptionalExerciseField,

@@ -1,7 +1,7 @@
 /** The twists of an exercise as the form shows them: events during the run, timeouts and link delays. */
-import type { Algorithm, NodeId } from '../../engine/protocol';
+import type { Algorithm, Command, NodeId } from '../../engine/protocol';
 import { getCandidateIds } from '../expandNodeList';
-import type { Command, Scenario } from '../types';
+import type { Scenario } from '../types';
 import { getNamedVariant } from './definitions';
 import { listLinkDelays } from './linkDelays';
 import { listTimeoutParams } from './timeouts';

@@ -4,7 +4,8 @@
  * zero.
  */
 import fc from 'fast-check';
-import type { Command, ShareLinkContent, Scenario } from '../types';
+import type { Command } from '../../engine/protocol';
+import type { ShareLinkContent, Scenario } from '../types';
 import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../limits';
 
 /** The timeout is generous so that tests pass on busy machines. */

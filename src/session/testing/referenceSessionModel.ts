@@ -3,9 +3,9 @@
  * by a fresh run. It uses no keyframes, snapshots or truncation.
  */
 import { Kernel } from '../../engine/kernel';
-import type { Algorithm, Fact } from '../../engine/protocol';
+import type { Algorithm, Command, CommandAction, Fact } from '../../engine/protocol';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
-import type { Command, CommandAction, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 
 /** The recorded result of a complete run of one command list. */
 export interface ReferenceRun {

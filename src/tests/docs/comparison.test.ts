@@ -18,7 +18,7 @@ import {
 } from '../../scenario/fiveWaysComparison';
 import { loadScenarioAlgorithm } from '../../scenario/loadWorkload';
 import { withDetection } from '../../scenario/matchedDetection';
-import type { CommandAction } from '../../scenario/types';
+import type { CommandAction } from '../../engine/protocol';
 
 const PAGE = new URL('../../../docs/results/comparison.md', import.meta.url);
 const TABLE = /^\| Fault \|.*\n(\|.*\n)*/m;

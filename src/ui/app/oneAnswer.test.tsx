@@ -13,7 +13,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import type { RunReport } from '../../cli/runReport';
 import { runCli } from '../../cli/testing/runCli';
-import type { Algorithm } from '../../engine/protocol';
+import type { Algorithm, Command } from '../../engine/protocol';
 import { renderWorksheetHtml } from '../../export/exam/worksheetDocument';
 import { buildWorksheets } from '../../export/exam/worksheets';
 import { renderSolutionHtml } from '../../export/solution/solutionDocument';
@@ -38,7 +38,7 @@ import {
 import { EMPTY_EXERCISE, buildExerciseScenario } from '../../scenario/exercise/exerciseScenario';
 import { formatIds, orderNodes } from '../../scenario/exercise/parseIds';
 import { loadScenarioLibrary } from '../../scenario/scenarioLibrary';
-import type { Command, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import { applySameFaultsToComparedRuns } from '../features/compare/applySameFaults';

@@ -11,7 +11,8 @@ import {
   getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 
 /** Five nodes with n5 as the initial leader. A short ping interval keeps the runs short. */
 function createScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {

@@ -3,9 +3,9 @@
  * effective leader and caption coverage.
  */
 import { describe, expect, it } from 'vitest';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
-import type { Algorithm, Step } from '../../../engine/protocol';
+import type { Algorithm, Command, Step } from '../../../engine/protocol';
 import { findLeaderWithMostFollowers } from '../../../sdk/findLeaderWithMostFollowers';
 import { algorithm } from '../index';
 import { layer } from './singleNodeHarness';

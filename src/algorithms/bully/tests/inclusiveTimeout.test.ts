@@ -4,7 +4,8 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { runToEnd } from '../../../session/runToEnd';
 import { buildRunSummary } from '../../../session/runSummary';
 import type { Summary } from '../../../session/runSummary';

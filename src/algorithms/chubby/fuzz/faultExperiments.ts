@@ -3,7 +3,8 @@
  * arrive after the lock is lost, and long outages. Disk wipes are omitted, because a restarted
  * replica waits one lease period before voting, which hides their effect.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   isLeaderlessAtEndOfRun,

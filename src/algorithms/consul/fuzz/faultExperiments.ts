@@ -2,7 +2,8 @@
  * Fault experiments for Consul: partitions, pauses and clock drift that outlast a session and its
  * lock-delay, and loss of the Raft quorum.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   isLeaderlessAtEndOfRun,

@@ -3,7 +3,7 @@
  * using the default timing.
  */
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
 import { runScenarioDocument } from './runScenario';

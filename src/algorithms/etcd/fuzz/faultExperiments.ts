@@ -3,8 +3,8 @@
  * a Raft failover. Disk wipes are omitted because they erase the whole store when there is one
  * server.
  */
-import type { Command, Scenario } from '../../../scenario/types';
-import type { Micros } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
+import type { Command, Micros } from '../../../engine/protocol';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import {
   SelfDeclaredLeaderTracker,

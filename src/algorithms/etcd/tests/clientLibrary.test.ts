@@ -3,7 +3,8 @@
  * and which clients become the leader.
  */
 import { describe, expect, it } from 'vitest';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
 import { runScenario } from './runScenario';

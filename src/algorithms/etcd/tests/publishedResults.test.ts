@@ -3,7 +3,8 @@
  * of the result that it checks.
  */
 import { describe, expect, it } from 'vitest';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { EMPTY_DATABASE, applyCommand, getQueueHead, getQueue } from '../protocol/database';
 import { algorithm } from '../index';
 import { runScenario } from './runScenario';

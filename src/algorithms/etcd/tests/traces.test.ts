@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { runScenario } from './runScenario';
 
 function createScenario(replicas: number, commands: readonly Command[]): Scenario {

@@ -2,7 +2,8 @@
  * Fault experiments for Kubernetes leader election: a paused leader, a slow clock and an API server
  * outage.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   isLeaderlessAtEndOfRun,

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import { runKubernetesScenarioDocument } from './runScenario';
 
 const TRACES: readonly (readonly [string, readonly Command[], number])[] = [

@@ -2,7 +2,8 @@
  * Fault experiments for Paxos: dueling proposers decide nothing, the chosen leader may be down, and
  * only disk loss can break agreement. Also includes the PaxosLease experiments.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import {
   countElectionAttempts,
   violatesProperty,

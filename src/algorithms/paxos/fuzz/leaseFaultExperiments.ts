@@ -3,7 +3,8 @@
  * early or clocks run at different rates. A paused holder does not notice that its lease has
  * expired.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { hadSplitBrain } from '../../../fuzz/coverage/finishedRunQueries';
 import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 

@@ -2,7 +2,7 @@
  * Golden scenarios for single-decree Paxos and Multi-Paxos, covering decisions, duels, crashes,
  * partitions and slow disks.
  */
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 import { leaseGoldenScenarios } from './leaseGoldenScenarios';
 

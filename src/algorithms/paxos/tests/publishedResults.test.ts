@@ -6,9 +6,8 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../engine/protocol';
+import type { Command, NodeId } from '../../../engine/protocol';
 import { listToArray } from '../../../lib/persistentList';
-import type { Command } from '../../../scenario/types';
 import type { PaxosTestRun } from './runScenario';
 import { createPaxosTestRun } from './runScenario';
 

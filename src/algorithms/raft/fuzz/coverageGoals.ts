@@ -2,7 +2,7 @@
  * Situations that fuzzing must reach for Raft: two leaders, split votes, a deposed leader and log
  * repair.
  */
-import type { Json, NodeId } from '../../../engine/protocol';
+import type { Command, Json, NodeId } from '../../../engine/protocol';
 import {
   createCoverageGoal,
   hasAppliedRule,
@@ -10,7 +10,7 @@ import {
   twoLeadersCoverageObserver,
 } from '../../../fuzz/coverage/coverageObserverHelpers';
 import type { AlgorithmCoverageGoals, CoverageObserver } from '../../../fuzz/coverage/types';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import { createFeatureScenario, createScenario, put, WRITE_TO_MINORITY } from './faultExperiments';
 
 const termObserver: CoverageObserver = (_run, markReached) => {

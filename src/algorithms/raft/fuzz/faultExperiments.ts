@@ -2,7 +2,7 @@
  * Fault experiments for Raft, which may lose liveness but stays safe unless a disk loses data. Clock
  * jumps are omitted because they do not affect timers.
  */
-import type { ScenarioParams } from '../../../engine/protocol';
+import type { Command, ScenarioParams } from '../../../engine/protocol';
 import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 import {
   countStepDowns,
@@ -11,7 +11,7 @@ import {
   isLeaderlessAtEndOfRun,
   violatesProperty,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import type { RaftState } from '../protocol/types';
 
 const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];

@@ -2,7 +2,7 @@
  * Figure 8 of the Raft paper, played from (a). Steps (d) and (e) are alternatives, so there are two
  * scenarios, which are identical up to (c).
  */
-import type { ScenarioHighlight } from '../../../scenario/types';
+import type { ScenarioHighlight } from '../../../engine/protocol';
 import type { ScenarioFields } from '../../../sdk/defineScenarios';
 import { defineScenarios } from '../../../sdk/defineScenarios';
 

@@ -2,8 +2,7 @@
  * Golden scenarios for Raft: the shared fault scenarios, plus Raft-specific ones for requests,
  * logs, optional features, messages, timers and parameters.
  */
-import type { Json } from '../../../engine/protocol';
-import type { Command } from '../../../scenario/types';
+import type { Command, Json } from '../../../engine/protocol';
 import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/commandScenarios';
 import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/clusterScenarios';

@@ -3,7 +3,8 @@
  * restarts.
  */
 import { describe, expect, it } from 'vitest';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import {
   MEMBERSHIP_CHANGE_DURING_TRANSFER_SCENARIO,
   LATE_TIMEOUT_NOW_SCENARIO,

@@ -1,6 +1,6 @@
 /** Test scenarios that cover every kind of membership change. */
-import type { Json } from '../../../engine/protocol';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command, Json } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 
 export const createActionCommand = (
   atMs: number,

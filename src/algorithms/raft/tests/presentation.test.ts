@@ -5,8 +5,8 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import type { TranslatablePhrase, Step } from '../../../engine/protocol';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command, Step, TranslatablePhrase } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { createLogFromTerms } from './singleServerHarness';
 import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';

@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/seededRandomStream';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { createRaftTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';
 import { runRaftScenario } from './runScenario';

@@ -8,7 +8,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/seededRandomStream';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { runRaftScenario } from './runScenario';
 import { listSeeds } from '../../../lib/testing/testDepth';
 

@@ -3,7 +3,8 @@
  * never causes split brain. With acknowledgments, it continues but can cause split brain. Not
  * covered: clock faults (clocks play no role) and disk loss (nothing is stored).
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import {
   isLeaderlessAtEndOfRun,
   getSelfDeclaredLeadersAtEnd,

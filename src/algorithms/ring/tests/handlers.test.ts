@@ -3,8 +3,7 @@
  * and stale messages. Every delay is 10 ms, so all times are predictable.
  */
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../engine/protocol';
-import type { Command } from '../../../scenario/types';
+import type { Command, NodeId } from '../../../engine/protocol';
 import type { RingTestRun } from './runScenario';
 import { validateAndStartScenario, startRingTestRun, getAscendingIds } from './runScenario';
 

@@ -4,7 +4,7 @@ import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
 import { explainLeadershipStatus } from '../../../narration/explainLeadershipStatus';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { didStepApplyRule } from '../../shared/stepPredicates';
 import { algorithm } from '../index';

@@ -3,11 +3,11 @@
  * node's leader.
  */
 import { Kernel } from '../../../engine/kernel';
-import type { Fact, Json, NodeId, Step } from '../../../engine/protocol';
+import type { Command, Fact, Json, NodeId, Step } from '../../../engine/protocol';
 import { Trace } from '../../../engine/packedTrace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { State } from '../protocol/types';
 

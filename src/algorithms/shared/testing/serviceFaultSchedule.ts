@@ -2,7 +2,7 @@
  * The faults that the conformance suite injects into a service's replicas: leader crashes,
  * partitions and a lagging replica.
  */
-import type { CommandAction } from '../../../scenario/types';
+import type { CommandAction } from '../../../engine/protocol';
 
 /** Pairs of time in ms and command. */
 export const SERVICE_FAULT_SCHEDULE: readonly (readonly [number, CommandAction])[] = [

@@ -4,7 +4,8 @@ import {
   isLeaderlessAtEndOfRun,
   violatesProperty,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 
 /** `always` happens with and without the `faults`. */
 const createScenario =

@@ -4,7 +4,7 @@
  * wiped. Clock jumps are omitted, because they affect no timer and FLE does not use wall-clock
  * time.
  */
-import type { NodeId } from '../../../engine/protocol';
+import type { Command, NodeId } from '../../../engine/protocol';
 import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 import {
   countStepDowns,
@@ -14,7 +14,7 @@ import {
   violatesProperty,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import type { State } from '../protocol/types';
 
 const SAFETY_PROPERTIES = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];

@@ -4,7 +4,8 @@
  */
 import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 import { hadSplitBrain, isLeaderlessAtEndOfRun } from '../../../fuzz/coverage/finishedRunQueries';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 
 /** Properties that hold under every fault except a disk wipe. */
 const SAFETY_PROPERTIES = ['Z1', 'Z2', 'Z3', 'Z5', 'Z6'];

@@ -1,7 +1,6 @@
 /** Tests how a server handles duplicate requests. */
 import { describe, expect, it } from 'vitest';
-import type { Step } from '../../../engine/protocol';
-import type { Command } from '../../../scenario/types';
+import type { Command, Step } from '../../../engine/protocol';
 import { startRunFromDocument } from './runScenario';
 import type { TestRun } from './runScenario';
 

@@ -3,9 +3,9 @@
  * identified by their IDs.
  */
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../engine/protocol';
+import type { Command, NodeId } from '../../../engine/protocol';
 import { resolveTestParams as paramsOf } from '../../../engine/testing/clusterDriver';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { negotiateSessionTimeout } from '../protocol/params';
 import { computeSessionExpiry } from '../protocol/sessionTracker';

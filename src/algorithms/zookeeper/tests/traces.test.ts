@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { startScenarioRun } from './runScenario';
 
 function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {

@@ -2,8 +2,8 @@
  * Measures how long the clients of each coordination service are without a leader after a fault,
  * using the real service's default settings.
  */
-import type { Algorithm } from '../../../engine/protocol';
-import type { Command, CommandAction, Scenario } from '../../../scenario/types';
+import type { Algorithm, Command, CommandAction } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { runScenarioBatch } from '../../../lab/batchRunner';
 
 /** A service with its default settings. */

@@ -1,5 +1,5 @@
 /** Summarizes a network link's delay, loss, duplication and ordering. */
-import type { NetworkLinkSettings } from '../../../scenario/types';
+import type { NetworkLinkSettings } from '../../../engine/protocol';
 import type { TranslatableText } from '../../state/actions/menuActionTypes';
 
 /** A delay is a fixed value, a range, or a distribution given by its median and 99th percentile. */

@@ -1,7 +1,7 @@
 /** Converts network link settings to form fields, and edited fields back to settings. */
 import { MAX_TIME_MS } from '../../../scenario/limits';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
-import type { NetworkDelay, NetworkLinkSettings } from '../../../scenario/types';
+import type { NetworkDelay, NetworkLinkSettings } from '../../../engine/protocol';
 
 export interface LinkSettingsFormFields {
   readonly loss: string;

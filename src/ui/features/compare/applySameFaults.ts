@@ -2,7 +2,7 @@
  * Applies a run's scripted and manual faults to other clusters. Faults are delayed until every
  * cluster has had a leader.
  */
-import type { Algorithm, Micros } from '../../../engine/protocol';
+import type { Algorithm, Command, Micros } from '../../../engine/protocol';
 import {
   findTimeWhenAllClustersHaveLeader,
   copyFaultsFromFirstScenario,
@@ -11,7 +11,7 @@ import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
 import { msToUs } from '../../../scenario/timeUnits';
-import type { Command, Result, Scenario } from '../../../scenario/types';
+import type { Result, Scenario } from '../../../scenario/types';
 import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
 import {
   withElectableInitialLeader,

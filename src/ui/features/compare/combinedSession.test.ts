@@ -4,9 +4,9 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { Algorithm } from '../../../engine/protocol';
+import type { Algorithm, Command } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import type { ComparisonSetup } from './applySameFaults';

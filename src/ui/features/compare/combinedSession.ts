@@ -2,9 +2,8 @@
  * A session that wraps several runs with one playhead. Seeks and commands apply to all runs, and
  * reads return the first. This lets a comparison use the same controls as a single run.
  */
-import type { Micros } from '../../../engine/protocol';
+import type { CommandAction, Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import type { CommandAction } from '../../../scenario/types';
 import type {
   UserActionResult,
   UndoableChange,

@@ -3,10 +3,9 @@
  * still has its own controls object, because node IDs refer to one cluster.
  */
 import i18next from 'i18next';
-import type { Micros } from '../../../engine/protocol';
+import type { CommandAction, Micros } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import type { CommandAction } from '../../../scenario/types';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';

@@ -8,7 +8,7 @@ import { METRICS } from '../../../measure/metrics';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_SEED } from '../../../scenario/defaultSettings';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import { findSharedDetectionMs, listDetectionParamNames } from '../../../scenario/matchedDetection';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import type { ComparisonSummary } from '../../../scene/leader-bar/comparisonSummary';
 import { isExercise } from '../../../session/exerciseAnswer';
 import type { RunView } from '../../../session/types';

@@ -5,7 +5,7 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { EditableExercise } from '../../../scenario/exercise/editExercise';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import { describePlannedCommand } from '../../../session/describeExercise';
 import { draftStore, editDraft } from './draftStore';
 import type { FieldProps } from './fieldParts';

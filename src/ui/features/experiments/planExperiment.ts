@@ -1,10 +1,10 @@
 /** Turns the request of the "Run many times" dialog into validated scenarios. */
-import type { Algorithm, Json } from '../../../engine/protocol';
+import type { Algorithm, Command, Json } from '../../../engine/protocol';
 import { copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
 import { applySweepValueToScenario, isNodeCount } from '../../../lab/parseAndApplySweepValues';
 import { findSweptValueType } from '../../../lab/sweepSuggestions';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
-import type { Command, Problem, Result, Scenario } from '../../../scenario/types';
+import type { Problem, Result, Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { isTiedToRun } from '../../../session/faultIntent';
 import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';

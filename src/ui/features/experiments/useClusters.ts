@@ -1,7 +1,8 @@
 /** The clusters that "Run many times" measures. */
 import { useMemo } from 'react';
 import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { withRecordedIntents } from '../../../session/faultIntent';
 import type { Session } from '../../../session/types';
 import { getAlgorithmName } from '../../state/context/algorithmName';

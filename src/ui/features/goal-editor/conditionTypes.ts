@@ -3,12 +3,8 @@
  * is derived from the goal evaluator, so new kinds appear automatically.
  */
 import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
-import type {
-  EventCondition,
-  MetricGoal,
-  EventConditionName,
-  StateCondition,
-} from '../../../scenario/types';
+import type { EventCondition, EventConditionName } from '../../../engine/protocol';
+import type { MetricGoal, StateCondition } from '../../../scenario/types';
 import { canEventConditionMatch } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../measure/released/lessonMetrics';
 import { isDurationGoal } from '../../../session/goalEvaluation';

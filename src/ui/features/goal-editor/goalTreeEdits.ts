@@ -1,5 +1,6 @@
 /** Immutable operations on goals that are combined with "and", "or" or "then". */
-import type { EventCondition, MetricGoal, Goal, StateCondition } from '../../../scenario/types';
+import type { EventCondition } from '../../../engine/protocol';
+import type { MetricGoal, Goal, StateCondition } from '../../../scenario/types';
 
 /** A single condition with no operator. */
 export type SingleConditionGoal = EventCondition | StateCondition | MetricGoal;

@@ -2,8 +2,7 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeId } from '../../../engine/protocol';
-import type { Command, CommandAction } from '../../../scenario/types';
+import type { Command, CommandAction, NodeId } from '../../../engine/protocol';
 import { createManualCommandAtMs } from '../../../session/editManualCommands';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/Select';

@@ -10,7 +10,7 @@ import {
   sortCommandsByTime,
   rescheduleCommand,
 } from '../../../session/editManualCommands';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import type { CommandRecord } from '../../../session/types';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';

@@ -1,7 +1,8 @@
 /** React hooks that save a student's work, and keep it and a question's run from being inspected. */
 import { useEffect } from 'react';
 import { getUserCommands } from '../../../lessons/homework/submission';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { watchOtherTabs } from '../../lib/browserStorage';
 import type { App } from '../../state/context/appContext';
 import { isScormPackage } from '../../lib/detectHosting';

@@ -4,8 +4,8 @@
  */
 import type { SceneBoundary, AnswerOption, LessonQuestion, LessonTask } from '../../../lessons';
 import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
-import type { NodeId } from '../../../engine/protocol';
-import type { EventCondition, Goal } from '../../../scenario/types';
+import type { EventCondition, NodeId } from '../../../engine/protocol';
+import type { Goal } from '../../../scenario/types';
 import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../measure/released/lessonMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';

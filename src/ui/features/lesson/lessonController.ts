@@ -4,7 +4,8 @@
  */
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
 import { computeCorrectResponse, isCorrectResponse, startSceneDryRun } from '../../../lessons';
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { chooseLessonNodeLayout } from '../../../scene/chooseLessonNodeLayout';
 import type { Playhead } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';

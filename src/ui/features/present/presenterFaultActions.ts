@@ -4,7 +4,7 @@
  */
 import type { LucideIcon } from 'lucide-react';
 import { Bandage, PowerOff, Scissors } from 'lucide-react';
-import type { CommandAction } from '../../../scenario/types';
+import type { CommandAction } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { getPageAction } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';

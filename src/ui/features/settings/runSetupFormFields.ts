@@ -1,7 +1,7 @@
 /** Converts a scenario's disk, clock, timer and inbox settings to form fields and back. */
 import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../../../scenario/limits';
-import type { NodeId } from '../../../engine/protocol';
-import type { NumberOrRange, Scenario } from '../../../scenario/types';
+import type { NodeId, NumberOrRange } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import type { RunInitialConditions } from '../../state/player/editScenario';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';

@@ -8,12 +8,11 @@ import { buildStageLegend } from '../../../scene/buildLegend';
 import { buildStageScene } from '../../../scene/buildScene';
 import { getNodeLabelBoxes } from '../../../scene/nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
-import type { Algorithm } from '../../../engine/protocol';
+import type { Algorithm, Command } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendSymbolIds';
 import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
 import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { StageScene, StageViewOptions } from '../../../scene/types';
-import type { Command } from '../../../scenario/types';
 import { legendTexts } from '../../../i18n/en/legend';
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };

@@ -1,6 +1,6 @@
 /** Formats a command in the imperative, regardless of its outcome: "Crash the leader". */
 import type { TFunction } from 'i18next';
-import type { Command, CommandTargets } from '../../../scenario/types';
+import type { Command, CommandTargets } from '../../../engine/protocol';
 
 const ROLES: readonly string[] = ['leader', 'store-leader', 'follower', 'any', 'crashed', 'rest'];
 

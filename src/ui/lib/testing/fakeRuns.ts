@@ -1,7 +1,13 @@
 /** Minimal fake runs for unit tests of UI modules. Only the fields that tests use are filled in. */
-import type { Fact, NodeId, NodeView, Leadership, WorldView } from '../../../engine/protocol';
+import type {
+  CommandAction,
+  Fact,
+  Leadership,
+  NodeId,
+  NodeView,
+  WorldView,
+} from '../../../engine/protocol';
 import type { CommandRecord, Election, RunView } from '../../../session/types';
-import type { CommandAction } from '../../../scenario/types';
 
 export interface FakeNode {
   readonly up?: boolean;

@@ -1,8 +1,7 @@
 /**
  * Types and helpers for actions. An action is a menu item together with the choices that it offers.
  */
-import type { NodeId } from '../../../engine/protocol';
-import type { CommandAction } from '../../../scenario/types';
+import type { CommandAction, NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import type { DialogId } from '../stores/globalUiStore';

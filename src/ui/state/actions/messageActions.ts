@@ -1,8 +1,7 @@
 /** Actions on a single message in flight. */
 import { MAX_TIME_MS } from '../../../scenario/limits';
-import type { InFlightMessage } from '../../../engine/protocol';
+import type { InFlightMessage, MessageSelector } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import type { MessageSelector } from '../../../scenario/types';
 import type { MenuAction, MenuActionChoice } from './menuActionTypes';
 import { prependTypedNumberToDefaults, createSingleMenuChoice } from './menuActionTypes';
 

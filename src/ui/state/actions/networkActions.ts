@@ -1,13 +1,12 @@
 /** Actions on a single network link and on the whole network. */
 import { MAX_TIME_MS } from '../../../scenario/limits';
-import type { Json, NodeId } from '../../../engine/protocol';
+import type { CommandAction, Json, NetworkLinkSettings, NodeId } from '../../../engine/protocol';
 import {
   getBlockedMessageTypes,
   getEffectiveLinkSettings,
   doesMessageBlockApplyToLink,
   getCurrentNetworkSettings,
 } from '../../../scene/currentNetworkSettings';
-import type { CommandAction, NetworkLinkSettings } from '../../../scenario/types';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';

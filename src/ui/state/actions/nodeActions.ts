@@ -1,8 +1,7 @@
 /** Node actions other than the quick actions in the node toolbar. */
 import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../../../scenario/limits';
-import type { NodeView } from '../../../engine/protocol';
+import type { CommandAction, NodeView } from '../../../engine/protocol';
 import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmFaultTraits';
-import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { acceptsClientRequests } from '../player/quickNodeActions';

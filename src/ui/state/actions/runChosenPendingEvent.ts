@@ -2,8 +2,7 @@
  * Runs the pending event that the user chose, and pauses right after it. Loaded with the "What
  * happens next?" panel.
  */
-import type { PendingEvent, Micros } from '../../../engine/protocol';
-import type { HeldEventToRelease } from '../../../scenario/types';
+import type { HeldEventToRelease, Micros, PendingEvent } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 import { showNotice } from '../stores/noticeStore';
 import type { App } from '../context/appContext';

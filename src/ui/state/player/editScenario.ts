@@ -12,7 +12,8 @@ import {
   createNumberedNodes,
   resizeNumberedNodes,
 } from '../../../scenario/numberedNodes';
-import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
+import type { NumberOrRange } from '../../../engine/protocol';
+import type { NetworkConfig, Scenario } from '../../../scenario/types';
 
 /** The initial conditions of a run, other than its nodes and algorithm. */
 export interface RunInitialConditions {

@@ -4,10 +4,9 @@
  */
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
-import type { NodeId, WorldView } from '../../../engine/protocol';
+import type { CommandAction, NodeId, WorldView } from '../../../engine/protocol';
 import { canCutLink } from '../../../scene/partitionToolGeometry';
 import { getCurrentNetworkSettings } from '../../../scene/currentNetworkSettings';
-import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 
 export interface QuickAction {

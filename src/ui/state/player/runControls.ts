@@ -2,8 +2,14 @@
  * The commands behind every shortcut, button, panel and gesture. Each one notifies the page once,
  * so that panels re-render, a frame is drawn and the URL is updated. Does not use React.
  */
-import type { NodeId, Micros } from '../../../engine/protocol';
-import type { Command, CommandAction, HeldEventKind, Scenario } from '../../../scenario/types';
+import type {
+  Command,
+  CommandAction,
+  HeldEventKind,
+  Micros,
+  NodeId,
+} from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../stores/noticeStore';

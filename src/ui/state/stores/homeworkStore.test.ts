@@ -1,7 +1,7 @@
 /** Tests that homework is kept for each lesson, student and instance, with two tabs and when storage fails. */
 import { expect, it, onTestFinished } from 'vitest';
 import type { Lesson, LoadedLessonScene } from '../../../lessons';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import type { TaskAttempt } from './homeworkStore';
 import {

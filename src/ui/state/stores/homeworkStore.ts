@@ -7,7 +7,7 @@ import type { Lesson, LoadedLessonScene, QuestionResponse } from '../../../lesso
 import { normalizeStudentId } from '../../../lessons';
 import { followChoice, hashOptions } from '../../../lessons/homework/followChoice';
 import { CURRENT_REVISION, FIRST_REVISION } from '../../../scenario/formerReleases';
-import type { Command } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
 import type { Playhead } from '../../../session/types';
 import type { StorageKey } from '../../lib/browserStorage';
 import { readLocalStorage } from '../../lib/browserStorage';

@@ -5,7 +5,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
-import type { CommandAction, Scenario } from '../../../scenario/types';
+import type { CommandAction } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import type { NodeLayoutChooser } from '../../../scene/nodeLayout';
 import type { Playhead } from '../../../session/types';
 import type { FirstAnswerCorrectness } from './lessonProgress';

@@ -2,7 +2,8 @@
  * Fault experiments for the orchestrator on Raft, which show what happens when the monitoring
  * workers themselves fail.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { computeMetrics } from '../metrics';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';

@@ -3,7 +3,8 @@
  * server is busy with a payment for 100 ms of every 200 ms, so a randomly timed fault often
  * interrupts one.
  */
-import type { Command, Scenario } from '../../../scenario/types';
+import type { Command } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 import { computeMetrics } from '../metrics';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';

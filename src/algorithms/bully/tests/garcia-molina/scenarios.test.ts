@@ -4,9 +4,9 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../../../engine/protocol';
+import type { Command, NodeId } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/seededRandomStream';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Scenario } from '../../../../scenario/types';
 import { algorithm as bully } from '../../index';
 import type { TestRun } from '../runScenario';
 import { startPresetRun, startScenarioRun } from '../runScenario';

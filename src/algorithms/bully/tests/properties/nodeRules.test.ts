@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { layer } from '../singleNodeHarness';
 import { startScenarioRun } from '../runScenario';
 import type { Context, MessageContext, State } from '../../protocol/types';
-import type { Command } from '../../../../scenario/types';
+import type { Command } from '../../../../engine/protocol';
 import {
   BASE_SCENARIO,
   listViolations,

@@ -10,10 +10,10 @@ import { algorithm as bully } from '../../index';
 import { layer } from '../singleNodeHarness';
 import { createTestRun, startScenarioRun } from '../runScenario';
 import type { MessageContext, State } from '../../protocol/types';
-import type { Context, ProtocolLayer } from '../../../../engine/protocol';
+import type { Command, Context, ProtocolLayer } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/seededRandomStream';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
 import {
   BASE_SCENARIO,

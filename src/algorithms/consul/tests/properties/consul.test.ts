@@ -5,10 +5,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { ClientState, ServerState } from '../../protocol/types';
-import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
+import type { Algorithm, Command, Json, ProtocolLayer } from '../../../../engine/protocol';
 import { PropertyCheckedRun } from '../../../../fuzz/propertyCheckedRun';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';

@@ -2,8 +2,8 @@
  * Test helpers that run PaxosLease and report when each node believed it held the lease and which
  * rules it applied.
  */
-import type { Json, NodeId } from '../../../../engine/protocol';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Command, Json, NodeId } from '../../../../engine/protocol';
+import type { Scenario } from '../../../../scenario/types';
 import { runScenarioDocument, runPreset } from '../runScenario';
 import type { PaxosTestRun as PlayedPaxos } from '../runScenario';
 import type { LeaseState } from '../../protocol/lease/types';

@@ -7,10 +7,10 @@ import { algorithm as raft } from '../../index';
 import { createMembershipTestScenario } from '../membershipFixtures';
 import { createCheckerRunInfo } from '../runScenario';
 import { Kernel } from '../../../../engine/kernel';
-import type { Algorithm, Fact } from '../../../../engine/protocol';
+import type { Algorithm, Command, Fact } from '../../../../engine/protocol';
 import { Trace } from '../../../../engine/packedTrace';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Scenario } from '../../../../scenario/types';
 import { PropertyMonitor } from '../../../../properties/propertyMonitor';
 import type { PropertyResult } from '../../../../properties/types';
 import {

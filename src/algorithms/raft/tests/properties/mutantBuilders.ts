@@ -4,8 +4,8 @@
  */
 import { algorithm as raft } from '../../index';
 import { runRaftScenario } from '../runScenario';
-import type { Algorithm } from '../../../../engine/protocol';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Algorithm, Command } from '../../../../engine/protocol';
+import type { Scenario } from '../../../../scenario/types';
 import { typedLayer } from '../singleServerHarness';
 import type { Ctx } from '../../protocol/types';
 

@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Command } from '../../../../engine/protocol';
+import type { Scenario } from '../../../../scenario/types';
 import { findViolatedProperties, createRaftMutant, createPutCommand } from './mutantBuilders';
 import { typedLayer } from '../singleServerHarness';
 import type { Ctx } from '../../protocol/types';

@@ -4,8 +4,8 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Algorithm, Command, Json, ProtocolLayer } from '../../../../engine/protocol';
+import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';

@@ -5,8 +5,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { State } from '../../protocol/types';
-import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
-import type { Command, Scenario } from '../../../../scenario/types';
+import type { Algorithm, Command, ProtocolLayer } from '../../../../engine/protocol';
+import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';
