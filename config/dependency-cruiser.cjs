@@ -123,7 +123,7 @@ const ALLOWED_IMPORTS = {
   },
   render: { internal: [SHARED_TYPES, ...modulePaths('scene', 'lib')], packages: ['react'] },
   i18n: {
-    internal: [SHARED_TYPES, ...modulePaths('session', 'measure', 'narration')],
+    internal: [SHARED_TYPES, ...modulePaths('session', 'measure', 'narration', 'lib')],
     packages: ['i18next', 'react-i18next'],
   },
   styles: { internal: [], packages: [] },

@@ -61,7 +61,7 @@ const MODULE_EXAMPLES: readonly (readonly [
     'scenario/a engine/world ui/a cli/a =zustand',
   ],
   ['lessons', 'scenario/a session/a properties/a lib/a', 'scene/a ui/a'],
-  ['i18n', 'session/a narration/a =i18next', 'export/a ui/a =zustand'],
+  ['i18n', 'session/a narration/a lib/a =i18next', 'export/a ui/a =zustand'],
   [
     'ui',
     'session/a scene/a render/a export/a i18n/a narration/a lab/a algorithms/registry =react',

@@ -49,7 +49,7 @@ const NODE_FAULTS: readonly Fault[] = [
     seen: { node: /, slow clock$/ },
   },
   {
-    path: ['Clock', 'jump forward 1000 ms (no effect here)'],
+    path: ['Clock', 'jump forward 1 s (no effect here)'],
     expectedCommand: { do: 'clock', node: NODE, jumpMs: 1000 },
     seen: { says: /n2's clock jumps forward/ },
   },

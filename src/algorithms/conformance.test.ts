@@ -26,6 +26,7 @@ import {
   listParamVariations,
 } from './testing/conformanceRuns';
 import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
+import { PLACEHOLDER } from '../lib/textFormats';
 
 describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s', (_, one) => {
   const { algorithm } = one;
@@ -173,7 +174,7 @@ describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s',
           expect(texts[`${phrase.key}_one`], phrase.key).toBeTypeOf('string');
         }
         expect(text, phrase.key).toBeTypeOf('string');
-        for (const [, name] of (text ?? '').matchAll(/\{\{(\w+)\}\}/g)) {
+        for (const [, name] of (text ?? '').matchAll(PLACEHOLDER)) {
           expect(phrase.values?.[name as string], `${phrase.key} needs ${name}`).toBeDefined();
         }
       }

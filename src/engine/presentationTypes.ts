@@ -114,7 +114,7 @@ export interface BlockingLease {
 /** An algorithm-specific sentence that explains why there is no leader yet. */
 export interface LeaderlessExplanation extends TranslatablePhrase {
   /**
-   * The time at which the wait ends, if known. It fills the `{{left}}` placeholder in the sentence.
+   * The time at which the wait ends, if known. It fills the `{{left, duration}}` placeholder in the sentence.
    */
   readonly until?: Deadline;
 }

@@ -3,10 +3,14 @@
  * separate namespaces (see `getAlgorithmI18nNamespace`). Keys are flat, not nested.
  */
 import i18next from 'i18next';
-import { initReactI18next } from 'react-i18next';
+import { initReactI18next, useTranslation } from 'react-i18next';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
-import { TIME_UNIT_OPTIONS, getRunLanguage, timeUnitPostProcessor } from './timeUnit';
+import type { TimeUnit } from '../lib/textFormats';
+import { getTimeUnit } from '../session/displayUnit';
+import { createPlaceholderFormatter } from './placeholderFormatter';
+import type { TimeFormatter } from './timeFormatter';
+import { TIME_FORMATTERS } from './timeFormatter';
 
 /** The namespaces that do not belong to an algorithm. */
 const PAGE_NAMESPACE = 'page';
@@ -17,13 +21,16 @@ export type TranslationTable = { readonly [key: string]: string };
 /** Texts added by lazily loaded modules, which may load before or after `initTranslations` runs. */
 let lazyTexts: TranslationTable = {};
 
+/** The time unit of the run on the page. The event renders all translated components again. */
+let shownUnit: TimeUnit = 'ms';
+const UNIT_CHANGED = 'timeUnitChanged';
+
 /** Initializes i18next synchronously, so `t` works as soon as this returns. */
 export function initTranslations(page: TranslationTable, narration: TranslationTable): void {
   void i18next
     .use(initReactI18next)
-    .use(timeUnitPostProcessor)
+    .use(createPlaceholderFormatter(() => shownUnit))
     .init({
-      ...TIME_UNIT_OPTIONS,
       lng: 'en',
       fallbackLng: 'en',
       resources: {
@@ -35,16 +42,23 @@ export function initTranslations(page: TranslationTable, narration: TranslationT
       nsSeparator: false,
       // React already escapes rendered text.
       interpolation: { escapeValue: false },
-      react: { useSuspense: false },
+      react: { useSuspense: false, bindI18n: UNIT_CHANGED },
       initAsync: false,
     });
 }
 
 /** Makes the page show times in the unit of the scenario's timing. */
 export function applyTimeUnit(scenario: Scenario): void {
-  if (!i18next.isInitialized) return;
-  const language = getRunLanguage(scenario, i18next.language);
-  if (language !== i18next.language) void i18next.changeLanguage(language);
+  const unit = getTimeUnit(scenario);
+  if (unit === shownUnit) return;
+  shownUnit = unit;
+  i18next.emit(UNIT_CHANGED);
+}
+
+/** Returns the time formatter of the run on the page. */
+export function useTimeFormatter(): TimeFormatter {
+  useTranslation();
+  return TIME_FORMATTERS[shownUnit];
 }
 
 /** Registers the texts of a lazily loaded module. */

@@ -86,7 +86,7 @@ describe('command captions', () => {
       ]),
     ).toEqual([
       "n2's clock now runs 5% fast.",
-      "n2's clock jumps forward by 1.500 s and now runs 0.01% slow.",
+      "n2's clock jumps forward by 1.5 s and now runs 0.01% slow.",
       'The clocks of n2 and n3 jump back by 7.5 ms and now run at the correct rate.',
       "n2's clock is unchanged.",
       'n3 crashes and its disk is wiped, so all of its persistent state is lost.',

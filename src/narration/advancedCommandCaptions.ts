@@ -14,12 +14,7 @@ import type {
 import type { RunView } from '../session/types';
 import type { CommandFact } from './summarizeLeadershipChanges';
 import { formatCaptionMessageName } from './captionMessageName';
-import {
-  formatNameList,
-  createNarrationPhrase,
-  formatSimulationTime,
-  markAsTranslationKey,
-} from './phraseFormat';
+import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 import type { PhrasePlaceholderValues } from './phraseFormat';
 
 type CommandOfType<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
@@ -36,10 +31,6 @@ export function createPhraseForNodes(
   if (targets.length === 1)
     return createNarrationPhrase(key, { node: targets[0] ?? '', ...values });
   return createNarrationPhrase(`${key}Many`, { nodes: formatNameList(targets), ...values });
-}
-
-export function formatSpanMs(ms: number): string {
-  return formatSimulationTime(Math.round(ms * 1000));
 }
 
 /** Formats a ratio as a percentage, rounding away floating-point noise. */
@@ -62,7 +53,7 @@ export function describeClockCommand(
   const jump = jumpMs > 0 ? 'Ahead' : jumpMs < 0 ? 'Back' : '';
   return createPhraseForNodes(`clock${rate}${jump}`, targets, {
     ...(ppm !== undefined && ppm !== 0 && { rate: Math.abs(ppm) / 10_000 }),
-    ...(jumpMs !== 0 && { span: formatSpanMs(Math.abs(jumpMs)) }),
+    ...(jumpMs !== 0 && { span: Math.abs(jumpMs) }),
   });
 }
 
@@ -73,7 +64,7 @@ export function describeMessageFaultCommand(
 ): TranslatablePhrase {
   const values = getMessageValues(run, command);
   if (action.do === 'delay')
-    return createNarrationPhrase('delay', { ...values, span: formatSpanMs(action.byMs) });
+    return createNarrationPhrase('delay', { ...values, span: action.byMs });
   return createNarrationPhrase(action.do === 'drop' ? 'dropMessage' : action.do, values);
 }
 
@@ -128,9 +119,9 @@ function describeLinkRules({ delayMs, loss, duplicate, fifo }: NetworkLinkSettin
     fifo === undefined ? '' : fifo ? 'Fifo' : 'Free',
   ].join('');
   const values: PhrasePlaceholderValues = {
-    ...(isCurve && { p50: `${delayMs.p50} ms`, p99: `${delayMs.p99} ms` }),
-    ...(typeof delayMs === 'number' && { delay: `${delayMs} ms` }),
-    ...(delayMs instanceof Array && { delay: `${delayMs.join('–')} ms` }),
+    ...(isCurve && { p50: delayMs.p50, p99: delayMs.p99 }),
+    ...(typeof delayMs === 'number' && { delay: delayMs }),
+    ...(delayMs instanceof Array && { delay: delayMs.join('–') }),
     ...(loss !== undefined && { loss: formatPercent(loss) }),
     ...(duplicate !== undefined && { duplicate: formatPercent(duplicate) }),
   };
@@ -152,8 +143,7 @@ function describeDiskChange(
 ): TranslatablePhrase {
   if (stuck === true) return createPhraseForNodes('diskStuck', targets);
   const slowest = typeof writeMs === 'number' ? writeMs : writeMs[1];
-  if (slowest > 0)
-    return createPhraseForNodes('diskSlow', targets, { span: formatSpanMs(slowest) });
+  if (slowest > 0) return createPhraseForNodes('diskSlow', targets, { span: slowest });
   return createPhraseForNodes(stuck === false ? 'diskWorks' : 'diskFast', targets);
 }
 

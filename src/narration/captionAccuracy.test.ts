@@ -20,6 +20,7 @@ import {
   verifyCaptionsOfRandomRuns,
 } from './testing/captionAccuracySuite';
 import { verifyTrialCaptions } from './testing/verifyTrialCaptions';
+import { PLACEHOLDER } from '../lib/textFormats';
 
 /** Removes the algorithm's own captions, so that the generic ones are used. */
 function withoutRuleSentences(algorithm: Algorithm): Algorithm {
@@ -40,7 +41,7 @@ function withChangedSentences(
 it('says "Raft leader" in the captions of Raft inside a coordination service', () => {
   const ambiguous = Object.entries(raft.presentation.texts.en)
     .filter(([key]) => key.startsWith('say.'))
-    .map(([key, text]) => qualifyRaftLeaderInCaption(key, text).replaceAll(/\{\{\w+\}\}/g, ''))
+    .map(([key, text]) => qualifyRaftLeaderInCaption(key, text).replaceAll(PLACEHOLDER, ''))
     .filter((text) => /\bleads\b|(?<!Raft )\bleader/.test(text));
   expect(ambiguous).toEqual([]);
 });

@@ -5,6 +5,7 @@ import type { KeyEvent } from './keyEvent';
 import { KEY_EVENT_KINDS } from './keyEvent';
 import { narrationTexts } from './narrationTexts';
 import { NARRATION_NAMESPACE } from './phraseFormat';
+import { PLACEHOLDER } from '../lib/textFormats';
 
 /** A typical rate for reading aloud. */
 const WORDS_PER_MINUTE = 150;
@@ -18,8 +19,9 @@ export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhr
   const [, shared] = key.split(`${NARRATION_NAMESPACE}:`);
   const texts = shared === undefined ? run.algorithm.presentation.texts.en : narrationTexts;
   const template = texts[shared ?? key] ?? texts[`${shared ?? key}_other`];
+  const words = template?.replaceAll(PLACEHOLDER, 'value');
   // A violation's or a highlight's whole sentence is a value.
-  return getReadingTimeMs(`${template} ${values?.['why'] ?? values?.['say'] ?? ''}`) / 2;
+  return getReadingTimeMs(`${words} ${values?.['why'] ?? values?.['say'] ?? ''}`) / 2;
 }
 
 /**

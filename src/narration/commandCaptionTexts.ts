@@ -16,8 +16,8 @@ const RATES: { readonly [key: string]: string } = {
 /** Clauses for a clock jump, indexed by the second part of the template key. */
 const JUMPS: { readonly [key: string]: string } = {
   '': '',
-  Ahead: 'jumps forward by {{span}}',
-  Back: 'jumps back by {{span}}',
+  Ahead: 'jumps forward by {{span, duration}}',
+  Back: 'jumps back by {{span, duration}}',
 };
 
 /** Turns "runs" and "jumps" into "run" and "jump" for sentences about several clocks. */
@@ -52,8 +52,8 @@ const SCOPES: { readonly [key: string]: string } = {
  */
 const DELAYS: { readonly [key: string]: string } = {
   '': '',
-  Delay: 'take {{delay}}',
-  Curve: 'take about {{p50}} (99th percentile: {{p99}})',
+  Delay: 'take {{delay, ms}}',
+  Curve: 'take about {{p50, duration}} (99th percentile: {{p99, duration}})',
 };
 const LOSSES: { readonly [key: string]: string } = {
   '': '',
@@ -126,7 +126,7 @@ const advancedCommandTexts: Texts = {
     '{{node}} restarts with an empty disk and immediately becomes the leader{for}.',
   dropMessage: 'The {{message}} message from {{from}} to {{to}} is dropped.',
   duplicate: 'The {{message}} message from {{from}} to {{to}} is duplicated.',
-  delay: 'The {{message}} message from {{from}} to {{to}} is delayed by {{span}}.',
+  delay: 'The {{message}} message from {{from}} to {{to}} is delayed by {{span, duration}}.',
   deliver: 'The {{message}} message from {{from}} to {{to}} arrives immediately.',
   act: '{{node}} receives the command “{{action}}”.',
   actAbout: '{{node}} receives the command “{{action}}” for {{whom}}.',
@@ -137,8 +137,8 @@ const advancedCommandTexts: Texts = {
   diskStuckMany: 'The disks of {{nodes}} stall, so each node will block on its next write.',
   diskWorks: "{{node}}'s disk is working again.",
   diskWorksMany: 'The disks of {{nodes}} are working again.',
-  diskSlow: "{{node}}'s disk now takes up to {{span}} per write.",
-  diskSlowMany: 'The disks of {{nodes}} now take up to {{span}} per write.',
+  diskSlow: "{{node}}'s disk now takes up to {{span, duration}} per write.",
+  diskSlowMany: 'The disks of {{nodes}} now take up to {{span, duration}} per write.',
   diskFast: "{{node}}'s disk now completes writes instantly.",
   diskFastMany: 'The disks of {{nodes}} now complete writes instantly.',
   chooseMessage: 'The {{message}} message from {{from}} to {{to}} is released.',
@@ -162,8 +162,9 @@ const basicCommandTexts = {
   restartLeads: '{{node}} restarts and immediately becomes the leader{for}.',
   pause: '{{node}} is paused, and its incoming messages are queued.',
   pauseMany: '{{nodes}} are paused, and their incoming messages are queued.',
-  pauseFor: '{{node}} is paused for {{span}}, and its incoming messages are queued.',
-  pauseForMany: '{{nodes}} are paused for {{span}}, and their incoming messages are queued.',
+  pauseFor: '{{node}} is paused for {{span, duration}}, and its incoming messages are queued.',
+  pauseForMany:
+    '{{nodes}} are paused for {{span, duration}}, and their incoming messages are queued.',
   resume: '{{node}} resumes.',
   resumeMany: '{{nodes}} resume.',
   resumeAttempt: '{{node}} resumes and immediately starts an election{for}.',

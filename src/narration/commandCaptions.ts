@@ -17,7 +17,6 @@ import {
   describeMessageFaultCommand,
   describeSettingsChangeCommand,
   createPhraseForNodes,
-  formatSpanMs,
   getSingleNamedNode,
 } from './advancedCommandCaptions';
 import { getPartitionSides } from '../lib/partitionSides';
@@ -264,7 +263,7 @@ function describePause(
   action: CommandAction & { do: 'pause' },
 ): TranslatablePhrase {
   if (action.forMs === undefined) return createPhraseForNodes('pause', targets);
-  return createPhraseForNodes('pauseFor', targets, { span: formatSpanMs(action.forMs) });
+  return createPhraseForNodes('pauseFor', targets, { span: action.forMs });
 }
 
 function describePartition(

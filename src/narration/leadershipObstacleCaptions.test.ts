@@ -11,7 +11,7 @@ import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getPlaybackCaption } from './playbackCaption';
-import { formatRoughDuration } from './timerRemainingTime';
+import { toRoughMs } from './timerRemainingTime';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { createTestTranslator } from './testing/testTranslator';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';
@@ -248,11 +248,7 @@ it('gives no countdown for a server that has won, but is still writing to disk',
 });
 
 it('does not round a short wait up to the steps of a long lease', () => {
-  expect([23_000, 1_060_000, 31_600_000].map((us) => formatRoughDuration(us))).toEqual([
-    '23 ms',
-    '1.1 s',
-    '32 s',
-  ]);
+  expect([23_000, 1_060_000, 31_600_000].map((us) => toRoughMs(us))).toEqual([23, 1100, 32_000]);
 });
 
 it("counts a Kubernetes standby's wait from its next poll, if it has not seen the last renewal", async () => {

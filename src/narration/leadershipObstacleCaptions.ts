@@ -8,7 +8,7 @@ import { METRICS } from '../measure/metrics';
 import { findOutageStart } from '../measure/statusHistory';
 import type { RunView } from '../session/types';
 import { diagnoseMissingQuorum, findStalledDisk, isLinkedBothWays } from './diagnoseMissingQuorum';
-import { findFirstDueTimer, formatRoughDuration, getCountdown } from './timerRemainingTime';
+import { findFirstDueTimer, toRoughMs, getCountdown } from './timerRemainingTime';
 import {
   describeLeaderUnableToRenewLease,
   describeLeaderlessCoordinationService,
@@ -66,7 +66,7 @@ function describeLongOutage(run: RunView): TranslatablePhrase | null {
   const count = METRICS.attempts.measure(measured, { from, to: playhead });
   if (count < MANY_ATTEMPTS) return null;
   const last = facts.findLast(({ fact, event }) => fact === 'attempt' && event < playhead.event);
-  const span = formatRoughDuration((last?.us ?? from.us) - from.us, Math.floor);
+  const span = toRoughMs((last?.us ?? from.us) - from.us, Math.floor);
   return createNarrationPhrase('longOutage', { span, count });
 }
 

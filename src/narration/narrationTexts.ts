@@ -16,9 +16,9 @@ import { roundSummaryTexts } from './roundSummaryTexts';
  * property.
  */
 const violationTexts = {
-  broken: 'Property {{id}} is violated: {{why}}.',
-  brokenByBug: 'The bug breaks property {{id}}: {{why}}.',
-  brokenLesson: '{{why}}.',
+  broken: 'Property {{id}} is violated: {{why, report}}.',
+  brokenByBug: 'The bug breaks property {{id}}: {{why, report}}.',
+  brokenLesson: '{{why, report}}.',
 };
 
 /** Templates for the state of the cluster and of single nodes. */
@@ -54,7 +54,8 @@ const stateTexts = {
     '{{node}} believes it is the leader{for}, but it can reach only {{reached}} of {{total}} live nodes.',
   stateNoPrimary: '{{node}} is the leader, but no client is working as the primary.',
   stateTwoPrimaries: '{{node}} is the leader, but {{clients}} each act as the primary.',
-  longOutage: 'There has been no working leader for at least {{span}}, after {{count}} attempts.',
+  longOutage:
+    'There has been no working leader for at least {{span, duration}}, after {{count}} attempts.',
   stateLapsed:
     '{{node}} believes it is still the leader, but it has lost its lease, so there is no working leader.',
   sleeps: '{{node}} believes it is the leader, but it is paused. When it resumes, {{what}}.',
@@ -93,29 +94,30 @@ const stateTexts = {
   stateLeaderless: 'There is no leader.',
   stateNobodyAgain: 'There is no leader, and no node has started a new election yet.',
   stateNobody: 'There is no leader, and no node has started an election yet.',
-  held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for about {{left}} more, unless it is renewed or released.",
+  held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for about {{left, duration}} more, unless it is renewed or released.",
   heldDown:
-    'There is no leader because {{node}} is down, and its {{what}} blocks all other candidates for about {{left}} more.',
+    'There is no leader because {{node}} is down, and its {{what}} blocks all other candidates for about {{left, duration}} more.',
   heldOld:
-    "There is no leader, and {{node}}'s old {{what}} blocks all candidates for about {{left}} more. Even {{node}} must wait, because it now counts as a new client.",
+    "There is no leader, and {{node}}'s old {{what}} blocks all candidates for about {{left, duration}} more. Even {{node}} must wait, because it now counts as a new client.",
   heldBack:
-    'There is no leader, and the {{what}} is unavailable for about {{left}} more in case its previous holder is still working.',
+    'There is no leader, and the {{what}} is unavailable for about {{left, duration}} more in case its previous holder is still working.',
   leadsApart: 'There is no working leader because {{node}} cannot reach {{servers}}.',
   leadsApartUntil:
-    'There is no working leader because {{node}} cannot reach {{servers}}. Without a renewal, it can be replaced in about {{left}}.',
+    'There is no working leader because {{node}} cannot reach {{servers}}. Without a renewal, it can be replaced in about {{left, duration}}.',
   leadsFew:
     '{{node}} still holds its lease. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
   leadsFewUntil:
-    '{{node}} holds its lease for about {{left}} more. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
+    '{{node}} holds its lease for about {{left, duration}} more. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
   turnUntaken: 'There is no leader yet because {{node}} has not learned that it has won.',
   turnOver:
     'There is no leader because {{node}} has stepped down, although the service still lists it as the leader.',
   serversChoose: 'There is no leader because the servers are still holding their own election.',
   serversWait:
-    'There is no leader because the servers must first hold their own election. {{node}} is due to start it in about {{left}}.',
+    'There is no leader because the servers must first hold their own election. {{node}} is due to start it in about {{left, duration}}.',
   serverStarts:
-    'There is no leader because the server, {{node}}, has just started and will not be ready for about {{left}} more.',
-  firstToAsk: 'There is no leader yet, and {{node}} is due to time out first, within {{left}}.',
+    'There is no leader because the server, {{node}}, has just started and will not be ready for about {{left, duration}} more.',
+  firstToAsk:
+    'There is no leader yet, and {{node}} is due to time out first, within {{left, duration}}.',
   votes:
     'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}} so far.',
   votesDown:

@@ -5,15 +5,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { fillTemplate, createTestTranslator } from './testing/testTranslator';
+import { createTestTranslator } from './testing/testTranslator';
 import { narrationTexts } from './narrationTexts';
 import {
   formatNameList,
   createNarrationPhrase,
   formatPhrase,
-  formatSimulationTime,
   markAsTranslationKey,
 } from './phraseFormat';
+import { PLACEHOLDER, fillTemplate } from '../lib/textFormats';
 
 const here = import.meta.dirname;
 const sources = readdirSync(here)
@@ -49,16 +49,8 @@ describe('formatPhrase', () => {
   });
 });
 
-describe('formatSimulationTime and formatNameList', () => {
-  it('formats times and name lists for reading', () => {
-    expect([0, 7_460, 9_999, 212_345, 999_499, 1_250_000].map(formatSimulationTime)).toEqual([
-      '0 ms',
-      '7.46 ms',
-      '9.999 ms',
-      '212.345 ms',
-      '999.499 ms',
-      '1.250 s',
-    ]);
+describe('formatNameList', () => {
+  it('formats name lists for reading', () => {
     expect(formatNameList(['n1'])).toBe('n1');
     expect(formatNameList(['n1', 'n2', 'n3'])).toBe('n1, n2 and n3');
   });
@@ -121,7 +113,7 @@ describe('the narration text catalog', () => {
   it('has only complete sentences with valid placeholders and no exclamation marks', () => {
     const all = Object.entries(narrationTexts);
     expect(all.filter(([, text]) => text.includes('!'))).toEqual([]);
-    expect(all.filter(([, text]) => text.replaceAll(/\{\{\w+\}\}/g, '').match(/[{}]/))).toEqual([]);
+    expect(all.filter(([, text]) => text.replaceAll(PLACEHOLDER, '').match(/[{}]/))).toEqual([]);
     // Keys with these prefixes are labels, or clauses from which sentences are built.
     const sentences = all.filter(([key]) => !/^(node|pace|why|round)[A-Z]/.test(key));
     expect(sentences.filter(([, text]) => !/(\.|\}\})$/.test(text))).toEqual([]);

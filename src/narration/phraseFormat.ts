@@ -1,8 +1,8 @@
 /**
- * Creates phrases and formats them, along with times and name lists, as text. Shared by the page,
+ * Creates phrases and formats them, along with name lists, as text. Shared by the page,
  * the CLI and tests. The caller supplies the translation function.
  */
-import type { TranslatablePhrase, Micros, Texts } from '../engine/protocol';
+import type { TranslatablePhrase, Texts } from '../engine/protocol';
 import { mapValues } from '../lib/mapValues';
 import { translateSentence } from '../lib/nodeNames';
 
@@ -61,12 +61,6 @@ export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn)
 /** Puts a time before a sentence. The colon keeps it apart from a number that follows. */
 export function formatTimedSentence(time: string, sentence: string): string {
   return time === '' ? sentence : `${time}: ${sentence}`;
-}
-
-/** Formats a time or duration given in microseconds: "7.5 ms", "212 ms", "1.250 s". */
-export function formatSimulationTime(us: Micros): string {
-  if (us >= 1_000_000) return `${(us / 1_000_000).toFixed(3)} s`;
-  return `${us / 1000} ms`;
 }
 
 export { formatNameList, formatTruncatedCommaList } from '../lib/formatNameList';

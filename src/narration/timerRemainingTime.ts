@@ -1,5 +1,5 @@
 /**
- * Computes and formats the time left, in true simulation time, until a timer fires or a node's
+ * Computes the time left, in true simulation time, until a timer fires or a node's
  * local clock reaches a deadline.
  */
 import type {
@@ -36,22 +36,21 @@ export function getRemainingUs(world: WorldView, us: Micros, until: Deadline): M
   return left - (us - world.us);
 }
 
-/** Formats a duration with two significant digits, because a caption's times are approximate. */
-export function formatRoughDuration(us: Micros, round = Math.ceil): string {
+/** Returns milliseconds with two significant digits, because a caption's times are approximate. */
+export function toRoughMs(us: Micros, round = Math.ceil): number {
   const stepUs = 10 ** Math.max(3, String(Math.floor(us)).length - 2);
-  const ms = (round(us / stepUs) * stepUs) / 1000;
-  return ms < 1000 ? `${ms} ms` : `${ms / 1000} s`;
+  return (round(us / stepUs) * stepUs) / 1000;
 }
 
 /** The values of a caption that counts down. `untilMs` identifies the countdown while `left` changes. */
 interface Countdown {
-  readonly left: string;
+  readonly left: number;
   readonly untilMs: number;
 }
 
 function createCountdown({ playhead }: RunView, us: Micros | null): Countdown | null {
   if (us === null || us <= 0) return null;
-  return { left: formatRoughDuration(us), untilMs: Math.floor((playhead.us + us) / 1000) };
+  return { left: toRoughMs(us), untilMs: Math.floor((playhead.us + us) / 1000) };
 }
 
 /** Counts from the playhead to a deadline. Returns null if there is no deadline or it has passed. */
@@ -59,14 +58,14 @@ export const getCountdown = (run: RunView, until: Deadline | null): Countdown | 
   createCountdown(run, until && getRemainingUs(run.world, run.playhead.us, until));
 
 /**
- * Finds the node whose timer fires first, with the formatted time left. Returns null if no matching
+ * Finds the node whose timer fires first, with the time left in ms. Returns null if no matching
  * timer is running.
  */
 export function findFirstDueTimer(
   run: RunView,
   ids: readonly NodeId[],
   shouldInclude: (wait: Presentation['waits'][string]) => boolean,
-): { readonly node: NodeId; readonly left: string; readonly untilMs: number } | null {
+): { readonly node: NodeId; readonly left: number; readonly untilMs: number } | null {
   const { world, algorithm, playhead } = run;
   const [first] = ids
     .flatMap((node) => world.node(node).timers.map(({ name, dueUs }) => ({ node, name, dueUs })))

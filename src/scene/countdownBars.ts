@@ -5,6 +5,7 @@ import { getTimeUnit } from '../session/displayUnit';
 import type { RunView } from '../session/types';
 import { estimateTextWidth } from './fontMetrics';
 import type { Box, CountdownMark, NodeLabelMark, StageViewOptions } from './types';
+import { appendTimeUnit } from '../lib/textFormats';
 
 const MAX_BAR_WIDTH = 88;
 const MIN_BAR_WIDTH = 24;
@@ -14,9 +15,9 @@ const LOW_SHARE = 0.25;
 
 /** Rounds up, and keeps one unit for the whole countdown. */
 function formatTimeLeft({ scenario }: RunView, us: Micros, wholeUs: Micros): string {
-  const unit = getTimeUnit(scenario).replace('message ', '');
+  const unit = getTimeUnit(scenario);
   const ms = Math.ceil(us / 1000);
-  if (unit !== 'ms') return `${ms} ${ms === 1 ? unit.slice(0, -1) : unit}`;
+  if (unit !== 'ms') return appendTimeUnit(ms, unit === 'rounds' ? unit : 'delays');
   return wholeUs < 1_000_000 ? `${ms} ms` : `${(Math.ceil(ms / 100) / 10).toFixed(1)} s`;
 }
 

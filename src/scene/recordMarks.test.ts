@@ -4,7 +4,6 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { fillTemplate } from '../narration/testing/testTranslator';
 import type { Command } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
@@ -16,6 +15,7 @@ import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene } from './types';
 import { getEyeBox } from './watchArrows';
+import { fillTemplate } from '../lib/textFormats';
 
 const LAPTOP = { width: 778, height: 462 };
 const PHONE = { width: 390, height: 398 };

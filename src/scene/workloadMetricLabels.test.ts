@@ -7,6 +7,7 @@ import { createTestSession } from './testing/fixtures';
 import type { Scenario } from '../scenario/types';
 import { loadWorkload } from '../workloads/registry';
 import { getWorkloadMetricLabels } from './workloadMetricLabels';
+import { fillTemplate } from '../lib/textFormats';
 
 async function getMetricTexts(
   kind: string,
@@ -21,8 +22,7 @@ async function getMetricTexts(
   const translate = (
     key: string,
     values: { readonly [name: string]: string | number } = {},
-  ): string =>
-    (texts[key] ?? key).replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => String(values[name]));
+  ): string => fillTemplate(texts[key] ?? key, values);
   return getWorkloadMetricLabels(session, translate).map(
     (one) => `${one.words}${one.alarm ? '!' : ''}`,
   );

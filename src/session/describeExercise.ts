@@ -19,12 +19,13 @@ import {
   describeTimeout,
   listOtherNetworkSettings,
 } from './describeTwists';
-import { hasGivenDelays } from './displayUnit';
-import { convertDurations, formatDuration } from './exerciseTime';
+import { hasGivenDelays, getTimeUnit } from './displayUnit';
+import { formatDuration } from './exerciseTime';
 import { getNodeCapacity } from './getNodeCapacity';
 import { countStartupEvents } from '../lib/countStartupEvents';
 import { readAtEvent } from './readAtEvent';
 import type { CommandRecord, RunView, Session } from './types';
+import { convertDurations } from '../lib/textFormats';
 
 /** Returns the words for a node and for the leader that the algorithm's source uses. */
 export function getExerciseNouns({ scenario }: Pick<RunView, 'scenario'>): {
@@ -301,7 +302,7 @@ function describeCommand(run: Session, record: CommandRecord): readonly string[]
   const { ids } = run.world;
   if (named.length !== ids.length || !ids.every((id) => named.includes(id)))
     return [
-      `${formatCommandTime(us)}: ${convertDurations(run.scenario, effect).replace(/\.$/, '')}.`,
+      `${formatCommandTime(us)}: ${convertDurations(effect, getTimeUnit(run.scenario)).replace(/\.$/, '')}.`,
     ];
   const sides = formatFullList(groups.map((side) => `{${side.join(', ')}}`));
   const subject = us === 0 ? 'The network' : `${formatCommandTime(us)}, the network`;

@@ -1,6 +1,7 @@
 /** The unit in which a scenario's times are shown. */
 import type { NetworkDelay } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
+import type { TimeUnit } from '../lib/textFormats';
 
 /** Returns null if the delay is random or not given. */
 export function getFixedDelayMs(delay: NetworkDelay | undefined): number | null {
@@ -18,9 +19,7 @@ export function hasGivenDelays({ timing, network }: Pick<Scenario, 'timing' | 'n
 }
 
 /** A message delay is no unit if the links differ, or if all of them are slower or faster. */
-export function getTimeUnit(
-  scenario: Pick<Scenario, 'timing' | 'network'>,
-): 'ms' | 'rounds' | 'message delays' {
+export function getTimeUnit(scenario: Pick<Scenario, 'timing' | 'network'>): TimeUnit {
   if (scenario.timing !== 'textbook') return 'ms';
   return hasGivenDelays(scenario) || (scenario.network?.delayMs ?? 1) !== 1
     ? 'rounds'

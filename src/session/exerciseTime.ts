@@ -4,15 +4,11 @@ import { getCandidateIds } from '../scenario/expandNodeList';
 import { getFixedDelayMs, getTimeUnit, hasGivenDelays } from './displayUnit';
 import type { Scenario } from '../scenario/types';
 import { DEFAULT_HEADLESS_UNTIL_MS } from './runToEnd';
+import { appendTimeUnit } from '../lib/textFormats';
 
 export function formatDuration(scenario: Scenario, amount: number | string): string {
-  const unit = getTimeUnit(scenario);
-  return `${amount} ${String(amount) === '1' && unit !== 'ms' ? unit.slice(0, -1) : unit}`;
+  return appendTimeUnit(amount, getTimeUnit(scenario));
 }
-
-/** Rewrites the milliseconds in a text in the scenario's unit. */
-export const convertDurations = (scenario: Scenario, text: string): string =>
-  text.replace(/([\d.]+) ms\b/g, (_, ms: string) => formatDuration(scenario, ms));
 
 export const formatInstant = ({ timing }: Scenario, ms: number): string =>
   timing === 'textbook' ? `time ${ms}` : `${ms} ms`;

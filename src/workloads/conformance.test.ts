@@ -18,6 +18,7 @@ import { listMessageTypeNames } from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { addWorkloadToAlgorithm, fillWorkloadDefaults } from './withWorkload';
 import { loadWorkload, workloadKinds } from './registry';
+import { PLACEHOLDER } from '../lib/textFormats';
 
 const COMMANDS = [
   { atMs: 1000, do: 'crash', node: 'leader' },
@@ -76,7 +77,7 @@ function play(
 }
 
 const listPlaceholders = (text: string): readonly string[] =>
-  [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name]) => name ?? '');
+  [...text.matchAll(PLACEHOLDER)].map(([, name]) => name ?? '');
 
 const algorithms = await Promise.all(
   algorithmRegistry.map(async ({ load }) => (await load()).algorithm),

@@ -36,7 +36,7 @@ export const stageTexts = {
   'stage.card.from': 'from',
   'stage.card.to': 'to',
   'stage.card.sent': 'sent',
-  'stage.card.ms': '{{ms}} ms',
+  'stage.card.ms': '{{ms, ms}}',
   'stage.card.none': 'none',
   'topology.neighbors': 'Neighbors: {{nodes}}.',
   'topology.cutNeighbor': '{{node}} (link cut)',

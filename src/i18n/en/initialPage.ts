@@ -19,7 +19,6 @@ export const initialPageTexts = {
   'page.teach': 'Teach',
   'app.panels': 'Details',
   'app.time': 'Playback and tools',
-  'unit.ms': 'ms',
 
   'title.algorithm': 'Algorithm',
   'title.program': 'Program',

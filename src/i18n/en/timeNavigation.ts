@@ -36,7 +36,7 @@ export const timeNavigationTexts = {
   'go.timeGo': 'Go to this time',
   'go.help': 'Simulated up to event {{event}} ({{time}}).',
   'go.badEvent': 'Enter a whole number from 0 to {{most}}. To go further, enter a time instead.',
-  'go.badTime': 'Enter a time from 0 to {{most}} ms, such as 1250.5.',
+  'go.badTime': 'Enter a time from 0 to {{most, ms}}, such as 1250.5.',
   'go.do': 'Go',
   'go.stops': 'Breakpoints and loop',
   'go.key': 'Leader bar legend',

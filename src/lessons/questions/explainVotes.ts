@@ -17,6 +17,7 @@ import {
   listAttempts,
 } from './computeAnswer';
 import { findVotePredictor, listPossibleWinners, listServers } from './possibleWinners';
+import { fillTemplate } from '../../lib/textFormats';
 
 export function describeQuorum(run: RunView): string {
   const { length } = listServers(run);
@@ -56,9 +57,7 @@ function explainEachVote(
     .votes.filter(({ node }) => node !== candidate);
   if (!votes?.every(({ node, isGranted }) => isGranted === voters.includes(node))) return [];
   const format = ({ key, values }: TranslatablePhrase): string =>
-    (predictor?.texts[key] ?? '').replace(/\{\{(\w+)\}\}/g, (_, name: string) =>
-      String(values?.[name]),
-    );
+    fillTemplate(predictor?.texts[key] ?? '', values);
   return votes.map(({ node, isGranted, reason }) => {
     // Reasons such as "Is down" have no subject.
     const text = format(reason).replace(

@@ -3,17 +3,7 @@ import type { Texts } from '../../engine/protocol';
 import { narrationTexts } from '../narrationTexts';
 import { NARRATION_NAMESPACE } from '../phraseFormat';
 import type { TranslateFn, PhrasePlaceholderValues } from '../phraseFormat';
-
-/**
- * Fills in the `{{name}}` placeholders of a template. Placeholders without a value are left
- * unchanged.
- */
-export function fillTemplate(template: string, values: PhrasePlaceholderValues): string {
-  return template.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (all, name: string) => {
-    const value = values[name];
-    return value === undefined ? all : String(value);
-  });
-}
+import { fillTemplate } from '../../lib/textFormats';
 
 /**
  * Creates a translator that looks up narration keys in `sharedTexts` and all other keys in

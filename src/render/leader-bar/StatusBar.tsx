@@ -14,6 +14,7 @@ export interface LeaderBarFormatters {
   readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
   readonly say: (phrase: TranslatablePhrase) => string;
   readonly instant: (us: Micros) => string;
+  readonly duration: (us: Micros) => string;
   readonly axis: (us: Micros, lastUs: Micros) => string;
 }
 
@@ -49,7 +50,7 @@ export function StatusBar({
   fontPx = 14,
   isBrief = false,
 }: Props): ReactNode {
-  const { t, instant } = words;
+  const { t, instant, duration } = words;
   const describe = ({ kind, nodes }: BarSegment): string =>
     t(`strip.status.${kind === 'leader' ? bar.leaderWord : kind}`, {
       nodes: formatFullList(nodes),
@@ -60,7 +61,7 @@ export function StatusBar({
     const values = { status: describe(segment), from: instant(fromUs) };
     return toUs === null
       ? t('strip.since', values)
-      : t('strip.during', { ...values, to: instant(toUs), span: instant(toUs - fromUs) });
+      : t('strip.during', { ...values, to: instant(toUs), span: duration(toUs - fromUs) });
   };
   const measure = (text: string): number => estimateTextWidth(text, fontPx, true) + 2 * PADDING;
   const getLabel = (segment: BarSegment): string => {

@@ -14,6 +14,7 @@ import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 import type { Session } from '../../session/types';
 import { ALL_MUTANTS } from './allMutants';
 import { BUG_EXAMPLES } from './bugExamples';
+import { PLACEHOLDER, fillTemplate } from '../../lib/textFormats';
 
 const bugs = (await Promise.all(algorithmRegistry.map(({ id }) => loadBugs(id)))).flat();
 
@@ -28,7 +29,7 @@ function listCaptions(run: Session): string[] {
   return Array.from({ length: run.trace.length }, (_, event) => {
     const { key, values = {} } = describeStep(run.step(event), run);
     const template = run.algorithm.presentation.texts.en[key] ?? '';
-    return template.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => `${values[name] ?? '???'}`);
+    return fillTemplate(template, values).replaceAll(PLACEHOLDER, '???');
   });
 }
 

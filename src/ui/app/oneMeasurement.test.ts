@@ -16,6 +16,7 @@ import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import { listTotals } from '../features/compare/comparisonTotals';
 import { getExperimentMetrics } from '../features/experiments/experimentMetrics';
+import { TIME_FORMATTERS } from '../../i18n/timeFormatter';
 
 const t = (key: string) => key;
 
@@ -64,7 +65,7 @@ it.each<[string, Partial<Scenario>]>([
   const metrics = getExperimentMetrics([{ ...buildBatchStatisticsReport(rows, 1), scenario }]);
   const totals = measureFromFirstFault(run);
   expect(totals.outageMs).toBeGreaterThan(100);
-  for (const column of listTotals(t, [run], 'en'))
+  for (const column of listTotals(t, [run], TIME_FORMATTERS.ms))
     expect(metrics.find((one) => one.id === column.id).getValue(rows[0]), column.id).toBe(
       totals[column.id] ?? Number(column.cells[0].text),
     );

@@ -44,7 +44,7 @@ export const coordinatorNotAnnounced = defineBug({
       caption: {
         by: 'case',
         expiredAlone:
-          '{{node}} receives no OK within {{okMs}} ms and declares itself coordinator, but notifies no other node.',
+          '{{node}} receives no OK within {{okMs, duration}} and declares itself coordinator, but notifies no other node.',
         forcedAlone:
           '{{node}} times out early while waiting for an OK and declares itself coordinator, but notifies no other node.',
       },
@@ -109,7 +109,7 @@ export const noElectionOnRestart = defineBug({
       lines: ['else: leader := none; start an election', '  after a restart, send no ELECTION'],
       caption: {
         ...getCaptions('ST2'),
-        restart: '{{node}} restarts and waits {{okMs}} ms for an OK, but sends no ELECTION.',
+        restart: '{{node}} restarts and waits {{okMs, duration}} for an OK, but sends no ELECTION.',
       },
     },
     ER3: UNANNOUNCED_ER3,

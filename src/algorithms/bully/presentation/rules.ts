@@ -170,9 +170,9 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'event',
       restart:
-        '{{node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
+        '{{node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
       other:
-        '{{node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
+        '{{node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
     },
     getValues: ({ step }) => ({ event: step.event.kind }),
   },
@@ -195,7 +195,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  start pingWait unless it is already running',
     ],
     caption:
-      '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
+      '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs, duration}}, it will suspect a crash.',
   }),
   SU1: {
     ...DETECT,
@@ -203,17 +203,17 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       'silent.asks':
-        '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
+        '{{node}} gets no PONG from {{leader}} within {{pingMs, duration}} and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
       'silent.wins':
-        '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+        '{{node}} gets no PONG from {{leader}} within {{pingMs, duration}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
       'suspects.asks':
-        '{{node}} suspects that {{leader}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs}} ms for an OK.',
+        '{{node}} suspects that {{leader}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs, duration}} for an OK.',
       'suspects.wins':
         '{{node}} suspects that {{leader}} has crashed. It has the highest ID, so it sends COORDINATOR to {{told}}.',
       early:
         '{{node}} suspects that {{leader}} has crashed, because it times out early. It sends ELECTION to every higher node ({{higher}}).',
       'leaderless.asks':
-        '{{node}} knows no coordinator. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs}} ms for an OK.',
+        '{{node}} knows no coordinator. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs, duration}} for an OK.',
       'leaderless.wins':
         '{{node}} knows no coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
       'leaderless.winsAlone': '{{node}} is the only node, so it declares itself coordinator.',
@@ -310,7 +310,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: expectStatus('ELECTING'),
     lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
     caption:
-      '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
+      '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs, duration}} for a COORDINATOR message.',
   },
   OK2: {
     ...ON_OK,
@@ -320,11 +320,11 @@ export const rules: TypedRuleTable<State, Params> = {
       by: 'case',
       again:
         '{{node}} receives another OK, from {{from}}, and keeps waiting for a COORDINATOR message.',
-      late: 'The OK from {{from}} arrives {{lateMs}} ms after {{node}} declared itself coordinator, too late to have any effect.',
+      late: 'The OK from {{from}} arrives {{lateMs, duration}} after {{node}} declared itself coordinator, too late to have any effect.',
       lateRival:
-        'The OK from {{from}} arrives {{lateMs}} ms after {{node}} declared itself coordinator. If {{from}} also times out, it will do the same.',
+        'The OK from {{from}} arrives {{lateMs, duration}} after {{node}} declared itself coordinator. If {{from}} also times out, it will do the same.',
       lateBoth:
-        'The OK from {{from}} arrives {{lateMs}} ms too late. Both {{node}} and {{from}} have declared themselves coordinator.',
+        'The OK from {{from}} arrives {{lateMs, duration}} too late. Both {{node}} and {{from}} have declared themselves coordinator.',
       follower: '{{node}} ignores the OK from {{from}}, because it already has a coordinator.',
     },
     getValues: describeIgnoredOk,
@@ -347,9 +347,9 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       expired:
-        '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+        '{{node}} receives no OK within {{okMs, duration}}, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
       expiredAlone:
-        '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator. There is no node with a lower ID to notify.',
+        '{{node}} receives no OK within {{okMs, duration}}, so it declares itself coordinator. There is no node with a lower ID to notify.',
       forced:
         '{{node}} times out early while waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told}}.',
       forcedAlone:
@@ -368,7 +368,7 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       expired:
-        '{{node}} received an OK but no COORDINATOR message within {{coordMs}} ms. It resends ELECTION to every higher node ({{higher}}).',
+        '{{node}} received an OK but no COORDINATOR message within {{coordMs, duration}}. It resends ELECTION to every higher node ({{higher}}).',
       forced:
         '{{node}} times out early while waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
     },

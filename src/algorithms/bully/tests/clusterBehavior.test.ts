@@ -14,6 +14,7 @@ import type { TestRun } from './runScenario';
 import type { MessageContext, State } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 import { listSeeds } from '../../../lib/testing/testDepth';
+import { fillTemplate } from '../../../lib/textFormats';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
@@ -144,9 +145,7 @@ describe('captions', () => {
       if (effect.do !== 'rule') continue;
       const phrase = presentation.sentences[effect.id]?.(step) ?? null;
       if (phrase === null) continue;
-      return (en[phrase.key] ?? phrase.key).replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
-        String(phrase.values?.[name] ?? '?'),
-      );
+      return fillTemplate(en[phrase.key] ?? phrase.key, phrase.values);
     }
     return null;
   }

@@ -30,7 +30,7 @@ export const texts: Texts = {
   'mark.spent': 'has lost the lock without knowing it',
   'held.lease': 'lease',
   'awaits.promises':
-    'There is no master. After a restart, {{nodes}} cannot vote for about {{left}} more, until any earlier promises expire.',
+    'There is no master. After a restart, {{nodes}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',
   'mark.held': 'time until a new master can be elected',
   'mark.lease': 'lease time left (outer ring: grantor, inner ring: holder)',
   'mark.session': 'lease time left (outer ring: grantor, inner ring: holder)',

@@ -53,7 +53,8 @@ const serverRules = {
     source: SERVER,
     if: 'the first entry of the current term has been applied',
     do: ['for each session: timer := now + 2 x ttlMs'],
-    caption: '{{node}} is now the Raft leader and resets every session timer to {{wholeMs}} ms.',
+    caption:
+      '{{node}} is now the Raft leader and resets every session timer to {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
   },
   SV3: {
@@ -104,14 +105,14 @@ const serverRules = {
     if: 'the lock holder’s session was invalidated',
     do: ['release the lock or delete the key', 'freeAt := now + lockDelayMs'],
     caption:
-      'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs}} ms.',
+      'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs, duration}}.',
     getValues: ({ params }) => ({ delayMs: toMs(params.lockDelayUs) }),
   },
   SE1: {
     ...onRenew,
     if: 'the session exists',
     do: 'timer := now + 2 x ttlMs',
-    caption: '{{node}} renews {{from}}’s session for another {{wholeMs}} ms.',
+    caption: '{{node}} renews {{from}}’s session for another {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
   },
   SE2: {
@@ -132,7 +133,7 @@ const serverRules = {
     do: 'append the session’s invalidation to the log',
     priority: 1,
     caption:
-      'A session has not been renewed for at least {{wholeMs}} ms, so {{node}} invalidates it.',
+      'A session has not been renewed for at least {{wholeMs, duration}}, so {{node}} invalidates it.',
     getValues: getSessionLifetimeValue,
   },
   BQ1: {
@@ -199,7 +200,7 @@ const clientRules = {
     if: ['the reply matches my pending renewal', 'the renewal succeeded'],
     do: 'sessionEnd := tSend + ttlMs',
     caption:
-      '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
+      '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs, duration}} from when it sent the request.',
     getValues: getTtlValue,
   },
   CL5: {
@@ -224,7 +225,7 @@ const clientRules = {
       '  discard the session and the lock; send SessionCreate',
     ],
     caption:
-      '{{node}} sent its last confirmed session request at least {{ttlMs}} ms ago by its own clock, so it abandons the session.',
+      '{{node}} sent its last confirmed session request at least {{ttlMs, duration}} ago by its own clock, so it abandons the session.',
     getValues: getTtlValue,
   },
   CL7: {
@@ -233,7 +234,7 @@ const clientRules = {
     do: 'else, if the session is expired or unknown: stop renewing it, but keep acting as leader',
     caption: {
       by: 'why',
-      over: 'After at least {{ttlMs}} ms without a renewal, the client library silently gives up. {{node}} keeps acting as leader.',
+      over: 'After at least {{ttlMs, duration}} without a renewal, the client library silently gives up. {{node}} keeps acting as leader.',
       unknown:
         '{{node}}’s session was invalidated, but the client library does not report this. {{node}} keeps acting as leader.',
     },
@@ -306,7 +307,7 @@ const clientRules = {
   LK7: {
     ...onRead,
     do: 'else (I was just denied the free lock or have released it): check again after retryMs',
-    caption: 'The lock is free, but {{node}} waits {{retryMs}} ms before trying again.',
+    caption: 'The lock is free, but {{node}} waits {{retryMs, duration}} before trying again.',
     getValues: ({ params }) => ({ retryMs: toMs(params.retryUs) }),
   },
   LK8: {
@@ -321,7 +322,7 @@ const clientRules = {
       closed:
         '{{from}} has crashed, so {{node}}’s blocking query fails. {{node}} steps down because it may have lost the lock.',
       silent:
-        'The result of {{node}}’s blocking query is {{tcpMs}} ms overdue. The query fails, and {{node}} finally steps down.',
+        'The result of {{node}}’s blocking query is {{tcpMs, duration}} overdue. The query fails, and {{node}} finally steps down.',
     },
     getValues: ({ params }) => ({ tcpMs: toMs(params.tcpUs) }),
   },

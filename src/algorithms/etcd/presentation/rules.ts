@@ -34,7 +34,7 @@ const clientRules = {
     source: LEASE,
     do: ['lease := the granted ID; leaseEnd := now + 5 s', 'send LeaseKeepAlive{lease}; campaign'],
     caption:
-      '{{node}} is granted a lease with a TTL of {{ttlMs}} ms and sends Campaign to join the queue.',
+      '{{node}} is granted a lease with a TTL of {{ttlMs, duration}} and sends Campaign to join the queue.',
     getValues: ({ message }) => ({ ttlMs: toMs(Number(message['ttl'])) }),
   },
   SE3: {

@@ -41,7 +41,7 @@ export const texts: Texts = {
     '{{leader}} is the leader. {{node}} has not noticed that its lease has expired and its key is gone.',
   'awaits.first': 'There is no leader because {{next}}, which is first in the queue, is paused.',
   'awaits.next':
-    'There is no leader because {{of}}’s lease lasts about {{left}} more, and the next candidate, {{next}}, is paused.',
+    'There is no leader because {{of}}’s lease lasts about {{left, duration}} more, and the next candidate, {{next}}, is paused.',
   'mark.held': 'time until the blocking lease expires',
   'mark.lease': 'lease time left (outer ring: server, inner ring: client)',
   'mark.key': 'fencing token (higher is newer)',

@@ -21,15 +21,12 @@ const getHolderValues = ({
   holder: getHolderNode(values['holder']),
 });
 
-/** Formats how long the leader may keep leading after this reply, by its own clock. */
+/** Returns how long the leader may keep leading after this reply, by its own clock. */
 const getTimeLeftValues = ({
   values,
 }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => {
   const us = Number(values['deadline']) - Number(values['now']);
-  const isLong = us >= 1_000_000;
-  return {
-    left: isLong ? `${Number((us / 1_000_000).toFixed(1))} s` : `${(us / 1000).toFixed()} ms`,
-  };
+  return { left: us < 1_000_000 ? Math.round(us / 1000) : Math.round(us / 100_000) * 100 };
 };
 
 const onGetReply = { group: 'On GetReply', source: TRY_ACQUIRE_SOURCE };
@@ -101,7 +98,7 @@ const candidateRules = {
       by: 'holder',
       null: 'The lease has no holder, so {{node}} sends Update to acquire it.',
       other:
-        '{{node}} has seen no renewal from {{holder}} for at least {{leaseMs}} ms, so it sends Update to take over the lease.',
+        '{{node}} has seen no renewal from {{holder}} for at least {{leaseMs, duration}}, so it sends Update to take over the lease.',
     },
     getValues: (ruleStep) => ({
       ...getHolderValues(ruleStep),
@@ -120,7 +117,7 @@ const candidateRules = {
     group: 'On request timeout',
     source: TRY_ACQUIRE_SOURCE,
     do: 'if half of renewDeadlineMs has passed: the request fails',
-    caption: '{{node}}’s request times out after {{callMs}} ms without a reply.',
+    caption: '{{node}}’s request times out after {{callMs, duration}} without a reply.',
     getValues: ({ params }) => ({ callMs: toMs(params.callUs) }),
   },
   TR9: {
@@ -139,14 +136,14 @@ const candidateRules = {
       '  deadline := tSend + retryPeriodMs + renewDeadlineMs',
     ],
     caption:
-      '{{node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left}} by its clock.',
+      '{{node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left, duration}} by its clock.',
     getValues: getTimeLeftValues,
   },
   LE2: {
     ...onWriteReply,
     do: 'if the write succeeded and already the leader: deadline := tSend + retryPeriodMs + renewDeadlineMs',
     caption:
-      '{{node}} has renewed its lease. Unless it renews again, it will step down in {{left}} by its clock.',
+      '{{node}} has renewed its lease. Unless it renews again, it will step down in {{left, duration}} by its clock.',
     getValues: getTimeLeftValues,
   },
   RD1: {
@@ -155,7 +152,7 @@ const candidateRules = {
     if: ['leading', 'now >= deadline'],
     lines: ['if leading and now >= deadline: step down'],
     caption:
-      '{{node}} sent its last confirmed write at least {{actMs}} ms ago by its own clock, so it steps down.',
+      '{{node}} sent its last confirmed write at least {{actMs, duration}} ago by its own clock, so it steps down.',
     getValues: ({ params }) => ({ actMs: toMs(params.actUs) }),
   },
   RC1: {

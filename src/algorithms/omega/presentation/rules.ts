@@ -23,7 +23,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'timeout := timeout + Δ',
     priority: 2,
     caption:
-      '{{node}} no longer suspects {{nodes}}, so it increases its timeout to {{timeoutMs}} ms.',
+      '{{node}} no longer suspects {{nodes}}, so it increases its timeout to {{timeoutMs, duration}}.',
     getValues: ({ after }) => ({ timeoutMs: after.timeoutUs / 1000 }),
   },
   OM3: {
@@ -54,7 +54,7 @@ export const rules: TypedRuleTable<State, Params> = {
       lower:
         '{{node}} suspects {{leader}}, which did not reply in time. It now trusts {{highest}}, the highest ID that it does not suspect.',
       longer:
-        '{{node}} has heard from {{highest}}, which it suspected, and now trusts it. It also increases its timeout to {{timeoutMs}} ms.',
+        '{{node}} has heard from {{highest}}, which it suspected, and now trusts it. It also increases its timeout to {{timeoutMs, duration}}.',
       higher: '{{node}} has heard from {{highest}}, which it suspected, and now trusts it.',
     },
     getValues: ({ step, before, after }) => {

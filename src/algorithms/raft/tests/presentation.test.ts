@@ -14,6 +14,7 @@ import { runRaftScenario } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 import { findLeaderWithQuorum } from '../protocol/effectiveLeader';
 import type { RaftState } from '../protocol/types';
+import { fillTemplate } from '../../../lib/textFormats';
 
 const { presentation } = algorithm;
 const texts = presentation.texts.en;
@@ -203,11 +204,9 @@ function renderCaption(phrase: TranslatablePhrase): string {
   const form = phrase.values?.['count'] === 1 ? 'one' : 'other';
   const text = texts[phrase.key] ?? texts[`${phrase.key}_${form}`];
   if (text === undefined) throw new Error(`No text for ${phrase.key}`);
-  return text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => {
-    const value = phrase.values?.[name];
-    if (value === undefined) throw new Error(`${phrase.key} has no value ${name}`);
-    return String(value);
-  });
+  const caption = fillTemplate(text, phrase.values);
+  if (caption.includes('{{')) throw new Error(`${phrase.key} lacks a value: ${caption}`);
+  return caption;
 }
 
 /** A shared run of `MIXED_SCENARIO`, with every step recorded. */

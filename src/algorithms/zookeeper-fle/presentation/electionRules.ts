@@ -88,7 +88,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  send NOTIFICATION to all servers, including self',
     ],
     caption:
-      '{{node}} times out waiting for notifications and resends its vote for {{choice}}. The next timeout is {{silenceMs}} ms.',
+      '{{node}} times out waiting for notifications and resends its vote for {{choice}}. The next timeout is {{silenceMs, duration}}.',
   },
   LK3: {
     group: 'On a new connection',
@@ -119,10 +119,10 @@ export const electionRules: TypedRuleTable<State, Params> = {
     do: ['discard the notification', 'restart the finalizeWait timer'],
     caption: {
       by: 'whose',
-      own: '{{node}} receives its own vote for {{senderChoice}} and waits another {{finalizeMs}} ms.',
-      same: '{{from}} also votes for {{senderChoice}}. That vote already has a quorum, so {{node}} waits another {{finalizeMs}} ms for a better vote.',
+      own: '{{node}} receives its own vote for {{senderChoice}} and waits another {{finalizeMs, duration}}.',
+      same: '{{from}} also votes for {{senderChoice}}. That vote already has a quorum, so {{node}} waits another {{finalizeMs, duration}} for a better vote.',
       worse:
-        '{{from}} votes for {{senderChoice}}, but {{node}} keeps its vote for {{choice}} and waits another {{finalizeMs}} ms for a better one.',
+        '{{from}} votes for {{senderChoice}}, but {{node}} keeps its vote for {{choice}} and waits another {{finalizeMs, duration}} for a better one.',
     },
     getValues: (ruleStep) => ({ whose: classifyVote(ruleStep)['vote'] ?? '' }),
   },
@@ -178,7 +178,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     if: 'matching votes in recvset >= quorum',
     do: 'start the finalizeWait timer',
     caption:
-      '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
+      '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs, duration}} for a better vote.',
   },
   NO6: {
     ...onFollowingOrLeading,

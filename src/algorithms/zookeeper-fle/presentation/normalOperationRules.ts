@@ -137,7 +137,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'if the leader sent it in reply to FOLLOWERINFO:',
       '  retry after a delay, up to five attempts in total',
     ],
-    caption: '{{from}} refuses the connection, so {{node}} will retry in {{connectMs}} ms.',
+    caption: '{{from}} refuses the connection, so {{node}} will retry in {{connectMs, duration}}.',
   },
   CL3: {
     ...onClose,

@@ -97,7 +97,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       by: 'byHand',
       true: '{{node}} gives up on its session early and requests a new one.',
       false:
-        '{{node}} has not heard from any server for {{expiryMs}} ms. It treats its session as expired and requests a new one.',
+        '{{node}} has not heard from any server for {{expiryMs, duration}}. It treats its session as expired and requests a new one.',
     },
     getValues: ({ step, params }) => ({ byHand: step.byHand, expiryMs: toMs(params.expiryUs) }),
   },
@@ -110,7 +110,8 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     ],
     caption: {
       by: 'how',
-      silence: '{{node}} has not heard from its server for {{silentMs}} ms, so it disconnects.',
+      silence:
+        '{{node}} has not heard from its server for {{silentMs, duration}}, so it disconnects.',
       'by hand': '{{node}} times out early and disconnects from its server.',
       'no answer': '{{node}}’s request times out, so it disconnects from its server.',
       closed: '{{from}} has closed its connection to {{node}}.',

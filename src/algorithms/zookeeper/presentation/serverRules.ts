@@ -135,7 +135,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'the session exists once all pending transactions are applied',
     do: 'send ConnectReply{session}',
     caption:
-      '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs}} ms.',
+      '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs, duration}}.',
     getValues: (ruleStep) => ({
       ...getTimeoutValues(ruleStep),
       client: findConnectReplyRecipient(ruleStep.step, true),
@@ -268,9 +268,9 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     caption: {
       by: 'what',
       sessions_one:
-        '{{node}} has seen no activity in {{clients}}’s session for {{timeoutMs}} ms. It starts to expire the session and delete any znode it owns.',
+        '{{node}} has seen no activity in {{clients}}’s session for {{timeoutMs, duration}}. It starts to expire the session and delete any znode it owns.',
       sessions_other:
-        '{{node}} has seen no activity in sessions of {{clients}} for {{timeoutMs}} ms. It starts to expire them and delete any znodes they own.',
+        '{{node}} has seen no activity in sessions of {{clients}} for {{timeoutMs, duration}}. It starts to expire them and delete any znodes they own.',
     },
     getValues: (ruleStep) => {
       const sessions = getClosedSessions(ruleStep);
@@ -285,7 +285,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'now the ensemble leader',
     do: 'reset every session timeout',
     caption:
-      '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs}} ms.',
+      '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs, duration}}.',
     getValues: getTimeoutValues,
   },
   LE2: {

@@ -13,7 +13,6 @@ import { useCaption, useHighlightCaptionNodes } from '../../features/caption/use
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
 import { Tooltips } from '../../components/Tooltips';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryCardHost } from '../../features/glossary/GlossaryCardHost';
 import { GlossaryText } from '../../features/glossary/GlossaryText';
 import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
@@ -23,6 +22,7 @@ import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import { BugBanner } from '../../features/what-if/BugBanner';
 import type { EmbeddedApp } from './embeddedApp';
 import { savedPage } from '../../lib/detectHosting';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 interface Props {
   readonly embedded: EmbeddedApp;
@@ -119,7 +119,8 @@ function EmbedCaption(): ReactNode {
 }
 
 function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, stores, controls } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   useSessionTick();
@@ -136,9 +137,7 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
         <>
           <Button label={t('frame.back')} icon={SkipBack} onPress={controls.keyEventBack} />
           <Button label={t('frame.on')} icon={SkipForward} onPress={controls.keyEventForward} />
-          <span className="frame__clock mono">
-            {formatTime(session.playhead.us, i18n.language)}
-          </span>
+          <span className="frame__clock mono">{times.instant(session.playhead.us)}</span>
         </>
       )}
     </>

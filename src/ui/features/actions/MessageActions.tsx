@@ -12,10 +12,12 @@ import { getAvailableActions } from '../../state/actions/clusterActions';
 import { findInFlightMessage } from '../../state/actions/messageActions';
 import { parseDelayMs } from './linkSettingsForm';
 import { useActionLabels } from './useActionLabels';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './actions.css';
 
 export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
   const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const labels = useActionLabels();
   useSessionTick();
@@ -66,7 +68,7 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
             label={t('message.delayMs')}
             hideLabel
             inputMode="decimal"
-            unit={t('unit.ms')}
+            unit={times.unit}
             error={problem}
             value={typed}
             onChange={setTyped}

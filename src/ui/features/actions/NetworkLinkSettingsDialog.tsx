@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { faultActionTexts } from '../../../i18n/en/faultActions';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
 import { getEffectiveLinkSettings } from '../../../scene/currentNetworkSettings';
@@ -140,6 +140,7 @@ interface NumberFieldsProps {
 /** Inputs for delay, loss and duplication. */
 function NumberFields({ fields, onChange }: NumberFieldsProps): ReactNode {
   const { t } = useTranslation();
+  const times = useTimeFormatter();
   const renderInput = (name: 'loss' | 'duplicate' | 'from' | 'to', label: string): ReactNode => (
     <TextField
       label={label}
@@ -157,7 +158,7 @@ function NumberFields({ fields, onChange }: NumberFieldsProps): ReactNode {
           {renderInput('from', t('rules.field.from'))}
           <span aria-hidden>–</span>
           {renderInput('to', t('rules.field.to'))}
-          <span>{t('unit.ms')}</span>
+          <span>{times.unit}</span>
         </span>
       </div>
       {(['loss', 'duplicate'] as const).map((name) => (

@@ -3,9 +3,7 @@
  * the same text through a separate live region, once per key event.
  */
 import type { ReactNode } from 'react';
-import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { GlossaryText } from '../glossary/GlossaryText';
@@ -13,6 +11,7 @@ import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
 import type { CaptionContent } from './useCaption';
 import { useHighlightCaptionNodes } from './useCaption';
 import { useReadingPause } from './useReadingPause';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './caption.css';
 
 /** Longer sentences use a slightly smaller font on narrow screens. */
@@ -36,7 +35,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const { text, when, aloud } = content;
-  const now = formatTime(session.playhead.us, useTranslation().i18n.language);
+  const now = useTimeFormatter().instant(session.playhead.us);
   useHighlightCaptionNodes(content);
   // Playback does not wait for a caption to be read during a comparison, because all compared
   // clusters share one clock.

@@ -9,13 +9,13 @@ import type { KeyEvent } from '../../../narration/keyEvent';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useBreakpointMessage } from './useBreakpointMessage';
 import { getStartEvent, hasRounds } from '../../../narration/rounds';
 import { useRoundCaption } from './useRoundCaption';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /**
  * The number of characters that fit on two lines beside the next-step button, or three lines on a
@@ -48,7 +48,8 @@ export interface CaptionContent {
  */
 export function useCaption(maxChars = Infinity): CaptionContent {
   const { session, stores } = useApp();
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const playing = useStore(stores.player, (state) => state.playing);
   const pace = useStore(stores.player, (state) => state.pace);
   const mainStep = useStore(stores.player, (state) => state.mainStep);
@@ -83,7 +84,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const round = getRoundCaption?.(session, say, playing, availableChars) ?? null;
   if (round !== null) return { ...silent, text: `${stopped} ${round}`.trim() };
   if (end !== null) {
-    const when = formatTime(session.playhead.us, i18n.language);
+    const when = times.instant(session.playhead.us);
     return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
   }
   const caption = getCurrentCaption(session, playing, pace, mainStep);
@@ -98,7 +99,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     withHint.length < availableChars;
   return {
     text: showsHint ? withHint : text,
-    when: us === null ? '' : formatTime(us, i18n.language),
+    when: us === null ? '' : times.instant(us),
     end: null,
     aloud: !playing || keyEvent !== null || mainStep !== null,
     keyEvent,

@@ -3,7 +3,6 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatPlaybackClockTime } from '../../../i18n/formatNumbersAndTimes';
 import {
   CHART_HEAD_PX,
   CHART_ROW_PX,
@@ -29,6 +28,7 @@ import {
   useVisibleTimeSpan,
 } from '../leader-bar/leaderBarHooks';
 import { TimeSlider } from '../leader-bar/TimeSlider';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /** At first, the axis spans this many failure detection times. */
 const DETECTIONS_PER_SPAN = 4;
@@ -105,7 +105,7 @@ export function ComparisonTable({ now, summary, chosen, onChoose }: TableProps):
 }
 
 function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNode {
-  const { language } = useTranslation().i18n;
+  const times = useTimeFormatter();
   const { session, frames } = useApp();
   const [root, clock] = [useRef<HTMLDivElement>(null), useRef<SVGTextElement>(null)];
   const runs = useMemo(() => sides.map(({ app }) => app.session), [sides]);
@@ -125,10 +125,9 @@ function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNo
   useEffect(
     () =>
       frames.on('picture', () => {
-        if (clock.current)
-          updateText(clock.current, formatPlaybackClockTime(session.playhead.us, language));
+        if (clock.current) updateText(clock.current, times.clock(session.playhead.us));
       }),
-    [frames, session, clock, language],
+    [frames, session, clock, times],
   );
   const status = sides
     .map(({ short }, index) => `${short}: ${clusters[index]!.heading}`)

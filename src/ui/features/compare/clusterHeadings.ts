@@ -1,6 +1,5 @@
 /** Says in words what each compared cluster's state is at the playhead. */
 import type { TFunction } from 'i18next';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { formatFullList } from '../../../lib/formatNameList';
 import { hasPrimary, listServers, needsQuorum } from '../../../measure/clusterStatus';
 import { getStatus, hasHadConflict, listIntervalsSoFar } from '../../../measure/measureAtPlayhead';
@@ -17,6 +16,7 @@ import { getExerciseProgress, isExercise } from '../../../session/exerciseAnswer
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 import { findViolatedProperty, findViolationSoFar } from '../../../session/safetyViolations';
 import type { RunView } from '../../../session/types';
+import type { TimeFormatter } from '../../../i18n/timeFormatter';
 
 function describeRule(t: TFunction, run: RunView): string {
   if (listServers(run).length > 0 || hasPrimary(run)) return t('compare.rule.service');
@@ -24,7 +24,7 @@ function describeRule(t: TFunction, run: RunView): string {
   return run.algorithm.ranksNodes ? t('compare.rule.none') : '';
 }
 
-function describeNodes(t: TFunction, run: RunView, language: string): string {
+function describeNodes(t: TFunction, run: RunView, times: TimeFormatter): string {
   const { working, conflicting, stale } = getStatus(run);
   const name = (key: string, ids: readonly string[]): string =>
     t(`compare.line.${key}`, { nodes: formatFullList(ids), count: ids.length });
@@ -32,7 +32,7 @@ function describeNodes(t: TFunction, run: RunView, language: string): string {
   if (stale.length > 0) return name('stale', stale);
   if (working === null) {
     const { us } = findOutageStart(run.statusChanges, run.playhead)!;
-    return t('compare.line.outage', { time: formatTime(run.playhead.us - us, language) });
+    return t('compare.line.outage', { time: times.duration(run.playhead.us - us) });
   }
   if (hasPrimary(run)) return name('primary', [working]);
   const last = listIntervalsSoFar(run).findLast((one) => one.working && one.working !== working);
@@ -44,7 +44,7 @@ function describeNodes(t: TFunction, run: RunView, language: string): string {
   );
 }
 
-function describeStatus(t: TFunction, run: RunView, language: string): ClusterHeading {
+function describeStatus(t: TFunction, run: RunView, times: TimeFormatter): ClusterHeading {
   const { working, conflicting } = getStatus(run);
   const isSplit = conflicting.length > 0;
   // Two active leaders violate a property too, which the table already shows.
@@ -54,7 +54,7 @@ function describeStatus(t: TFunction, run: RunView, language: string): ClusterHe
     tone: isSplit ? 'bad' : working === null ? 'idle' : 'good',
     heading: isSplit ? METRICS.twoActiveLeadersMs.name : (outage ?? t('compare.one')),
     rule: describeRule(t, run),
-    line: violated ? t('compare.violated', { id: violated.id }) : describeNodes(t, run, language),
+    line: violated ? t('compare.violated', { id: violated.id }) : describeNodes(t, run, times),
     isLineAlarming: isSplit || violated !== undefined,
   };
 }
@@ -126,15 +126,13 @@ function describeBugTwins(
 export function describeClusters(
   t: TFunction,
   runs: readonly RunView[],
-  language: string,
+  times: TimeFormatter,
 ): readonly ClusterHeading[] {
   const first = runs[0]!;
   return (
     describeBugTwins(t, runs) ??
     runs.map((run) =>
-      isExercise(first.scenario)
-        ? describeExercise(t, run, first)
-        : describeStatus(t, run, language),
+      isExercise(first.scenario) ? describeExercise(t, run, first) : describeStatus(t, run, times),
     )
   );
 }

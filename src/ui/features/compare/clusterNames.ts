@@ -6,11 +6,12 @@ import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import { getNamedVariant } from '../../../scenario/exercise/definitions';
 import { isTimerParamOff } from '../../../scenario/textbookTiming';
-import { convertDurations } from '../../../session/exerciseTime';
 import type { RunView } from '../../../session/types';
 import { getParamLabel, getVariantLabel } from '../../lib/labels/paramLabel';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { isSetPerNode } from './comparisonScenarioBuilder';
+import { convertDurations } from '../../../lib/textFormats';
+import { getTimeUnit } from '../../../session/displayUnit';
 
 type Texts = { readonly [key: string]: string };
 
@@ -84,7 +85,10 @@ export function getComparedClusterNames(runs: readonly NamedRun[]): readonly Com
         const label = spec === undefined ? key : getParamLabel(spec, texts);
         return {
           label,
-          value: convertDurations(run.scenario, formatParamValue(spec, own[key], texts)),
+          value: convertDurations(
+            formatParamValue(spec, own[key], texts),
+            getTimeUnit(run.scenario),
+          ),
         };
       });
     const values = differing

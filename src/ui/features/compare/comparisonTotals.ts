@@ -1,8 +1,7 @@
 /** The columns of the comparison's table: totals of the shown runs, an exercise's answers, or statistics of many runs. */
 import type { TFunction } from 'i18next';
-import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
+import { chooseDurationUnit } from '../../../i18n/timeFormatter';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { getShownUnit } from '../../../i18n/timeUnit';
 import type { BatchStatisticsReport } from '../../../lab/statistics';
 import { measureRun } from '../../../measure/measureAtPlayhead';
 import type { MetricId } from '../../../measure/metrics';
@@ -12,6 +11,7 @@ import { RUN_START } from '../../../measure/statusHistory';
 import type { TotalsColumn } from '../../../scene/leader-bar/comparisonSummary';
 import { getExerciseProgress } from '../../../session/exerciseAnswer';
 import type { Playhead, RunView } from '../../../session/types';
+import type { TimeFormatter } from '../../../i18n/timeFormatter';
 
 const COMPARED_METRICS = ['outageMs', 'twoActiveLeadersMs', 'electionMessages'] as const;
 
@@ -22,14 +22,12 @@ function formatCells(
   t: TFunction,
   id: string,
   values: readonly (number | null)[],
-  language: string,
+  times: TimeFormatter,
 ): TotalsColumn['cells'] {
   const unit = chooseDurationUnit(values.filter((value) => value !== Infinity));
   const format = (value: number): string => {
     if (value === Infinity) return t('compare.never');
-    return id.endsWith('Ms')
-      ? formatDuration(value, unit, language)
-      : formatNumber(value, 3, language);
+    return id.endsWith('Ms') ? times.column(value, unit) : formatNumber(value, 3, 'en');
   };
   const isError = id === 'twoActiveLeadersMs' || WORKLOAD_ERRORS.includes(id);
   return values.map((value) => ({
@@ -49,7 +47,7 @@ export function findFirstFaultUs(runs: readonly RunView[]): number | null {
 export function listTotals(
   t: TFunction,
   runs: readonly RunView[],
-  language: string,
+  times: TimeFormatter,
 ): readonly TotalsColumn[] {
   const us = findFirstFaultUs(runs);
   // A cluster that the fault missed is measured over the same time.
@@ -69,7 +67,7 @@ export function listTotals(
         t,
         id,
         totals.map((one) => one[id]),
-        language,
+        times,
       ),
     })),
     ...WORKLOAD_ERRORS.filter((id) => runs.some((run) => listMetricNames(run).includes(id))).map(
@@ -81,7 +79,7 @@ export function listTotals(
           t,
           id,
           runs.map((run, at) => getMetricOverRange(run, id, starts[at]!, run.playhead)),
-          language,
+          times,
         ),
       }),
     ),
@@ -91,7 +89,7 @@ export function listTotals(
 export function listAnswers(
   t: TFunction,
   runs: readonly RunView[],
-  language: string,
+  times: TimeFormatter,
 ): readonly TotalsColumn[] {
   const all = runs.map(getExerciseProgress);
   const values = {
@@ -100,16 +98,16 @@ export function listAnswers(
   };
   return Object.entries(values).map(([id, numbers]) => ({
     id: `answer.${id}`,
-    name: t(`compare.figure.${id}`, { context: getShownUnit(language) }),
+    name: t(`compare.figure.${id}`, { context: times.unit }),
     definition: t(`compare.tip.${id}`),
-    cells: formatCells(t, id, numbers, language),
+    cells: formatCells(t, id, numbers, times),
   }));
 }
 
 export function listStatistics(
   t: TFunction,
   reports: readonly BatchStatisticsReport[],
-  language: string,
+  times: TimeFormatter,
 ): readonly TotalsColumn[] {
   const getMedians = (id: MetricId): TotalsColumn => ({
     id,
@@ -119,7 +117,7 @@ export function listStatistics(
       t,
       id,
       reports.map(({ measures }) => measures.afterFault![id].p50 ?? Infinity),
-      language,
+      times,
     ),
   });
   const conflicts: TotalsColumn = {

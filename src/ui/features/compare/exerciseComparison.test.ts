@@ -22,6 +22,7 @@ import {
 } from './comparisonScenarioBuilder';
 import { seekToAllAnswers } from './comparisonStepControls';
 import { listExerciseDifferences } from '../../../session/exerciseDifferences';
+import { TIME_FORMATTERS } from '../../../i18n/timeFormatter';
 
 const RING: Scenario = {
   v: 2,
@@ -64,7 +65,9 @@ it('compares three ring algorithms by their messages and rounds', async () => {
   expect(ledUs).toBe(0);
   together.seekUs(999);
   const readTable = () =>
-    listAnswers(String, runs, 'en').map(({ cells }) => cells.map(({ text }) => Number(text)));
+    listAnswers(String, runs, TIME_FORMATTERS.ms).map(({ cells }) =>
+      cells.map(({ text }) => Number(text)),
+    );
   expect(readTable()[0]).toEqual([8, 16, 16]);
   seekToAllAnswers(together);
   expect(together.playhead.us).toBe(30_000);

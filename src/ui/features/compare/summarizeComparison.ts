@@ -1,8 +1,7 @@
 /** Collects what the page and the exported slide say about a comparison. */
 import i18next from 'i18next';
 import type { TFunction } from 'i18next';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { formatDuration } from '../../../i18n/formatDuration';
+import { getTimeFormatter, TIME_FORMATTERS } from '../../../i18n/timeFormatter';
 import { readAfterFault } from '../../../lab/statistics';
 import { METRICS } from '../../../measure/metrics';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_SEED } from '../../../scenario/defaultSettings';
@@ -43,7 +42,7 @@ export function getComparisonTitle(first: RunView, names: readonly string[]): st
 }
 
 export const formatSilence = (ms: number): string =>
-  formatDuration(ms, ms < 1000 ? 'ms' : 's', 'en');
+  TIME_FORMATTERS.ms.column(ms, ms < 1000 ? 'ms' : 's');
 
 export function describeDetection(t: TFunction, runs: readonly RunView[]): string {
   const ms = findSharedDetectionMs(runs);
@@ -71,23 +70,24 @@ function describeSettings(t: TFunction, runs: readonly RunView[]): string {
 }
 
 export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary {
-  const { t, language } = i18next;
+  const { t } = i18next;
   const first = runs[0]!;
-  const clusters = describeClusters(t, runs, language);
+  const times = getTimeFormatter(first.scenario);
+  const clusters = describeClusters(t, runs, times);
   const faultUs = findFirstFaultUs(runs);
-  const times = {
-    from: formatTime(faultUs ?? 0, language),
-    to: formatTime(first.playhead.us, language),
+  const range = {
+    from: times.instant(faultUs ?? 0),
+    to: times.instant(first.playhead.us),
   };
   const summary: ComparisonSummary = {
     clusters,
     groups: groupHeadings(clusters),
-    columns: (isExercise(first.scenario) ? listAnswers : listTotals)(t, runs, language),
+    columns: (isExercise(first.scenario) ? listAnswers : listTotals)(t, runs, times),
     range: t(
       faultUs === null || isExercise(first.scenario)
         ? 'compare.range.start'
         : 'compare.range.fault',
-      times,
+      range,
     ),
     settings: describeSettings(t, runs),
     faults: listFaults(first).map(({ command, us, outcome }) => {
@@ -101,7 +101,7 @@ export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary
   if (!reports) return summary;
   return {
     ...summary,
-    columns: listStatistics(t, reports, language),
+    columns: listStatistics(t, reports, times),
     range: t(summary.faults.length > 0 ? 'compare.range.seeds' : 'compare.range.starts', {
       count: RUN_COUNT,
     }),

@@ -4,8 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { BugDescription } from '../../../engine/protocol';
 import { logGridTexts } from '../../../i18n/en/logGrid';
 import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { readLogGrid } from '../../../session/logGrid';
 import { useApp } from '../../state/context/appContext';
@@ -68,11 +67,12 @@ function Logs(): ReactNode {
 
 /** Drift accumulates between the steps, so no step shows it. */
 function ClockDrifts({ drifts }: Pick<RunExplanation, 'drifts'>): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   return drifts.map(({ node, sinceUs, gainedUs }) => {
     const key = gainedUs < 0 ? 'violation.slowClock' : 'violation.fastClock';
-    const time = formatTime(Math.abs(gainedUs), i18n.language);
-    const since = formatTime(sinceUs, i18n.language);
+    const time = times.duration(Math.abs(gainedUs));
+    const since = times.instant(sinceUs);
     return <p key={node}>{formatPhrase({ key, values: { node, time, since } }, t)}</p>;
   });
 }

@@ -4,8 +4,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { counterexampleTexts } from '../../../i18n/en/counterexample';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
 import { Chip } from '../../components/Chip';
 import { MessageLegend, SequenceDiagram } from './SequenceDiagram';
@@ -43,7 +42,8 @@ interface StepListProps extends StoryPosition {
 }
 
 export function StepList({ story, current, goTo, children }: StepListProps): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { steps, outcome, diagram } = story;
   const { lanes } = diagram;
   const list = useRef<HTMLOListElement>(null);
@@ -69,7 +69,7 @@ export function StepList({ story, current, goTo, children }: StepListProps): Rea
           )}
         </span>{' '}
         {step ? <StepText {...step} /> : <span>{outcome.text}</span>}{' '}
-        <time>{formatTime(getMoment(story, index).us, i18n.language)}</time>
+        <time>{times.instant(getMoment(story, index).us)}</time>
       </button>
       <div className="story-steps__details">
         {step?.note !== undefined && <p>{step.note}</p>}

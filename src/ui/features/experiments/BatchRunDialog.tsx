@@ -25,7 +25,7 @@ import { countRunsWithSkippedCommands } from '../../../lab/statistics';
 import { downloadText } from '../../lib/download';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { explainSweepChart, SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { buildExperimentCsv } from './experimentCsv';
@@ -41,6 +41,7 @@ import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import type { ExperimentCluster } from './planExperiment';
 import { useClusters } from './useClusters';
 import { useMetricNameFormatter } from './useMetricFormatters';
+import type { TimeFormatter } from '../../../i18n/timeFormatter';
 import '../../../styles/batchRuns.css';
 
 registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
@@ -113,7 +114,8 @@ function EarlierResultsNote(): ReactNode {
 type TranslateFn = ReturnType<typeof useTranslation>['t'];
 
 function ExperimentResults(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const app = useApp();
   const getMetricName = useMetricNameFormatter();
   const state = useStore(experimentStore);
@@ -135,7 +137,7 @@ function ExperimentResults(): ReactNode {
   const notes = listNotes(t, state);
   const faults = describeFaults(t, first.report.scenario);
   const chart = <ResultChart state={state} metric={metric} metrics={metrics} />;
-  const { title, how } = getChartTexts(t, state, getMetricName(metric), metric, i18n.language);
+  const { title, how } = getChartTexts(t, state, getMetricName(metric), metric, times);
   return (
     <section className="stack stack--loose stack--start" aria-busy={progress !== null}>
       <Select
@@ -176,7 +178,7 @@ function getChartTexts(
   { over, points }: ExperimentState,
   title: string,
   metric: ExperimentMetric,
-  language: string,
+  times: TimeFormatter,
 ): { readonly title: string; readonly how: string } {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
@@ -188,7 +190,7 @@ function getChartTexts(
     : {
         title: t('batch.bands', {
           figure: hasSeveralClusters(points) ? title : `${first.name}: ${title}`,
-          over: getSweepLabel(t, points, over, language),
+          over: getSweepLabel(t, points, over, times),
         }),
         how: explainSweepChart(t, points, over, metric),
       };
@@ -202,7 +204,8 @@ interface ResultChartProps {
 
 function ResultChart({ state: { over, points }, metric, metrics }: ResultChartProps): ReactNode {
   const app = useApp();
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const getMetricName = useMetricNameFormatter();
   const [first] = points;
   if (first === undefined) return null;
@@ -211,7 +214,7 @@ function ResultChart({ state: { over, points }, metric, metrics }: ResultChartPr
       <SweepChart
         points={points}
         over={over}
-        sweepLabel={getSweepLabel(t, points, over, i18n.language)}
+        sweepLabel={getSweepLabel(t, points, over, times)}
         metric={metric}
       />
     );

@@ -17,6 +17,7 @@ import { experimentStore, runExperiment, stopExperiment } from './experimentStor
 import { metricChartStore } from '../../state/stores/metricChartStore';
 import { canShuffleNodes } from './planExperiment';
 import { useClusters } from './useClusters';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
 /**
@@ -26,6 +27,7 @@ const MAX_SWEEP_VALUES = 12;
 
 export function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { controls } = useApp();
   const progress = useStore(experimentStore, (state) => state.progress);
   const clusters = useClusters();
@@ -99,7 +101,7 @@ export function ExperimentForm(): ReactNode {
           { value: '', label: t('batch.over.none') },
           ...sweepOptions.map(({ name }) => ({
             value: name,
-            label: getSweepLabel(t, clusters, name, i18n.language),
+            label: getSweepLabel(t, clusters, name, times),
           })),
         ]}
         onChange={choose}

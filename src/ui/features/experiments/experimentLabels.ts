@@ -1,8 +1,7 @@
 /** Names what an experiment varies and which faults it injects. */
 import type { TFunction } from 'i18next';
 import type { Algorithm, Json } from '../../../engine/protocol';
-import type { DurationUnit } from '../../../i18n/formatDuration';
-import { getShownUnit } from '../../../i18n/timeUnit';
+import type { DurationUnit, TimeFormatter } from '../../../i18n/timeFormatter';
 import { FAULT_COMMANDS } from '../../../measure/metrics';
 import { findSweepHint } from '../../../lab/sweepHints';
 import { groupBy } from '../../../lib/groupBy';
@@ -44,7 +43,7 @@ export function getSweepLabel(
   t: TFunction,
   clusters: readonly { readonly algorithm: Algorithm }[],
   name: string,
-  language: string,
+  times: TimeFormatter,
 ): string {
   if (name === 'nodes' || name === 'loss') return t(`batch.over.${name}`);
   for (const { algorithm } of clusters) {
@@ -53,7 +52,7 @@ export function getSweepLabel(
       algorithm.workload?.params.find((one) => `workload.${one.name}` === name);
     if (spec === undefined) continue;
     const label = getParamLabel(spec, algorithm.presentation.texts.en);
-    return spec.unit === 'ms' ? appendUnitToTitle(t, label, 'ms', language) : label;
+    return spec.unit === 'ms' ? appendUnitToTitle(t, label, 'ms', times) : label;
   }
   return name;
 }
@@ -63,11 +62,11 @@ export const appendUnitToTitle = (
   t: TFunction,
   name: string,
   unit: DurationUnit,
-  language: string,
+  times: TimeFormatter,
 ): string =>
   t('batch.withUnit', {
     name,
-    unit: unit === 'ms' ? getShownUnit(language) : unit,
+    unit: unit === 'ms' ? times.unit : unit,
   });
 
 /** Explains each cluster whose results do not depend on the swept value. */

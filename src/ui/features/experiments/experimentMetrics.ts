@@ -1,6 +1,6 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
-import type { DurationUnit } from '../../../i18n/formatDuration';
-import { chooseDurationUnit } from '../../../i18n/formatDuration';
+import type { DurationUnit } from '../../../i18n/timeFormatter';
+import { chooseDurationUnit } from '../../../i18n/timeFormatter';
 import type { ElectionResultRow } from '../../../lab/batchRunner';
 import type { BatchStatisticsReport, MetricDistribution } from '../../../lab/statistics';
 import { computeDistribution, readAfterFault, readWorkloadMetric } from '../../../lab/statistics';

@@ -3,21 +3,21 @@
  * plain numbers.
  */
 import { useTranslation } from 'react-i18next';
-import { getShownUnit } from '../../../i18n/timeUnit';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
-import { formatDuration, MS_PER_UNIT } from '../../../i18n/formatDuration';
+import { MS_PER_UNIT } from '../../../i18n/timeFormatter';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { getAlgorithmI18nNamespace, useTimeFormatter } from '../../../i18n/initTranslations';
 import { appendUnitToTitle } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { experimentStore } from './experimentStore';
 
 export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   return (value) => {
     if (value === Infinity) return t('batch.never');
-    if (unit !== null) return formatDuration(value, unit, i18n.language);
+    if (unit !== null) return times.column(value, unit);
     return formatNumber(value, value < 1 ? 3 : 1, i18n.language);
   };
 }
@@ -31,10 +31,11 @@ export function useMetricAxis(metric: ExperimentMetric): {
   readonly formatTick: (value: number) => string;
 } {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const name = useMetricNameFormatter()(metric);
   const { unit } = metric;
   return {
-    title: unit === null ? name : appendUnitToTitle(t, name, unit, i18n.language),
+    title: unit === null ? name : appendUnitToTitle(t, name, unit, times),
     formatTick: (value) => formatNumber(value / MS_PER_UNIT[unit ?? 'ms'], 3, i18n.language),
   };
 }
@@ -44,14 +45,14 @@ export function useMetricAxis(metric: ExperimentMetric): {
  * so the function adapts them to stand alone.
  */
 export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   // Results outlive their run, so the open run may have another workload.
   const { algorithm } = useStore(experimentStore, ({ clusters }) => clusters[0]) ?? session;
   return ({ id, builtIn, workloadMetric, unit }) => {
     if (builtIn) return builtIn.name;
-    if (workloadMetric === null)
-      return t(`batch.figure.${id}`, { context: getShownUnit(i18n.language) });
+    if (workloadMetric === null) return t(`batch.figure.${id}`, { context: times.unit });
     const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {
       ns: getAlgorithmI18nNamespace(algorithm),
     });

@@ -10,9 +10,8 @@ import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { exportTexts } from '../../../i18n/en/export';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { EventExportSection } from './EventExportSection';
 import { AnimationExportSection } from './AnimationExportSection';
@@ -53,11 +52,12 @@ export function ExportDialog(): ReactNode {
 }
 
 function TimeRangeSection({ look }: { readonly look: ExportTheme }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const range = useExportRange();
   const labels = {
-    from: formatTime(range.fromUs, i18n.language),
-    to: formatTime(range.toUs, i18n.language),
+    from: times.instant(range.fromUs),
+    to: times.instant(range.toUs),
   };
   return (
     <section className="stack stack--loose stack--start divided export__part">

@@ -3,7 +3,6 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { appendTimeUnit, usesMessageDelays } from '../../../i18n/timeUnit';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
 import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
 import type { EventCondition } from '../../../engine/protocol';
@@ -26,6 +25,8 @@ import { InlineNumberField } from './InlineNumberField';
 import { useGoalLabels } from './useGoalLabels';
 import { ConditionTypeSelect } from './ConditionTypeSelect';
 import { ConditionNodeSelect } from './ConditionNodeSelect';
+import { appendTimeUnit } from '../../../lib/textFormats';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 interface Props<P extends SingleConditionGoal = SingleConditionGoal> {
   readonly goal: P;
@@ -102,11 +103,10 @@ function DurationField({
   isValid = () => true,
   onChange,
 }: DurationFieldProps): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const format = (value: number): string =>
-    usesMessageDelays(i18n.language)
-      ? appendTimeUnit(String(value), i18n.language)
-      : formatTimeInput(value);
+    times.unit !== 'ms' ? appendTimeUnit(String(value), times.unit) : formatTimeInput(value);
   return (
     <>
       <span>{label}</span>

@@ -11,9 +11,10 @@ import type { GoalResult } from '../../../session/goalEvaluation';
 import type { Playhead } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { IncrementalGoalCheck } from './incrementalGoalCheck';
 import { createIncrementalGoalCheck } from './incrementalGoalCheck';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /** The longest wall-clock time that one search slice may block the page. */
 const TIME_SLICE_MS = 8;
@@ -77,6 +78,7 @@ export function GoalStatus({ goal, from }: Props): ReactNode {
 
 function GoalResultText({ goal, from }: Props): ReactNode {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls } = useApp();
   const result = useGoalResult(goal, from);
   if (result === null) return t('goal.looking');
@@ -84,7 +86,7 @@ function GoalResultText({ goal, from }: Props): ReactNode {
   const Icon = met ? Check : CircleDashed;
   const values = { time: '', event: '' };
   if (at !== null) {
-    values.time = formatTime(at.us, i18n.language);
+    values.time = times.instant(at.us);
     values.event = formatNumber(at.event, 0, i18n.language);
   }
   const go = (place: Playhead): void => {

@@ -15,9 +15,8 @@ import type { CommandRecord } from '../../../session/types';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { AddCommandForm } from './AddCommandForm';
 import { CommandHistoryRow } from './CommandHistoryRow';
 import './history.css';
@@ -35,7 +34,8 @@ function getCommandId(command: Command): number {
 }
 
 export function CommandHistoryPanel(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls } = useApp();
   const [status, setStatus] = useState('');
   /** ID of the last rescheduled command, which keeps focus. */
@@ -44,7 +44,6 @@ export function CommandHistoryPanel(): ReactNode {
   const manual = getManualCommands(session);
   const commands = manual.map(({ command }) => command);
   const all = session.commands.toSorted((a, b) => a.us - b.us || a.index - b.index);
-  const time = (us: number): string => formatTime(us, i18n.language);
   const amend = (next: readonly Command[], what: string): void => {
     controls.amend(sortCommandsByTime(next));
     setStatus(what);
@@ -53,7 +52,10 @@ export function CommandHistoryPanel(): ReactNode {
     const next = rescheduleCommand(command, us / 1000);
     commandIds.set(next, getCommandId(command));
     setMoved(getCommandId(command));
-    amend(commands.with(commands.indexOf(command), next), t('done.moved', { time: time(us) }));
+    amend(
+      commands.with(commands.indexOf(command), next),
+      t('done.moved', { time: times.instant(us) }),
+    );
   };
   const remove = ({ command }: CommandRecord): void => {
     setMoved(null);
@@ -109,7 +111,7 @@ export function CommandHistoryPanel(): ReactNode {
       <AddCommandForm
         onAdd={(command, us) => {
           setMoved(null);
-          amend([...commands, command], t('done.added', { time: time(us) }));
+          amend([...commands, command], t('done.added', { time: times.instant(us) }));
         }}
       />
     </div>

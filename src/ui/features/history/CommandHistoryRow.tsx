@@ -10,10 +10,10 @@ import type { CommandRecord } from '../../../session/types';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Chip } from '../../components/Chip';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { formatCommand } from '../../lib/labels/formatCommand';
 import { useCommandTimeField } from './useCommandTimeField';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 interface Props {
   readonly record: CommandRecord;
@@ -29,11 +29,12 @@ interface Props {
 
 export function CommandHistoryRow(props: Props): ReactNode {
   const { record, isManual, isCurrent, onRemove } = props;
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { controls } = useApp();
   const { us, outcome } = record;
   const what = formatCommand(t, record.command);
-  const time = formatTime(us, i18n.language);
+  const time = times.instant(us);
   const place = outcome === null ? null : outcome.event + 1;
   const go = (): void => (place === null ? controls.seekUs(us) : controls.seekEvent(place));
   return (
@@ -88,7 +89,8 @@ function TimeEditor({
 /** Shows the command's effect as the caption describes it, or why it had none. */
 function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
   const { outcome } = record;
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
   const { revision } = session;
@@ -101,7 +103,7 @@ function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
   }, [session, revision, event]);
   if (phrase !== null) return <p className="note done__came">{say(phrase)}</p>;
   if (outcome === null) {
-    const time = formatTime(session.frontier.us, i18n.language);
+    const time = times.instant(session.frontier.us);
     return <p className="note done__came">{t('done.notYet', { time })}</p>;
   }
   return (

@@ -4,11 +4,12 @@ import { useTranslation } from 'react-i18next';
 import { useRef, useState } from 'react';
 import type { Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { parseCommandTime } from './parseCommandTime';
-import { appendTimeUnit } from '../../../i18n/timeUnit';
 import { TextField } from '../../components/TextField';
+import { appendTimeUnit } from '../../../lib/textFormats';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /**
  * Returns the field, which shows `us` until it is edited, and the submit handler for its form. It
@@ -16,12 +17,13 @@ import { TextField } from '../../components/TextField';
  */
 export function useCommandTimeField(label: string, us: Micros, onSubmit: (us: Micros) => void) {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session, stores } = useApp();
   const ref = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState<string | null>(null);
   const [error, setError] = useState<string | null>(null);
   // At full precision, the time parses back to the same value.
-  const formatted = appendTimeUnit(formatNumber(us / 1000, 3, i18n.language), i18n.language);
+  const formatted = appendTimeUnit(formatNumber(us / 1000, 3, i18n.language), times.unit);
   const text = typed ?? formatted;
   const edit = (next: string | null): void => {
     setTyped(next);
@@ -32,7 +34,7 @@ export function useCommandTimeField(label: string, us: Micros, onSubmit: (us: Mi
     const { active } = stores.lesson.getState();
     const parsed = parseCommandTime(text, session.scenario, active?.run?.from?.us ?? 0);
     if (!parsed.ok) {
-      const time = formatTime(parsed.us, i18n.language);
+      const time = times.instant(parsed.us);
       return setError(getAmbiguousNumberError(t, text) ?? t(parsed.key, { time }));
     }
     edit(null);

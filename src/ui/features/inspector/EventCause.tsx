@@ -4,13 +4,14 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { findEventCause } from './findEventCause';
 import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import { Button } from '../../components/Button';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function EventCause({ step }: { readonly step: Step }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const names = useMessageAndTimerNames();
   const playing = useStore(stores.player, (state) => state.playing);
@@ -24,7 +25,7 @@ export function EventCause({ step }: { readonly step: Step }): ReactNode {
     type: step.message?.type ?? '',
     timer: cause.by === 'timer' ? names.timer(cause.timer) : '',
   };
-  const time = origin === null ? '' : formatTime(origin.us, i18n.language);
+  const time = origin === null ? '' : times.instant(origin.us);
   return (
     <p className="note why__cause">
       {t(`why.by.${cause.by}`, values)}

@@ -7,12 +7,13 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { EventFilter } from './filteredEventList';
 import type { FilteredEvents } from './useEventList';
 import { useEventList } from './useEventList';
 import { useListCursor } from './useListCursor';
 import type { PositionedRow } from './useVirtualRows';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import '../../components/listRow.css';
 
 /** Must match the row height in the style sheet. */
@@ -96,7 +97,7 @@ interface EventRowProps {
 
 function EventRow(props: EventRowProps): ReactNode {
   const { filtered, placed, isActive, isCurrent, onSelect } = props;
-  const { i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const { list, words, done } = filtered;
   const { line, topPx } = placed;
@@ -117,7 +118,7 @@ function EventRow(props: EventRowProps): ReactNode {
       style={{ transform: `translateY(${topPx}px)` }}
       onClick={() => onSelect(line)}
     >
-      <span className="note event__when">{formatTime(trace.timeUs(event), i18n.language)}</span>
+      <span className="note event__when">{times.instant(trace.timeUs(event))}</span>
       <span className="event__what">{words.getLabel(event)}</span>
     </div>
   );

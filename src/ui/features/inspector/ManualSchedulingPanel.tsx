@@ -12,8 +12,7 @@ import { getMessageAppearance } from '../../../scene/messageAppearance';
 import { formatMessageLabel } from '../../../narration/formatMessageName';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { getAlgorithmI18nNamespace, useTimeFormatter } from '../../../i18n/initTranslations';
 import { chooseNextEvent } from '../../state/actions/runChosenPendingEvent';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
@@ -25,7 +24,8 @@ const KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];
 const MAX_ROWS = 120;
 
 export function ManualSchedulingPanel(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls } = useApp();
   useSessionTick();
   const { holding } = session.world;
@@ -45,7 +45,7 @@ export function ManualSchedulingPanel(): ReactNode {
     <div className="column choosing">
       <p className="row row--nowrap muted choosing__held" role="status">
         <Hourglass size={16} aria-hidden />
-        <span>{t('choosing.held', { time: formatTime(session.playhead.us, i18n.language) })}</span>
+        <span>{t('choosing.held', { time: times.instant(session.playhead.us) })}</span>
       </p>
       <HeldKindToggles held={holding} />
       {all.length === 0 ? (
@@ -213,10 +213,10 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
 
 /** Shows when the event is due, relative to the playhead. */
 function DueTime({ pending }: { readonly pending: PendingEvent }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
   const { session } = useApp();
   const leftUs = pending.dueUs - session.playhead.us;
-  const ms = formatNumber(Math.abs(leftUs) / 1000, 1, i18n.language);
+  const ms = Math.round(Math.abs(leftUs) / 100) / 10;
   const overdue = leftUs < 0;
   return (
     <span className={overdue ? 'note choosing__when is-overdue' : 'note choosing__when'}>

@@ -10,7 +10,6 @@ import { formatParamAssignments } from '../../../narration/advancedCommandCaptio
 import { describeNodeForScreenReader } from '../../../narration/describeNode';
 import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { findCurrentLeader } from '../../state/player/quickNodeActions';
@@ -29,6 +28,7 @@ import {
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { Select } from '../../components/Select';
 import { Button } from '../../components/Button';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './nodePanel.css';
 
 export function NodeDetailsPanel(): ReactNode {
@@ -137,7 +137,8 @@ function ChangeSummary(props: {
   readonly changes: readonly VariableDiff[];
 }): ReactNode {
   const { node, event, changes } = props;
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   if (!node.up) return <p className="muted node__aside">{t('node.isDown')}</p>;
@@ -155,7 +156,7 @@ function ChangeSummary(props: {
           <Button variant="link" className="jump" onPress={() => controls.seekEvent(event + 1)}>
             {t('node.eventAt', {
               event: event + 1,
-              time: formatTime(session.trace.timeUs(event), i18n.language),
+              time: times.instant(session.trace.timeUs(event)),
             })}
           </Button>
         </>

@@ -14,7 +14,7 @@ import type {
 import { getRemainingUs } from '../../../narration/timerRemainingTime';
 import type { RunView } from '../../../session/types';
 import { useApp } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export interface LeaseRow {
   /** The suffix of the row's i18n key. */
@@ -81,7 +81,8 @@ export function getLeaseRows(
 }
 
 export function NodeLeaseSection({ node }: { readonly node: NodeView }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const rows = getLeaseRows(session, node);
   if (rows.length === 0) return null;
@@ -97,7 +98,7 @@ export function NodeLeaseSection({ node }: { readonly node: NodeView }): ReactNo
                 ? t('node.lease.nothing')
                 : t(clock === '' ? 'node.lease.true' : 'node.lease.left', {
                     clock,
-                    left: formatTime(left, i18n.language),
+                    left: times.duration(left),
                   })}
             </dd>
           </div>

@@ -7,12 +7,12 @@ import { useTranslation } from 'react-i18next';
 import type { NodeView } from '../../../engine/protocol';
 import { predictTimerRules } from '../../../session/predictTimerRules';
 import { useApp } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';
 import { PseudocodeLines } from './PseudocodeLines';
 import { formatPhrase } from '../../../narration/phraseFormat';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
@@ -39,11 +39,12 @@ export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode 
 }
 
 function useNextEventText(next: PredictedNodeEvent): string {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const names = useMessageAndTimerNames();
   if (!('inUs' in next)) return t(`node.next.${next.what}`);
   const isDue = next.inUs <= 0;
-  const time = formatTime(Math.abs(next.inUs), i18n.language);
+  const time = times.duration(Math.abs(next.inUs));
   switch (next.what) {
     case 'write':
       return t('node.next.write', { time });

@@ -3,8 +3,9 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { useMessageAndTimerNames } from './useMessageAndTimerNames';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /** The maximum number of inbox messages listed. Any more are shown only as a count. */
 const MAX_LISTED_MESSAGES = 6;
@@ -22,12 +23,13 @@ function toLocalDuration(us: Micros, ppm: number): Micros {
 }
 
 export function NodeTimersSection({ node }: NodeProps): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const names = useMessageAndTimerNames();
   const { us } = session.playhead;
   const { ppm } = node.clock;
-  const time = (span: Micros): string => formatTime(toLocalDuration(span, ppm), i18n.language);
+  const time = (span: Micros): string => times.duration(toLocalDuration(span, ppm));
   return (
     <section>
       <h3>{t(ppm === 0 ? 'node.timers' : 'node.timersOwn')}</h3>
@@ -78,6 +80,7 @@ export function NodeInboxSection({ node }: NodeProps): ReactNode {
 /** Shows the node's local clock if it differs from the simulation's global clock. */
 export function NodeClockSection({ node }: NodeProps): ReactNode {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const { ppm } = node.clock;
   // The engine read the clock at the last event.
@@ -85,15 +88,14 @@ export function NodeClockSection({ node }: NodeProps): ReactNode {
     node.clock.wallUs + Math.round((session.playhead.us - session.world.us) * (1 + ppm / 1e6));
   const offsetUs = wallUs - session.playhead.us;
   if (offsetUs === 0 && ppm === 0) return null;
-  const time = (us: Micros): string => formatTime(us, i18n.language);
   const offsetKey = offsetUs > 0 ? 'node.clock.ahead' : 'node.clock.behind';
   const rateKey = ppm > 0 ? 'node.clock.fast' : 'node.clock.slow';
   const percent = formatNumber(Math.abs(ppm) / 10_000, 4, i18n.language);
   return (
     <p className="muted node__aside">
       {t('node.clock', {
-        time: time(wallUs),
-        off: offsetUs === 0 ? '' : t(offsetKey, { time: time(Math.abs(offsetUs)) }),
+        time: times.instant(wallUs),
+        off: offsetUs === 0 ? '' : t(offsetKey, { time: times.duration(Math.abs(offsetUs)) }),
         rate: ppm === 0 ? '' : t(rateKey, { percent }),
       })}
     </p>

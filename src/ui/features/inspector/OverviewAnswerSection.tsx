@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ROUND_US } from '../../../narration/rounds';
 import {
   describeAnswerEnd,
@@ -41,6 +41,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { ActionButton } from '../actions/ActionButton';
 import { describeQuestion } from './describeQuestion';
 import { hasInitialLogs, PossibleWinners } from './ExerciseVotes';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './overviewAnswer.css';
 
 export function OverviewAnswer(): ReactNode {
@@ -228,7 +229,8 @@ function Counts({ answer, counts, time }: ExerciseProgress): ReactNode {
 
 /** Says what the time measures, and explains a different time on the leader bar. */
 function TimeNote({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const period = findLeadership(session, session.trace.length);
   const differs =
@@ -239,7 +241,7 @@ function TimeNote({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
       {differs &&
         t('exerciseAnswer.electedAt', {
           node: formatNodesInSentence(session, [period.leader]),
-          time: formatTime(period.fromUs, i18n.language),
+          time: times.instant(period.fromUs),
         })}
     </p>
   );

@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { countMessages, measureRun } from '../../../measure/measureAtPlayhead';
 import { sumCounts } from '../../../measure/messageTotals';
 import { METRICS } from '../../../measure/metrics';
@@ -12,6 +12,7 @@ import type { Playhead, RunView } from '../../../session/types';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /** A range begins with the run and with each command. Client requests, and further commands of one instant, begin none. */
 function listRangeStarts({ commands, playhead }: RunView): readonly Playhead[] {
@@ -26,6 +27,7 @@ function listRangeStarts({ commands, playhead }: RunView): readonly Playhead[] {
 
 export function OverviewTotals(): ReactNode {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
   useSessionTick();
@@ -38,7 +40,6 @@ export function OverviewTotals(): ReactNode {
   const range = { from: starts[index]!, to: starts[index + 1] ?? session.playhead };
   const totals = measureRun(session, range.from, range.to);
   const { election, other } = countMessages(session, range);
-  const time = (us: number): string => formatTime(us, i18n.language);
   const format = (count: number): string => formatNumber(count, 0, i18n.language);
   const otherTypes = [...other].map(([type, count]) => `${type}\u00a0${format(count)}`).join(', ');
   const titleKey =
@@ -46,7 +47,9 @@ export function OverviewTotals(): ReactNode {
   return (
     <section className="overview__election">
       <div className="overview__heading">
-        <h3>{t(titleKey, { from: time(range.from.us), to: time(range.to.us) })}</h3>
+        <h3>
+          {t(titleKey, { from: times.instant(range.from.us), to: times.instant(range.to.us) })}
+        </h3>
         {latest >= 1 && (
           <>
             <Button
@@ -69,7 +72,9 @@ export function OverviewTotals(): ReactNode {
           <div key={id} data-tip={METRICS[id].definition}>
             <dt>{METRICS[id].name}</dt>
             <dd>
-              {METRICS[id].unit === 'ms' ? time(Math.round(1000 * totals[id])) : format(totals[id])}
+              {METRICS[id].unit === 'ms'
+                ? times.duration(Math.round(1000 * totals[id]))
+                : format(totals[id])}
             </dd>
           </div>
         ))}

@@ -20,11 +20,11 @@ import { describeLeaderConflict } from '../../../narration/leaderConflictCaption
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import type { PropertyResultGroup, PropertyResultSection } from './groupPropertyResults';
 import { buildPropertyResultSections } from './groupPropertyResults';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './propertyChecksPanel.css';
 
 const VIOLATION_ICONS = { lesson: GraduationCap, bug: CircleAlert, stalled: Hourglass } as const;
@@ -38,7 +38,8 @@ function renderSection(section: PropertyResultSection): ReactNode {
 }
 
 export function PropertyChecksPanel(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session } = useApp();
   useSessionTick();
   const { algorithm } = session;
@@ -50,7 +51,7 @@ export function PropertyChecksPanel(): ReactNode {
     getLoadedProperties(algorithm),
     bug?.property,
   );
-  const time = formatTime(session.frontier.us, i18n.language);
+  const time = times.instant(session.frontier.us);
   return (
     <div className="stack stack--loose stack--start checks">
       <ConflictingLeadersNote />
@@ -86,7 +87,8 @@ function ConflictingLeadersNote(): ReactNode {
 }
 
 function Deviations(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { deviations } = useApp().session;
   if (deviations.length === 0) return null;
   return (
@@ -97,9 +99,7 @@ function Deviations(): ReactNode {
       </h3>
       {deviations.map(({ key, text, us }) => (
         <p key={key} className="muted">
-          <GlossaryText
-            text={t('checks.deviation', { time: formatTime(us, i18n.language), text })}
-          />
+          <GlossaryText text={t('checks.deviation', { time: times.instant(us), text })} />
         </p>
       ))}
     </section>
@@ -189,13 +189,14 @@ function ViolationDetails(props: {
   readonly claim: string;
 }): ReactNode {
   const { finding: result, breach: violation, claim: statement } = props;
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { controls, mode } = useApp();
   const explain = (): void => {
     controls.seekEvent(violation.event + 1);
     mode.send({ type: 'explain', property: result.id });
   };
-  const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
+  const jumpLabel = t('checks.go', { time: times.instant(violation.us) });
   return (
     <>
       <p className="muted check__why">

@@ -11,9 +11,8 @@ import { describeEvent } from '../../../narration/stepCaptions';
 import { getProgramOutput } from '../../../session/programEventDetails';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { getAlgorithmI18nNamespace, useTimeFormatter } from '../../../i18n/initTranslations';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { EventCause } from './EventCause';
 import { PseudocodeRule } from './PseudocodeRule';
@@ -106,7 +105,8 @@ interface RuleStepperProps {
  * applied a rule.
  */
 function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const event = step?.event.number ?? -1;
   const go = (by: 1 | -1): void => {
@@ -137,7 +137,7 @@ function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): Reac
       <div className="why__step">
         {step !== null && (
           <p className="note">
-            {t('why.event', { event: event + 1, time: formatTime(step.event.us, i18n.language) })}
+            {t('why.event', { event: event + 1, time: times.instant(step.event.us) })}
           </p>
         )}
         <p className="strong">

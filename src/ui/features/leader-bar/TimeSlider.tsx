@@ -1,11 +1,12 @@
 /** Makes a drawing on a time axis the scrubber, for the pointer and the keyboard. */
 import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTypes';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { ScrubState } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 interface Props {
   readonly root: RefObject<HTMLDivElement | null>;
@@ -25,7 +26,8 @@ export function TimeSlider({
   status,
   children,
 }: Props): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls } = useApp();
   const scrub = useScrubbing(root, spanUs, widthPx, marks);
   useSessionTick();
@@ -42,7 +44,7 @@ export function TimeSlider({
       aria-valuemax={Math.round(spanUs / 1000)}
       aria-valuenow={Math.round(atUs / 1000)}
       aria-valuetext={t('strip.value', {
-        time: formatTime(atUs, i18n.language),
+        time: times.instant(atUs),
         who: status,
       })}
       onKeyDown={(event) => {

@@ -12,21 +12,19 @@ import { getLeaderBarSpanUs } from '../../../scene/leader-bar/leaderBarLayout';
 import { getBarEndUs } from '../../../scene/leader-bar/statusBarLayout';
 import { hasRounds } from '../../../narration/rounds';
 import type { RunView } from '../../../session/types';
-import { formatLeaderBarAxisTick, formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 /** The labels are fitted again whenever the playhead has moved this far. */
 const LABEL_CHECK_STEP_PX = 16;
 
 export function useLeaderBarFormatters(): LeaderBarFormatters {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
   const say = usePhraseFormatter(useApp().session.algorithm);
-  const { language } = i18n;
   return {
     t: (key, values = {}) => t(key, values),
     say,
-    instant: (us) => formatTime(us, language),
-    axis: (us, lastUs) => formatLeaderBarAxisTick(us, lastUs, language),
+    ...useTimeFormatter(),
   };
 }
 

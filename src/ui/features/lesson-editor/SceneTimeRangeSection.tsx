@@ -2,13 +2,12 @@
 import type { ReactNode } from 'react';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { getRunLanguage } from '../../../i18n/timeUnit';
 import { isDraftSceneOnStage, moveSceneBoundaryToPlayhead } from './openSceneOnStage';
 import type { DraftScene } from './lessonDraft';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 import { useEditorTexts } from './useEditorTexts';
+import { getTimeFormatter } from '../../../i18n/timeFormatter';
 
 interface Props {
   readonly scene: DraftScene;
@@ -17,7 +16,7 @@ interface Props {
 
 export function SceneRangeSection({ scene, preview }: Props): ReactNode {
   const app = useApp();
-  const { t, i18n } = useEditorTexts();
+  const { t } = useEditorTexts();
   useSessionTick();
   if (preview === null) return null;
   if (!isPreviewReady(preview)) {
@@ -34,7 +33,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
   const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
   const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
   const formatPosition = (place: { readonly us: number }): string =>
-    formatTime(place.us, getRunLanguage(preview.scenario, i18n.language));
+    getTimeFormatter(preview.scenario).instant(place.us);
   return (
     <div className="writing__stretch">
       <p>{t('writing.opens', { time: formatPosition(from) })}</p>

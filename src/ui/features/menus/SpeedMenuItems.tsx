@@ -9,14 +9,16 @@ import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
 import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
 import { hasRounds } from '../../../narration/rounds';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function SpeedMenuItems(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const speed = useStore(stores.player, ({ pace }) => pace);
   const presets = getSelectableSpeeds(session).map((preset) => ({
     id: String(preset),
-    label: formatSpeed(t, preset, i18n.language),
+    label: formatSpeed(t, preset, times),
   }));
   return (
     <>

@@ -6,14 +6,15 @@ import { MAX_TIME_MS } from '../../../scenario/limits';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { TextField } from '../../components/TextField';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { parseTimeInput } from '../../lib/timeInput';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { parseEventNumber, getMaxSeekableEvent } from './parseEventNumber';
-import { getShownUnit, usesMessageDelays } from '../../../i18n/timeUnit';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void }): ReactNode {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const id = useId();
   const [error, setError] = useState<string | null>(null);
@@ -40,7 +41,7 @@ export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void })
     controls.seekUs(us);
     onDone();
   };
-  const time = formatTime(frontier.us, i18n.language);
+  const time = times.instant(frontier.us);
   const help = t('go.help', { event: formatInteger(frontier.event), time });
   return (
     <>
@@ -52,8 +53,8 @@ export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void })
         onSubmit={goToEvent}
       />
       <GoToField
-        label={t(usesMessageDelays(i18n.language) ? 'go.timeInDelays' : 'go.time', {
-          context: getShownUnit(i18n.language),
+        label={t(times.unit !== 'ms' ? 'go.timeInDelays' : 'go.time', {
+          context: times.unit,
         })}
         buttonLabel={t('go.timeGo')}
         helpId={id}

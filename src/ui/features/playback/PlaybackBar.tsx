@@ -11,7 +11,7 @@ import { updateText } from '../../../render/updateText';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatPlaybackClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
@@ -20,7 +20,7 @@ import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
 import { hasRounds } from '../../../narration/rounds';
 import { PAGE_ACTIONS } from '../../state/actions/pageActions';
-import { usesMessageDelays } from '../../../i18n/timeUnit';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export const loadPlaybackDialog = () => import('./PlaybackDialog');
 export const PlaybackDialog = createLazyComponent(
@@ -75,6 +75,7 @@ function DialogLoadFailure(): ReactNode {
 /** Shows the virtual time and the event count, both updated by the frame loop. */
 export function PlaybackClock(): ReactNode {
   const { t, i18n } = useTranslation();
+  const times = useTimeFormatter();
   const { session, frames } = useApp();
   const fail = useThrowToBoundary();
   const time = useRef<HTMLSpanElement>(null);
@@ -88,7 +89,7 @@ export function PlaybackClock(): ReactNode {
       () => {
         const { us, event } = session.playhead;
         if (us !== lastUs && time.current !== null) {
-          updateText(time.current, formatPlaybackClockTime(us, language));
+          updateText(time.current, times.clock(us));
           lastUs = us;
         }
         if (event !== lastEvent && count.current !== null) {
@@ -98,9 +99,9 @@ export function PlaybackClock(): ReactNode {
       },
       fail,
     );
-  }, [session, frames, language, t, fail]);
+  }, [session, frames, language, times, t, fail]);
   return (
-    <div className="transport__clock" data-rounds={usesMessageDelays(language)}>
+    <div className="transport__clock" data-rounds={times.unit !== 'ms'}>
       <span>
         <span className="visually-hidden">{t('time.clock')}</span>
         <span ref={time} data-clock />
@@ -157,14 +158,15 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
 /** The button that opens the Speed menu, above the current speed. Its tooltip gives the reason for that speed. */
 export function SpeedControl(): ReactNode {
   const { stores } = useApp();
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const pace = useStore(stores.player, (state) => state.pace);
   const auto = useStore(stores.player, (state) => state.auto);
   const behind = useStore(stores.player, (state) => state.behind);
   const playing = useStore(stores.player, (state) => state.playing);
   const computing = useStore(stores.player, (state) => state.computing);
   const isAuto = pace === 'auto';
-  const speed = formatSpeed(t, isAuto ? auto.msPerSecond : pace, i18n.language);
+  const speed = formatSpeed(t, isAuto ? auto.msPerSecond : pace, times);
   const label = t('pace.button', { speed: isAuto ? t('button.autoPace') : speed });
   const status = computing === null ? speed : t('pace.computing', { percent: computing });
   const getReason = (): string => {

@@ -5,20 +5,20 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { clearPlaybackLoop } from '../../state/stores/timeNavigationStore';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function PlaybackLoopSection(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { frames, stores } = useApp();
   const loop = useStore(stores.time, (state) => state.loop);
-  const words = (us: number): string => formatTime(us, i18n.language);
   const { fromUs, toUs } = loop;
   const firstMarkerUs = fromUs ?? toUs;
   const status =
     fromUs !== null && toUs !== null
-      ? t('loop.whole', { from: words(fromUs), to: words(toUs) })
-      : t('loop.half', { time: words(firstMarkerUs ?? 0) });
+      ? t('loop.whole', { from: times.instant(fromUs), to: times.instant(toUs) })
+      : t('loop.half', { time: times.instant(firstMarkerUs ?? 0) });
   return (
     <section className="stack time-sheet__part" aria-labelledby="loop-title">
       <h3 id="loop-title">{t('loop.title')}</h3>

@@ -1,12 +1,12 @@
 /** A program's error, with buttons that go to its line and its event. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { formatProgramError } from '../../../lib/programError';
 import { Button } from '../../components/Button';
 import { TextWithCode } from '../../components/TextWithCode';
 import { useApp } from '../../state/context/appContext';
 import type { RunError } from './runDraft';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 interface Props {
   readonly error: RunError;
@@ -14,7 +14,8 @@ interface Props {
 }
 
 export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { controls } = useApp();
   const { line, column, event, atMs = 0, hint, logs = [] } = error;
   const renderButton = (label: string, onPress: () => void): ReactNode => (
@@ -24,7 +25,7 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
   );
   // The run ends just before the event that failed.
   const us = Math.round(atMs * 1000);
-  const time = formatTime(us, i18n.language);
+  const time = times.instant(us);
   return (
     <div className="editor__error" tabIndex={0} data-scrolls>
       <p>

@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { translateApiNames } from '../../../lib/programApiNames';
 import { getProgramOutput } from '../../../session/programEventDetails';
 import type { RunView } from '../../../session/types';
@@ -10,6 +9,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useTimeSlicedScan } from '../../lib/useTimeSlicedScan';
 import { useDraftLanguage } from './useDraftLanguage';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 const LINES_BEFORE = 100;
 const LINES_AFTER = 50;
@@ -39,7 +39,8 @@ function createOutputScanner(run: RunView) {
 }
 
 export function ProgramConsole(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls } = useApp();
   const language = useDraftLanguage();
   useSessionTick();
@@ -71,7 +72,7 @@ export function ProgramConsole(): ReactNode {
               data-future={event >= playhead.event}
               onClick={() => controls.seekEvent(event + 1)}
             >
-              <span>{formatTime(session.trace.timeUs(event), i18n.language)}</span>{' '}
+              <span>{times.instant(session.trace.timeUs(event))}</span>{' '}
               <span className="editor__node">{node}</span> <span>{text}</span>
             </button>
           </li>

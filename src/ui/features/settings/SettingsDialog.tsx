@@ -11,7 +11,6 @@ import { ActionButton } from '../actions/ActionButton';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
 import { SeedField } from './SeedField';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { getAlgorithmName } from '../../state/context/algorithmName';
@@ -32,6 +31,7 @@ import { NodeCountPicker } from './RunSetupPickers';
 import { TopologySection } from './TopologySection';
 import { WorkloadSection } from './WorkloadSection';
 import { SettingsSection } from './settingsParts';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
@@ -137,7 +137,8 @@ function FormWithApplyButtons({
   firstError,
   children,
 }: FormWithApplyButtonsProps): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, controls, runAccess, mode } = useApp();
   const { restarted, dropsScript, warnings } = plan;
   const now = mode.getState();
@@ -145,7 +146,7 @@ function FormWithApplyButtons({
   const live = now.kind === 'comparison' ? null : plan.live;
   const problem =
     refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
-  const time = formatTime(session.playhead.us, i18n.language);
+  const time = times.instant(session.playhead.us);
   const restart = dropsScript ? 'bare' : now.kind === 'comparison' ? 'compared' : 'restart';
   const intro = live !== null ? 'live' : restarted !== null ? restart : 'none';
   const reason = problem ?? (restarted === null ? t('setup.nothing') : null);

@@ -16,6 +16,7 @@ import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramF
 import { useParamFormatter } from './useParamFormatter';
 import type { RunSetupFormFields } from './runSetupFormFields';
 import { SettingsSelect } from './settingsParts';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export interface ParamsSectionProps {
   readonly presentation: VariantFormSpec;
@@ -145,6 +146,7 @@ const NUMBER_INPUT = { hideLabel: true, className: 'setup__figure', inputMode: '
 
 export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
+  const times = useTimeFormatter();
   return (
     <div className="setup__line">
       <span>{t('setup.write')}</span>
@@ -162,7 +164,7 @@ export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
           value={fields.writeTo}
           onChange={(writeTo) => change({ writeTo })}
         />
-        <span>{t('unit.ms')}</span>
+        <span>{times.unit}</span>
       </span>
     </div>
   );

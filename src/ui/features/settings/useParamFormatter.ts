@@ -10,6 +10,8 @@ import { getParamBounds } from '../../../scenario/algorithmCompatibility';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { FormParamSpec } from './paramFormValues';
 import { getVariantLabel } from '../../lib/labels/paramLabel';
+import { appendTimeUnit } from '../../../lib/textFormats';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export interface ParamFormatter {
   unit(unit: ParamSpec['unit']): string;
@@ -27,16 +29,17 @@ const HOUR_MS = 3_600_000;
 export function useParamFormatter(texts: Texts): ParamFormatter {
   const { t, i18n } = useTranslation();
   const { language } = i18n;
+  const times = useTimeFormatter();
   return useMemo(() => {
     const formatValue = (value: number): string => formatNumber(value, 6, language);
     const time = (ms: number): string =>
-      ms >= HOUR_MS && ms % HOUR_MS === 0
+      times.unit === 'ms' && ms >= HOUR_MS && ms % HOUR_MS === 0
         ? t('params.hours', { hours: formatValue(ms / HOUR_MS) })
-        : `${formatValue(ms)} ${t('unit.ms')}`;
+        : appendTimeUnit(formatValue(ms), times.unit);
     const withUnit = (unit: ParamSpec['unit'], value: number): string =>
       unit === 'ms' ? time(value) : formatValue(value);
     const formatter: ParamFormatter = {
-      unit: (unit) => (unit === 'ms' ? t('unit.ms') : ''),
+      unit: (unit) => (unit === 'ms' ? times.unit : ''),
       choice: ({ help }, choice) =>
         choice === '' ? t('params.nodes') : (texts[`${help}.${choice}`] ?? choice),
       variant: (id) => getVariantLabel(id, texts),
@@ -66,5 +69,5 @@ export function useParamFormatter(texts: Texts): ParamFormatter {
       },
     };
     return formatter;
-  }, [t, language, texts]);
+  }, [t, language, times, texts]);
 }

@@ -14,7 +14,6 @@ import { ActionButton } from '../actions/ActionButton';
 import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
@@ -27,13 +26,15 @@ import { useIsEditorOpen } from '../../state/context/currentMode';
 import { LinkReach } from '../course-site/LinkReach';
 import { QrCodeSection } from '../course-site/QrCodeSection';
 import { SavePageButton } from './SavePageButton';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 const UnappliedCodeWarning = createLazyComponent(
   async () => (await loadProgramEditor()).UnappliedCodeWarning,
 );
 
 export function ShareDialog(): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, runAccess, controls, stores } = useApp();
   const [link, setLink] = useState<Result<string> | null>(null);
   const fragment = link?.ok === true ? link.value : null;
@@ -72,7 +73,7 @@ export function ShareDialog(): ReactNode {
         </ErrorBoundary>
       )}
       <p className="dialog__intro">{t('share.intro')}</p>
-      <p className="strong">{t('share.place', { event, time: formatTime(us, i18n.language) })}</p>
+      <p className="strong">{t('share.place', { event, time: times.instant(us) })}</p>
       {link === null && <p>{t('share.making')}</p>}
       {link?.ok === true && (
         <>

@@ -17,9 +17,8 @@ import { formatMessageLabel } from '../../../narration/formatMessageName';
 import type { InFlightMessage, RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { describeRecords } from './describeRecords';
@@ -57,7 +56,8 @@ interface Props {
 }
 
 export function StageTextAlternative({ visible = false, clusterName }: Props): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const { session, stores } = useApp();
   const { algorithm } = session;
   const words = useMemo(() => createAlgorithmTranslator(t, () => algorithm), [t, algorithm]);
@@ -66,7 +66,7 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
   const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
   useSessionTick();
   const { playhead, world, ended } = session;
-  const time = formatTime(playhead.us, i18n.language);
+  const time = times.instant(playhead.us);
   const held = world.holding.length > 0;
   // A lesson cuts its run short, for example until the question is answered.
   const over = !isLesson && ended?.reason !== 'held' && isAtRunEnd(session);

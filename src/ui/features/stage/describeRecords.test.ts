@@ -3,10 +3,10 @@ import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
-import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { Scenario } from '../../../scenario/types';
 import { createTestSession } from '../../../scene/testing/fixtures';
 import { describeRecords } from './describeRecords';
+import { fillTemplate } from '../../../lib/textFormats';
 
 async function describeRun(scenario: Partial<Scenario>) {
   const run = await createTestSession({ nodes: 3, initial: { leader: 'n3' }, ...scenario });

@@ -11,9 +11,9 @@ import { createTestSession, createTestViewOptions } from '../../../scene/testing
 import type { Algorithm, Command } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendSymbolIds';
 import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
-import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { StageScene, StageViewOptions } from '../../../scene/types';
 import { legendTexts } from '../../../i18n/en/legend';
+import { fillTemplate } from '../../../lib/textFormats';
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };
 const PARTITION: Command = { atMs: 2000, do: 'partition', groups: [['leader', 'any'], ['rest']] };

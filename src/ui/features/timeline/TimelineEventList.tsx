@@ -7,10 +7,10 @@ import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { selectTimelineEvent, getEventTimelineLane } from './timelineActions';
 import type { TimelineController } from './timelineController';
 import { describeTimelineEvent, useTimelineTextContext } from './timelineDescriptions';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 import '../../components/listRow.css';
 
 const ROW_HEIGHT_PX = 40;
@@ -44,7 +44,8 @@ function useVisibleEvents(
 }
 
 export function TimelineEventList({ driver }: { readonly driver: TimelineController }): ReactNode {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const app = useApp();
   const { session } = app;
   const scroller = useRef<HTMLDivElement>(null);
@@ -73,9 +74,7 @@ export function TimelineEventList({ driver }: { readonly driver: TimelineControl
                   selectTimelineEvent(app, driver, event, getEventTimelineLane(driver, event) ?? 0)
                 }
               >
-                <span className="mono">
-                  {formatTime(session.trace.timeUs(event), i18n.language)}
-                </span>
+                <span className="mono">{times.instant(session.trace.timeUs(event))}</span>
                 <span>{describeTimelineEvent(context, event)}</span>
               </button>
             </li>

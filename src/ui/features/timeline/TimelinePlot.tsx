@@ -15,9 +15,8 @@ import { readThemeColors } from './readThemeColors';
 import type { TimelineController } from './timelineController';
 import { handleTimelineKeyDown } from './timelineKeyboardInput';
 import { TimelinePointerInput } from './timelinePointerInput';
-import { formatZoomedAxisTick } from '../../../i18n/formatAxisTick';
 import { describeEventWithTime, useTimelineTextContext } from './timelineDescriptions';
-import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { getAlgorithmI18nNamespace, useTimeFormatter } from '../../../i18n/initTranslations';
 
 interface PlotProps {
   readonly driver: TimelineController;
@@ -26,7 +25,8 @@ interface PlotProps {
 /** Starts the controller on the canvas, with the page's texts and theme colors. */
 function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
   const { session } = useApp();
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = useStore(pageStore, (state) => state.theme);
   useEffect(() => {
@@ -45,7 +45,7 @@ function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
       bracket,
       colors: () => colors,
       words: {
-        axis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, i18n.language),
+        axis: times.fineAxis,
         attempt: (attempt) => {
           const badge = getCaptionTermLabelKey(session);
           return badge === null ? '' : t('timeline.attempt', { word: translate(badge), attempt });
@@ -66,7 +66,7 @@ function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
       themeObserver.disconnect();
       forced.removeEventListener('change', refreshColors);
     };
-  }, [driver, bracket, session, t, i18n, theme]);
+  }, [driver, bracket, session, t, times, theme]);
   return canvas;
 }
 

@@ -14,10 +14,10 @@ import {
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Segmented } from '../../components/Segmented';
-import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { TimelineController } from './timelineController';
 import { MessageFilterDialog } from './MessageFilterDialog';
-import { formatTimeSpan } from './timelineDescriptions';
+import { roundDecimal } from '../../../lib/roundDecimal';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 const PRESETS: readonly TimeWindowPreset[] = ['flight', 'election', 'run'];
 const ZOOM_FACTOR = 1.6;
@@ -76,12 +76,12 @@ export function TimelineToolbar({ driver, children }: TimelineToolbarProps): Rea
 /** Zoom buttons and the length of the visible time range. */
 function ZoomControls({ driver }: { readonly driver: TimelineController }): ReactNode {
   const { stores } = useApp();
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
   const fromUs = useStore(stores.timeline, (state) => state.fromUs);
   const spanUs = useStore(stores.timeline, (state) => state.spanUs);
-  const { language } = i18n;
-  const span = formatTimeSpan(spanUs, language);
-  const [from, to] = [fromUs, fromUs + spanUs].map((us) => formatTime(Math.round(us), language));
+  const span = times.duration(1000 * roundDecimal(spanUs / 1000, spanUs < 100_000 ? 1 : 0));
+  const [from, to] = [fromUs, fromUs + spanUs].map((us) => times.instant(Math.round(us)));
   return (
     <span
       className="timeline__zoom"

@@ -4,22 +4,20 @@
  */
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
-import type { TranslatablePhrase, Micros } from '../../../engine/protocol';
+import type { TranslatablePhrase } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
 import { useApp } from '../../state/context/appContext';
-import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { appendTimeUnit } from '../../../i18n/timeUnit';
 import type { PhrasePlaceholderValues } from '../../../narration/phraseFormat';
 import { formatPhrase } from '../../../narration/phraseFormat';
+import { getTimeFormatter } from '../../../i18n/timeFormatter';
 
 export interface TimelineTextContext {
   readonly t: TFunction;
-  readonly language: string;
   readonly run: RunView;
   readonly kinds: TimelineMessageClassifier;
   /** Formats a narration phrase. */
@@ -60,20 +58,21 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
 }
 
 export function describeEventWithTime(context: TimelineTextContext, event: number): string {
-  const time = formatTime(context.run.trace.timeUs(event), context.language);
+  const time = getTimeFormatter(context.run.scenario).instant(context.run.trace.timeUs(event));
   return context.t('timeline.place', { time, what: describeTimelineEvent(context, event) });
 }
 
 /** Describes when a message was sent and, if known, how it ended. */
 export function describeMessageOutcome(
-  { t, language, run }: TimelineTextContext,
+  { t, run }: TimelineTextContext,
   sent: number,
 ): readonly string[] {
   const { sentUs, endedUs, fate } = run.trace.sent(sent);
+  const { instant } = getTimeFormatter(run.scenario);
   const known = endedUs >= 0;
   return [
-    t('timeline.sentAt', { time: formatTime(sentUs, language) }),
-    t(`timeline.end.${fate}`, { time: known ? formatTime(endedUs, language) : '' }).trim(),
+    t('timeline.sentAt', { time: instant(sentUs) }),
+    t(`timeline.end.${fate}`, { time: known ? instant(endedUs) : '' }).trim(),
   ];
 }
 
@@ -90,17 +89,9 @@ export function formatMessageFields(
     });
 }
 
-/** Formats a duration with a suitable unit, such as `400 ms`, `12.5 s` or `2 min`. */
-export function formatTimeSpan(us: Micros, language: string): string {
-  if (us < 10_000_000)
-    return appendTimeUnit(formatNumber(us / 1000, us < 100_000 ? 1 : 0, language), language);
-  if (us < 120_000_000) return `${formatNumber(us / 1_000_000, 1, language)} s`;
-  return `${formatNumber(us / 60_000_000, 1, language)} min`;
-}
-
 export function useTimelineTextContext(kinds: TimelineMessageClassifier): TimelineTextContext {
-  const { t, i18n } = useTranslation();
+  const { t } = useTranslation();
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
-  return { t, language: i18n.language, run: session, kinds, say };
+  return { t, run: session, kinds, say };
 }

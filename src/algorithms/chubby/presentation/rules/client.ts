@@ -71,7 +71,7 @@ export const clientRules: RuleTable = {
       '  back off, then look for the master again',
     ],
     caption:
-      '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before looking for the master again.',
+      '{{from}} is not the master, so {{node}} waits {{waitMs, duration}} before looking for the master again.',
     getValues: ({ before, params }: ClientStep) => ({
       waitMs: toMs(computeRedirectBackoff(before, params)),
     }),
@@ -102,7 +102,7 @@ export const clientRules: RuleTable = {
       '  clear the cache; block calls; grace := lease + graceMs',
     ],
     caption:
-      '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs}} ms for a master.',
+      '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs, duration}} for a master.',
   },
   CS7: {
     group: 'On KEEPALIVE_REPLY',
@@ -117,7 +117,7 @@ export const clientRules: RuleTable = {
     if: ['status = jeopardy', 'now >= grace'],
     lines: ['if now >= grace: status := expired; drop the session and lock'],
     caption:
-      'No master responded within the {{graceMs}} ms grace period, so {{node}} treats its session as expired.',
+      'No master responded within the {{graceMs, duration}} grace period, so {{node}} treats its session as expired.',
   },
   CS9: {
     group: 'On SESSION_EXPIRED',

@@ -144,7 +144,7 @@ export const masterRules: RuleTable = {
     },
     lines: ['lease := now + sessionLeaseMs', 'reply KEEPALIVE_REPLY{lease, held, events}'],
     caption:
-      '{{node}} answers a KeepAlive and renews the client’s session lease for {{sessionLeaseMs}} ms.',
+      '{{node}} answers a KeepAlive and renews the client’s session lease for {{sessionLeaseMs, duration}}.',
   },
   SE8: {
     group: 'On OPEN',
@@ -210,7 +210,7 @@ export const masterRules: RuleTable = {
     if: 'holder = session',
     lines: ['if the session held the lock: do not grant it for lockDelayMs'],
     caption:
-      'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
+      'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs, duration}}.',
   },
   LK7: {
     group: 'When the lock-delay ends',

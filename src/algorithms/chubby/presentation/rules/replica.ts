@@ -47,7 +47,7 @@ export const replicaRules: RuleTable = {
       'until then, a stored vote for another replica is a promise against lower ballots',
     ],
     caption:
-      '{{node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs}} ms.',
+      '{{node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs, duration}}.',
   },
   ST3: {
     group: 'On replica restart',
@@ -100,7 +100,7 @@ export const replicaRules: RuleTable = {
       '  reply VOTE{granted, database}',
     ],
     caption:
-      '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs}} ms.',
+      '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs, duration}}.',
   },
   VO1: {
     ...onVote,
@@ -154,7 +154,7 @@ export const replicaRules: RuleTable = {
       '  reply RENEW_ACK',
     ],
     caption:
-      '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs}} ms.',
+      '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs, duration}}.',
   },
   RN3: {
     group: 'On RENEW_ACK',

@@ -46,7 +46,7 @@ const changes = {
       '  reply VOTE{granted}',
     ],
     caption:
-      '{{node}} votes for {{from}}, and promises to vote for no other candidate for {{leaseMs}} ms.',
+      '{{node}} votes for {{from}}, and promises to vote for no other candidate for {{leaseMs, duration}}.',
   },
   VO1: {
     lines: ['if granted: count the vote; keep the newest epoch'],
@@ -61,8 +61,8 @@ const changes = {
   RN2: {
     caption: {
       by: 'isNews',
-      true: '{{node}} learns that {{from}} is the master, and promises to elect no other for {{leaseMs}} ms.',
-      false: '{{node}} votes for {{from}} again, and renews its promise for {{leaseMs}} ms.',
+      true: '{{node}} learns that {{from}} is the master, and promises to elect no other for {{leaseMs, duration}}.',
+      false: '{{node}} votes for {{from}} again, and renews its promise for {{leaseMs, duration}}.',
     },
     getValues: ({ before, step }) => ({ isNews: before.master !== step.from }),
   },

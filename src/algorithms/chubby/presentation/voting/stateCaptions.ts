@@ -15,7 +15,7 @@ const ONE_VOTE = 'A replica votes for at most one candidate until its promise ex
 
 export const stateTexts = {
   'state.bound':
-    '{{node}} no longer renews its lease. The promises to it rule out another master for about {{left}} more.',
+    '{{node}} no longer renews its lease. The promises to it rule out another master for about {{left, duration}} more.',
   'state.free_one':
     '{{nodes}} is bound by no promise, and waits a random time before asking for votes.',
   'state.free_other':

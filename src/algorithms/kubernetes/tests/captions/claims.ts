@@ -37,11 +37,9 @@ const candidateChecks = createStepPhraseChecks<CandidateState, Params>({
   // The deadline counts from when the leader sent its request.
   'LE1 LE2': ({ before, after, params, nowUs }, { left }) => {
     const untilUs = (before.pending?.sentUs ?? 0) + params.retryPeriodUs + params.renewDeadlineUs;
-    const [amount, unit] = String(left).split(' ');
-    const [unitUs, toleranceUs] = unit === 's' ? [1_000_000, 50_000] : [1000, 500];
+    const toleranceUs = Number(left) >= 1000 ? 50_000 : 500;
     return (
-      after.deadline === untilUs &&
-      Math.abs(untilUs - nowUs - Number(amount) * unitUs) <= toleranceUs
+      after.deadline === untilUs && Math.abs(untilUs - nowUs - Number(left) * 1000) <= toleranceUs
     );
   },
   'LE2 RC3': ({ wasLeader }) => wasLeader,

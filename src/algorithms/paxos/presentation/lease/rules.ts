@@ -87,7 +87,7 @@ export const rules = {
     caption: {
       by: 'startsRound',
       true: '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
-      false: '{{node}} starts and will request the lease in {{waitMs}} ms.',
+      false: '{{node}} starts and will request the lease in {{waitMs, duration}}.',
     },
     getValues: (input) => ({
       ...getStartsRoundValue(input),
@@ -102,7 +102,7 @@ export const rules = {
       by: 'silentMs',
       null: '{{node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
       other:
-        '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs}} ms.',
+        '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs, duration}}.',
     },
     getValues: ({ step }) => ({ silentMs: findTimerDurationMs(step, 'silence') }),
   },
@@ -186,8 +186,8 @@ export const rules = {
     caption: {
       by: 'isHolder',
       false:
-        'A majority reports that the lease is free. {{node}} starts its {{leaseMs}} ms lease timer and then sends Propose.',
-      true: 'A majority reports no competing lease. {{node}} starts a new {{leaseMs}} ms lease timer and then sends Propose to extend its lease.',
+        'A majority reports that the lease is free. {{node}} starts its {{leaseMs, duration}} lease timer and then sends Propose.',
+      true: 'A majority reports no competing lease. {{node}} starts a new {{leaseMs, duration}} lease timer and then sends Propose to extend its lease.',
     },
     getValues: ({ before, params }) => ({
       isHolder: before.held !== null,
@@ -243,8 +243,8 @@ export const rules = {
     caption: {
       by: 'wasHolder',
       false:
-        'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs}} ms.',
-      true: 'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs}} ms.',
+        'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs, duration}}.',
+      true: 'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs, duration}}.',
     },
     getValues: ({ before, values }) => ({
       wasHolder: before.held !== null,
@@ -345,7 +345,7 @@ export const rules = {
       '  accepted := (b, p); start timer T; reply',
     ],
     if: compareBallots('b >= promised'),
-    caption: '{{node}} accepts {{asker}} as the leaseholder for the next {{leaseMs}} ms.',
+    caption: '{{node}} accepts {{asker}} as the leaseholder for the next {{leaseMs, duration}}.',
     getValues: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
   },
   LAC4: {

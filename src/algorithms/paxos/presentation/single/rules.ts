@@ -40,7 +40,7 @@ export const rules = {
     caption: {
       by: 'ms',
       null: '{{node}} starts and waits for its turn to propose.',
-      other: '{{node}} starts and will send its first Prepare in {{ms}} ms.',
+      other: '{{node}} starts and will send its first Prepare in {{ms, duration}}.',
     },
     getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'propose') }),
   },
@@ -60,7 +60,7 @@ export const rules = {
       by: 'ms',
       null: '{{node}} restarts without knowing the chosen value.',
       other:
-        '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
+        '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms, duration}}, it will start a ballot.',
     },
     getValues: ({ step }) => {
       const ms = findTimerDurationMs(step, 'retry');

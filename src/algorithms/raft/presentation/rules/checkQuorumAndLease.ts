@@ -63,7 +63,7 @@ export const checkQuorumAndLeaseRules = {
       '  lease expiry := time the round was sent + minimum election timeout / 1.1',
     ],
     caption:
-      "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
+      "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs, duration}}.",
     getValues: ({ step, after }) => {
       const leftUs = after.leaseUntilUs - step.world.node(step.node ?? '').clock.localUs;
       return { leftMs: Math.max(0, toRoundedMs(leftUs)) };

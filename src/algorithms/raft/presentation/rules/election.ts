@@ -159,17 +159,17 @@ const candidacyRules = {
     caption: {
       by: 'how',
       first:
-        '{{node}} has waited {{waitedMs}} ms to hear from a leader, so it starts an election for term {{term}}.',
+        '{{node}} has waited {{waitedMs, duration}} to hear from a leader, so it starts an election for term {{term}}.',
       random:
-        '{{node}} has waited {{waitedMs}} ms, a random timeout, for a leader, so it votes for itself and starts an election for term {{term}}.',
+        '{{node}} has waited {{waitedMs, duration}}, a random timeout, for a leader, so it votes for itself and starts an election for term {{term}}.',
       again:
-        '{{node}} has not won a majority after {{waitedMs}} ms, so it starts a new election for term {{term}}.',
+        '{{node}} has not won a majority after {{waitedMs, duration}}, so it starts a new election for term {{term}}.',
       'first, late':
-        '{{node}} has waited {{waitedMs}} ms on its own clock to hear from a leader, so it starts an election for term {{term}}.',
+        '{{node}} has waited {{waitedMs, duration}} on its own clock to hear from a leader, so it starts an election for term {{term}}.',
       'again, late':
-        '{{node}} has not won a majority after {{waitedMs}} ms on its own clock, so it starts a new election for term {{term}}.',
+        '{{node}} has not won a majority after {{waitedMs, duration}} on its own clock, so it starts a new election for term {{term}}.',
       early:
-        "{{node}}'s election timer expires early, after {{waitedMs}} ms, so it starts an election for term {{term}}.",
+        "{{node}}'s election timer expires early, after {{waitedMs, duration}}, so it starts an election for term {{term}}.",
       'by its clock': '{{node}} times out and starts an election for term {{term}}.',
     },
     getValues: describeElectionTimeout,

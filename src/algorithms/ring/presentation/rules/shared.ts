@@ -163,7 +163,7 @@ export const forwardingRules = {
     else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
     lines: ['when ackWait expires: skip that node and resend to its successor'],
     caption:
-      '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+      '{{node}} gets no ACK from {{silent}} within {{ackMs, duration}} and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
     getValues: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
   },
   PA4: {

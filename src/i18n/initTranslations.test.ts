@@ -1,0 +1,25 @@
+/** Tests the placeholder formats in the page's texts. */
+import i18next from 'i18next';
+import { expect, it } from 'vitest';
+import { applyTimeUnit, initTranslations } from './initTranslations';
+
+initTranslations(
+  {},
+  { wait: '{{title}}: {{ms, duration}}', broken: '{{why, report}}', typo: '{{ms, duraton}}' },
+);
+const t = i18next.getFixedT('en', 'narration');
+
+it.each([
+  [{}, '2 s', '1 ms'],
+  [{ timing: 'textbook' }, '2000 message delays', '1 message delay'],
+  [{ timing: 'textbook', network: { delayMs: 2 } }, '2000 rounds', '1 round'],
+] as const)('converts only the declared times under %j', (timing, wait, late) => {
+  applyTimeUnit({ v: 2, algorithm: 'raft', nodes: 3, ...timing });
+  expect(t('wait', { title: 'A 5 s lease', ms: 2000 })).toBe(`A 5 s lease: ${wait}`);
+  expect(t('broken', { why: 'n1 was 1 ms late' })).toBe(`n1 was ${late} late`);
+  expect(i18next.language).toBe('en');
+});
+
+it('reports an unknown format', () => {
+  expect(() => t('typo', { ms: 1 })).toThrow('duraton');
+});

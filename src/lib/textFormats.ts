@@ -1,0 +1,51 @@
+/** The formats that a placeholder can declare, as in `{{waitMs, duration}}`. */
+import { roundDecimal } from './roundDecimal';
+
+/** What one simulated millisecond is called. Under textbook timing, it is a message delay or a round. */
+export type TimeUnit = 'ms' | 'rounds' | 'message delays';
+
+/** Returns `3 ms`, `3 rounds` or `1 round`. */
+export function appendTimeUnit(amount: number | string, unit: TimeUnit | 'delays'): string {
+  return `${amount} ${String(amount) === '1' && unit !== 'ms' ? unit.slice(0, -1) : unit}`;
+}
+
+/** Returns `7.5 ms`, `1,240 ms`, `1.5 s`, `10.6 s` or `18.9 min`. Under 10 s, nothing is rounded away. */
+export function formatDuration(ms: number, unit: TimeUnit = 'ms'): string {
+  if (unit !== 'ms' || ms < 1000) return appendTimeUnit(roundDecimal(ms, 3), unit);
+  if (ms < 10_000 && ms % 100 !== 0) return `${ms.toLocaleString('en-US')} ms`;
+  return ms < 300_000 ? `${roundDecimal(ms / 1000, 1)} s` : `${roundDecimal(ms / 60_000, 1)} min`;
+}
+
+/** Changes the unit in a text that was written without knowing it, such as a property checker's report. */
+export const convertDurations = (text: string, unit: TimeUnit): string =>
+  text.replace(/([\d.]+) ms\b/g, (_, ms: string) => appendTimeUnit(ms, unit));
+
+type Value = string | number;
+
+const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit) => string } = {
+  duration: (ms, unit) => formatDuration(Number(ms), unit),
+  /** Never in seconds: for the end of a range, and for a value that a form takes in milliseconds. */
+  ms: appendTimeUnit,
+  report: (text, unit) => convertDurations(String(text), unit),
+};
+
+export function formatPlaceholder(value: Value, format: string, unit: TimeUnit): string {
+  const apply = FORMATS[format];
+  if (apply === undefined) throw new Error(`Unknown placeholder format: ${format}`);
+  return apply(value, unit);
+}
+
+/** Captures a placeholder's name and its format, if it has one. */
+export const PLACEHOLDER = /\{\{\s*(\w+)(?:, (\w+))?\s*\}\}/g;
+
+/** Fills in a template where i18next is not available. A placeholder without a value stays. */
+export function fillTemplate(
+  template: string,
+  values: { readonly [name: string]: Value } = {},
+): string {
+  return template.replaceAll(PLACEHOLDER, (all, name: string, format?: string) => {
+    const value = values[name];
+    if (value === undefined) return all;
+    return format === undefined ? String(value) : formatPlaceholder(value, format, 'ms');
+  });
+}
