@@ -5,9 +5,14 @@ import { applyTimeUnit, initTranslations } from './initTranslations';
 
 initTranslations(
   {},
-  { wait: '{{title}}: {{ms, duration}}', broken: '{{why, report}}', typo: '{{ms, duraton}}' },
+  {
+    wait: '{{title}}: {{ms, duration}}',
+    broken: '{{why, report}}',
+    names: '{{names, list}}',
+    typo: '{{ms, duraton}}',
+  },
 );
-const t = i18next.getFixedT('en', 'narration');
+const t = (key: string, values: object): string => i18next.t(key, { ns: 'narration', ...values });
 
 it.each([
   [{}, '2 s', '1 ms'],
@@ -20,6 +25,10 @@ it.each([
   expect(i18next.language).toBe('en');
 });
 
-it('reports an unknown format', () => {
-  expect(() => t('typo', { ms: 1 })).toThrow('duraton');
+it('joins lists', () => {
+  expect(t('names', { names: ['Raft', 'Bully', 'Ring'] })).toBe('Raft, Bully, and Ring');
+});
+
+it('keeps a placeholder with an unknown format visible', () => {
+  expect(t('typo', { ms: 1 })).toBe('{{ms, duraton}}');
 });

@@ -1,5 +1,6 @@
 /** The formats that a placeholder can declare, as in `{{waitMs, duration}}`. */
 import { roundDecimal } from './roundDecimal';
+import { getOwnProperty } from './getOwnProperty';
 
 /** What one simulated millisecond is called. Under textbook timing, it is a message delay or a round. */
 export type TimeUnit = 'ms' | 'rounds' | 'message delays';
@@ -29,10 +30,13 @@ const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit) => stri
   report: (text, unit) => convertDurations(String(text), unit),
 };
 
-export function formatPlaceholder(value: Value, format: string, unit: TimeUnit): string {
-  const apply = FORMATS[format];
-  if (apply === undefined) throw new Error(`Unknown placeholder format: ${format}`);
-  return apply(value, unit);
+/** Returns undefined for a missing value or an unknown format, so that the placeholder stays visible. */
+export function formatPlaceholder(
+  value: Value | undefined,
+  format: string,
+  unit: TimeUnit,
+): string | undefined {
+  return value === undefined ? value : getOwnProperty(FORMATS, format)?.(value, unit);
 }
 
 /** Captures a placeholder's name and its format, if it has one. */
@@ -45,7 +49,6 @@ export function fillTemplate(
 ): string {
   return template.replaceAll(PLACEHOLDER, (all, name: string, format?: string) => {
     const value = values[name];
-    if (value === undefined) return all;
-    return format === undefined ? String(value) : formatPlaceholder(value, format, 'ms');
+    return String((format === undefined ? value : formatPlaceholder(value, format, 'ms')) ?? all);
   });
 }
