@@ -109,7 +109,13 @@ const ALLOWED_IMPORTS = {
     packages: [],
   },
   narration: {
-    internal: [SHARED_TYPES, SESSION_TYPES, NO_EFFECT_REASONS, ...modulePaths('measure', 'lib')],
+    internal: [
+      SHARED_TYPES,
+      SESSION_TYPES,
+      NO_EFFECT_REASONS,
+      '^src/session/describeCommand\\.ts$',
+      ...modulePaths('measure', 'lib'),
+    ],
     packages: [],
   },
   scene: {

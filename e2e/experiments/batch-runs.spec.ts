@@ -26,7 +26,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     await expect(dots).toHaveAttribute('aria-valuemax', '100', { timeout: 60_000 });
     await expect(dots).toContainText('Number of runs');
     await expect(dots).toContainText('No working leader (ms)');
-    await expect(batch.dialog).toContainText('Fault: Crash the leader.');
+    await expect(batch.dialog).toContainText('Fault: the leader crashes.');
     await dots.focus();
     await page.keyboard.press('End');
     const valuePattern = /^[\d,.]+ m?s: run 100 of 100, seed (\d+)$/;
@@ -96,7 +96,7 @@ test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   await expect(batch.cells(/^Raft/)).toHaveText([/ms$/, /ms$/, /ms$/, '0 of 100']);
   const svg = (await downloadFile(batch.saveSvg)).text;
   expect(svg).toContain('median: did not end');
-  expect(svg).toContain('Faults: Partition the network');
+  expect(svg).toContain('Faults: the network is partitioned');
   const csv = (await downloadFile(batch.saveCsv)).text;
   expect(csv.match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
   expect(csv).toMatch(/,leaderlessMsAfterStartup,.*\r\nRaft,.*complete(,[\d.]+){4},/);

@@ -22,7 +22,7 @@ test('reschedules, adds and removes actions, and undoes a removal', FULL, async 
   await expect.poll(getActionTimes).toEqual([rest.us / 1000]);
 
   await test.step('reschedule', async () => {
-    const time = history.time('Crash the leader');
+    const time = history.time('The leader crashes');
     await time.fill('soon');
     await time.press('Enter');
     await expect(history.error).toContainText('such as 1500 ms');
@@ -53,7 +53,7 @@ test('reschedules, adds and removes actions, and undoes a removal', FULL, async 
 
   await test.step('remove and undo', async () => {
     await page.keyboard.press('d');
-    await history.remove('Crash n2');
+    await history.remove('n2 crashes');
     await expect(history.actions).toHaveCount(1);
     await conclave.expectCrashed('n2', false);
     await history.undo.click();

@@ -119,12 +119,12 @@ const LINK_FAULTS: readonly Fault[] = [
       from: [NODE, OTHER],
       to: [NODE, OTHER],
     },
-    seen: { says: /AppendEntries messages are blocked/ },
+    seen: { says: /AppendEntries messages between n2 and n4 are blocked/ },
   },
   {
     path: ['Unblock messages', /^AppendEntries/],
     expectedCommand: { do: 'unblock', types: ['AppendEntries'] },
-    seen: { says: /AppendEntries messages are no longer blocked/ },
+    seen: { says: /AppendEntries messages between n2 and n4 are no longer blocked/ },
   },
 ];
 

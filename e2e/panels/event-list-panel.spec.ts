@@ -30,17 +30,17 @@ test('seeks to an event by keyboard and by mouse, and filters the list', FULL, a
   });
 
   await test.step('a click seeks, and later events stay in the list', async () => {
-    await events.rowsWith('Crash n3').click();
+    await events.rowsWith('n3 crashes').click();
     await conclave.expectMs(1_200_000);
     await conclave.expectNoLeader();
-    await expect(events.currentRow).toHaveText(/1,200 ms\s*Crash n3/);
+    await expect(events.currentRow).toHaveText(/1,200 ms\s*n3 crashes/);
     await expect(events.rowsWith(/timer fires \(election timer\)/).last()).toBeVisible();
   });
 
   await test.step('filter by kind and by message type', async () => {
     await expect(events.count).toHaveText(/^[\d,]+ events$/);
     await chooseOption(events.type, 'Faults and actions');
-    await expect(events.rowsWith('Crash n3')).toBeVisible();
+    await expect(events.rowsWith('n3 crashes')).toBeVisible();
     await chooseOption(events.type, 'RequestVote');
     await expect(events.rows.first()).toContainText('RequestVote n');
     await expect(events.rowsWith('RequestVote n')).toHaveCount(await events.rows.count());

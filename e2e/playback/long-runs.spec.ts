@@ -65,7 +65,7 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
     const searchedMs = Date.now() - fromMs;
     const found = await events.rows.count();
     expect(found).toBeGreaterThan(0);
-    await expect(events.rowsWith('Crash n4')).toHaveCount(found);
+    await expect(events.rowsWith('n4 crashes')).toHaveCount(found);
     // The search yields after every 8 ms of work, but a task takes longer on a loaded machine.
     const longestMs = Math.max(0, ...(await longTasksMs.jsonValue()));
     expect(longestMs).toBeLessThan(Math.max(50, searchedMs / 4));

@@ -59,7 +59,7 @@ export class ActionHistory {
   }
 
   time(action: string): Locator {
-    return this.panel.getByRole('textbox', { name: `Scheduled time for ${action}` });
+    return this.panel.getByRole('textbox', { name: `Scheduled time: ${action}` });
   }
 
   async scheduleCrash(node: string, time: string): Promise<void> {

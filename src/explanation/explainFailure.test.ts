@@ -206,7 +206,7 @@ it('says that heartbeats stopped, but not if the leader crashed', async () => {
   expect(listTexts(slow)).toEqual([expect.stringContaining('set its timer heartbeat to 400 ms')]);
   const crashed = await explainTimeout(RAFT, { atMs: 100, do: 'crash', node: 'n1' });
   expect(crashed.conclusions).toEqual([]);
-  expect(crashed.steps.map(({ text }) => text)).toContain('n1 crashed.');
+  expect(crashed.steps.map(({ text }) => text)).toContain('n1 crashes.');
 });
 
 const findSolution = (name: string): string => CORRECT_SOLUTIONS.find((one) => one[1] === name)![2];

@@ -1,7 +1,6 @@
 /** Lists the faults and repairs that belong in an explanation. */
 import type { Fact } from '../engine/protocol';
-import { capitalizeNodeName } from '../lib/nodeNames';
-import { describeCommandEffect } from '../session/describeCommand';
+import { capitalizeCommand, describeCommandOutcome } from '../session/describeCommand';
 import type { HandlerCall } from './handlerCall';
 import type { RecordedRun } from './recordRun';
 import type { ExplainedStep } from './types';
@@ -57,7 +56,7 @@ export function listFaults(
       atMs: fact.us / 1000,
       node: fact.targets.length === 1 ? (fact.targets[0] ?? null) : null,
       kind: REPAIRS.includes(fact.action.do) ? 'repair' : 'fault',
-      text: `${capitalize(describeCommandEffect(run, fact.action, fact), run)}.`,
+      text: `${capitalizeCommand(describeCommandOutcome(run, { command: fact.action, outcome: fact }))}.`,
       isDecisive: false,
       causes: [],
       message: null,
@@ -67,10 +66,4 @@ export function listFaults(
       effects: [],
       repeats: null,
     }));
-}
-
-/** A node's name keeps its spelling. */
-function capitalize(text: string, { world }: RecordedRun): string {
-  const startsWithName = world.ids.includes(text.split(/[ ,]/, 1)[0] ?? '');
-  return startsWithName ? capitalizeNodeName(text) : text.charAt(0).toUpperCase() + text.slice(1);
 }

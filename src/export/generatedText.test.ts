@@ -87,7 +87,7 @@ describe.each(variants)('$name', ({ base, algorithm }) => {
       ],
     });
     const texts = listGeneratedTexts(run, 60);
-    expect(texts).toContain('node 90004 crashed');
+    expect(texts).toContain('node 90004 crashes');
     expect(findOddities(texts)).toEqual([]);
   });
 

@@ -118,7 +118,7 @@ describe('command captions', () => {
       'From now on, messages on all links take 20–30 ms, are duplicated 1.5% of the time and arrive in order.',
       'From now on, messages from n1 to n2 may be reordered.',
       'From now on, messages between n1 and n2 take about 5 ms (99th percentile: 90 ms).',
-      'From now on, messages on some links involving n1 and n2 take 7 ms.',
+      'From now on, messages between the leader and n2 take 7 ms.',
       'The parameters change to heartbeatMs = 40, electionTimeoutMs = 200–400.',
     ]);
   });
@@ -257,17 +257,19 @@ describe('findSentenceErrors', () => {
       new RecordedRun(createTestScenario(raft, defaults), raft, (step, view) => {
         const phrase = describeStep(step, view);
         const key = phrase.key === `narration:${from}` ? `narration:${to}` : phrase.key;
-        const values = to === 'values' ? { ...phrase.values, from: 'n2', to: 'n1' } : phrase.values;
-        const corrupted = to === 'values' ? { ...phrase, values } : { ...phrase, key };
-        errors.push(...findStepCaptionErrors(corrupted as typeof phrase, step, view));
+        const detail = String(phrase.values?.['detail'] ?? '').replace(from, to);
+        const corrupted = { key, values: { ...phrase.values, detail } };
+        errors.push(...findStepCaptionErrors(corrupted, step, view));
       }).runUntil(2e4);
       return errors;
     };
     expect(checkWithInjectedError('nothing', 'nothing')).toEqual([]);
     expect(checkWithInjectedError('crash', 'wipe').join()).toContain('no disk was emptied');
-    expect(checkWithInjectedError('clockFast', 'clockSlow').join()).toContain('no clock runs slow');
-    expect(checkWithInjectedError('holdMTW', 'unhold').join()).toContain('something is held');
-    expect(checkWithInjectedError('dropMessage', 'values').join()).toContain('another message');
+    expect(checkWithInjectedError('fast', 'slow').join()).toContain('no clock runs slow');
+    expect(checkWithInjectedError('messages, timers', 'All held').join()).toContain(
+      'something is held',
+    );
+    expect(checkWithInjectedError('n1 to n2', 'n2 to n1').join()).toContain('another message');
   });
 });
 

@@ -20,8 +20,9 @@ export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhr
   const texts = shared === undefined ? run.algorithm.presentation.texts.en : narrationTexts;
   const template = texts[shared ?? key] ?? texts[`${shared ?? key}_other`];
   const words = template?.replaceAll(PLACEHOLDER, 'value');
-  // A violation's or a highlight's whole sentence is a value.
-  return getReadingTimeMs(`${words} ${values?.['why'] ?? values?.['say'] ?? ''}`) / 2;
+  // The whole sentence of a violation, a highlight or a command is a value.
+  const sentence = values?.['why'] ?? values?.['say'] ?? values?.['detail'] ?? '';
+  return getReadingTimeMs(`${words} ${sentence}`) / 2;
 }
 
 /**

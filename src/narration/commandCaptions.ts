@@ -4,34 +4,38 @@
  * the leader.
  */
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
-import type { CommandAction, NodeId, TranslatablePhrase } from '../engine/protocol';
+import type { CommandAction, CommandTargets, NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
 import { getRunHistory } from './runHistoryIndex';
-import {
-  describeReleaseHeldEventCommand,
-  describeClockCommand,
-  describeHoldEventsCommand,
-  describeMessageFaultCommand,
-  describeSettingsChangeCommand,
-  createPhraseForNodes,
-  getSingleNamedNode,
-} from './advancedCommandCaptions';
+import { capitalizeCommand, describeCommandOutcome } from '../session/describeCommand';
+import { formatCaptionMessageName } from './captionMessageName';
+import { formatNodeNames } from '../lib/nodeNames';
 import { getPartitionSides } from '../lib/partitionSides';
 import { findNewLeaderClaims } from './summarizeLeadershipChanges';
 import type { CommandFact, SimultaneousFactsSummary } from './summarizeLeadershipChanges';
 import { describeLeaderConflict } from './leaderConflictCaptions';
-import {
-  formatNameList,
-  formatTruncatedCommaList,
-  createNarrationPhrase,
-  markAsTranslationKey,
-} from './phraseFormat';
+import { formatNameList, formatTruncatedCommaList, createNarrationPhrase } from './phraseFormat';
+import type { PhrasePlaceholderValues } from './phraseFormat';
+
+/**
+ * Creates a caption from the template `key` if there is one target node, or from its `Many` variant
+ * if there are several.
+ */
+export function createPhraseForNodes(
+  key: string,
+  targets: readonly NodeId[],
+  values: PhrasePlaceholderValues = {},
+): TranslatablePhrase {
+  if (targets.length === 1)
+    return createNarrationPhrase(key, { node: targets[0] ?? '', ...values });
+  return createNarrationPhrase(`${key}Many`, { nodes: formatNameList(targets), ...values });
+}
 
 /** Describes a command that has fired, including one that had no effect. */
-export function describeCommand(
+export function createCommandCaption(
   run: RunView,
   command: CommandFact,
   summary: SimultaneousFactsSummary,
@@ -69,8 +73,6 @@ export function describeCommand(
       return createKeyEventDescription('pause', targets, describePause(targets, action));
     case 'resume':
       return createKeyEventDescription('resume', targets, createPhraseForNodes('resume', targets));
-    case 'clock':
-      return createKeyEventDescription('clock', targets, describeClockCommand(action, targets));
     case 'partition':
       return createKeyEventDescription('partition', targets, describePartition(targets, summary));
     case 'heal':
@@ -82,28 +84,28 @@ export function describeCommand(
         targets,
         describeLinkChange(action, targets, summary, !run.world.topology),
       );
+    case 'timeout':
+      return createKeyEventDescription('timeout', targets, describeTimeout(run, command, summary));
+    case 'set':
+      return createKeyEventDescription(
+        'set',
+        'link' in action || 'disk' in action ? targets : [],
+        describeSettingsChange(run, command),
+      );
+    case 'hold':
+      return createKeyEventDescription(
+        'hold',
+        action.nodes === undefined ? [] : targets,
+        quoteClause('hold', run, command),
+      );
     case 'block':
-    case 'unblock':
+      return createKeyEventDescription('block', targets, quoteClause('block', run, command));
+    default:
       return createKeyEventDescription(
         action.do,
-        targets,
-        createNarrationPhrase(action.do, {
-          types: formatNameList(action.types),
-          where: (action.from ?? action.to) ? ' on some links' : '',
-        }),
+        action.do === 'unhold' ? [] : targets,
+        quoteSentence(run, command),
       );
-    case 'timeout':
-      return createKeyEventDescription(
-        'timeout',
-        targets,
-        describeTimeout(run, action, targets, summary),
-      );
-    case 'request':
-      return createKeyEventDescription('request', targets, describeRequest(action, targets));
-    case 'act':
-      return createKeyEventDescription('act', targets, describeAction(run, action, targets));
-    default:
-      return describeManualCommand(run, action, command);
   }
 }
 
@@ -120,51 +122,37 @@ function describeSkippedCommand(
   });
 }
 
-/**
- * Describes commands that target a single message, change settings, or control the order of events.
- */
-function describeManualCommand(
-  run: RunView,
-  action: CommandAction & {
-    do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldCommandName;
-  },
-  command: CommandFact,
-): KeyEventDescription {
-  const { targets } = command;
-  switch (action.do) {
-    case 'drop':
-    case 'duplicate':
-    case 'delay':
-    case 'deliver':
-      return createKeyEventDescription(
-        action.do,
-        targets,
-        describeMessageFaultCommand(run, action, command),
-      );
-    case 'set':
-      return createKeyEventDescription(
-        'set',
-        'link' in action || 'disk' in action ? targets : [],
-        describeSettingsChangeCommand(action, targets),
-      );
-    case 'hold':
-      return createKeyEventDescription(
-        'hold',
-        action.nodes === undefined ? [] : targets,
-        describeHoldEventsCommand(action, targets),
-      );
-    case 'choose':
-      return createKeyEventDescription(
-        'choose',
-        targets,
-        describeReleaseHeldEventCommand(run, action, command),
-      );
-    case 'unhold':
-      return createKeyEventDescription('unhold', [], createNarrationPhrase('unhold'));
-  }
+function formatClauseOf(run: RunView, fact: CommandFact): string {
+  const sent = fact.message === undefined ? null : run.message(fact.message);
+  return describeCommandOutcome(
+    run,
+    { command: fact.action, outcome: fact },
+    {
+      formatNodes: (ids) => formatNodeNames(...ids),
+      ...(sent && { message: `${formatCaptionMessageName(run, sent)} message` }),
+    },
+  );
 }
 
-type HoldCommandName = 'hold' | 'choose' | 'unhold';
+/** Puts the command's description into the middle of a template. */
+const quoteClause = (key: string, run: RunView, fact: CommandFact): TranslatablePhrase =>
+  createNarrationPhrase(key, { detail: formatClauseOf(run, fact) });
+
+/** Starts a template with the command's description. */
+const quoteSentence = (
+  run: RunView,
+  fact: CommandFact,
+  key = `command_${fact.action.do}`,
+): TranslatablePhrase =>
+  createNarrationPhrase(key, { detail: capitalizeCommand(formatClauseOf(run, fact)) });
+
+function describeSettingsChange(run: RunView, fact: CommandFact): TranslatablePhrase {
+  const { action, targets } = fact;
+  if ('network' in action || 'link' in action) return quoteClause('setLinks', run, fact);
+  if ('disk' in action && action.disk.stuck === true)
+    return quoteSentence(run, fact, targets.length === 1 ? 'diskStuck' : 'diskStuckMany');
+  return quoteSentence(run, fact);
+}
 
 /**
  * Extends the phrase to name the leader that lost its majority through the fault, if there is one.
@@ -279,6 +267,12 @@ function describePartition(
   return withLostMajority(sentence, summary);
 }
 
+/** Returns the single node that `targets` names, or null if it names several nodes or a role. */
+function getSingleNamedNode(targets: CommandTargets, done: readonly NodeId[]): NodeId | null {
+  const one = typeof targets === 'string' ? targets : targets.length === 1 ? targets[0] : undefined;
+  return one !== undefined && done.includes(one) ? one : null;
+}
+
 function describeLinkChange(
   action: CommandAction & { do: 'cut' | 'join' },
   targets: readonly NodeId[],
@@ -307,67 +301,16 @@ function describeLinkChange(
 
 function describeTimeout(
   run: RunView,
-  action: CommandAction & { do: 'timeout' },
-  targets: readonly NodeId[],
+  command: CommandFact,
   summary: SimultaneousFactsSummary,
 ): TranslatablePhrase {
+  const { action, targets } = command;
   const [node] = targets;
   if (node === undefined || targets.length > 1) return createPhraseForNodes('timeout', targets);
   const opened = summary.attempts.find((attempt) => attempt.node === node);
   if (opened !== undefined)
     return createPhraseWithTerm(run, 'timeoutAttempt', opened.key, { node });
-  if (action.timer === undefined) return createNarrationPhrase('timeout', { node });
-  const wait = run.algorithm.presentation.waits[action.timer];
-  const timer = wait === undefined ? action.timer : markAsTranslationKey(wait.word);
-  return createNarrationPhrase('timeoutNamed', { node, timer });
-}
-
-/**
- * Collects the node IDs in an action's arguments. The arguments may be one ID, a list of IDs or an
- * object of such lists.
- */
-function findNodeIds(args: unknown): string[] {
-  if (typeof args === 'string' || typeof args === 'number') return [String(args)];
-  return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNodeIds) : [];
-}
-
-/** Describes an action sent to a node, naming any other nodes that the action concerns. */
-function describeAction(
-  run: RunView,
-  action: CommandAction & { do: 'act' },
-  targets: readonly NodeId[],
-): TranslatablePhrase {
-  const { action: name, args = null } = action;
-  const isAbout = run.algorithm.presentation.aboutNodes?.[name] !== undefined;
-  const subjects = isAbout ? findNodeIds(args) : [];
-  const values = { action: getActionLabel(run, name) };
-  if (subjects.length === 0) return createPhraseForNodes('act', targets, values);
-  return createNarrationPhrase('actAbout', {
-    node: formatNameList(targets),
-    whom: formatNameList(subjects),
-    ...values,
-  });
-}
-
-/** Returns the presentation's label for an action, or the raw action name if it has none. */
-function getActionLabel(run: RunView, action: string): string {
-  const key = `action.${action}`;
-  return run.algorithm.presentation.texts.en[key] === undefined
-    ? action
-    : markAsTranslationKey(key);
-}
-
-function describeRequest(
-  action: CommandAction & { do: 'request' },
-  targets: readonly NodeId[],
-): TranslatablePhrase {
-  const node = formatNameList(targets);
-  if ('put' in action.op) {
-    return createNarrationPhrase('requestPut', {
-      node,
-      item: action.op.put[0],
-      value: action.op.put[1],
-    });
-  }
-  return createNarrationPhrase('requestGet', { node, item: action.op.get });
+  return 'timer' in action
+    ? quoteSentence(run, command)
+    : createNarrationPhrase('timeout', { node });
 }

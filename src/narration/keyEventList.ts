@@ -10,7 +10,7 @@ import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEvent, KeyEventDescription } from './keyEvent';
 import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
 import { getRunHistory } from './runHistoryIndex';
-import { describeCommand } from './commandCaptions';
+import { createCommandCaption } from './commandCaptions';
 import { summarizeSimultaneousFacts } from './summarizeLeadershipChanges';
 import { describeElectionEvent } from './electionCaptions';
 import { createNarrationPhrase } from './phraseFormat';
@@ -224,7 +224,7 @@ export class KeyEventList {
     const description =
       command === null
         ? describeElectionEvent(run, summary)
-        : describeCommand(run, command, summary);
+        : createCommandCaption(run, command, summary);
     return description === null ? null : keyEvent(description, group.event, until, group.us);
   }
 

@@ -6,7 +6,7 @@ import type { Fact, NodeId, TranslatablePhrase, SentMessageRecord, Step } from '
 import type { RunView } from '../session/types';
 import { createPhraseWithTerm, getTermLabelKey } from './electionRoundLabels';
 import { getRunHistory } from './runHistoryIndex';
-import { describeCommand } from './commandCaptions';
+import { createCommandCaption } from './commandCaptions';
 import { summarizeSimultaneousFacts } from './summarizeLeadershipChanges';
 import { formatCaptionMessageName } from './captionMessageName';
 import { createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
@@ -88,7 +88,7 @@ function describeCommandStep(step: Step, run: RunView): TranslatablePhrase {
   const { number } = step.event;
   const facts = getRunHistory(run).factsIn(number, number + 1);
   const summary = summarizeSimultaneousFacts(run, number, number + 1, facts, null);
-  if (summary.command !== null) return describeCommand(run, summary.command, summary).phrase;
+  if (summary.command !== null) return createCommandCaption(run, summary.command, summary).phrase;
   // The end of a timed pause is a separate event with no command.
   const [node] = summary.resumed;
   return node === undefined

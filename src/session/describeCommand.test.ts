@@ -1,9 +1,10 @@
-/** Tests how the summary reports each command: its outcome, targets and description. */
+/** Tests the wording of commands, before and after they run. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { loadProperties } from '../properties/registry';
 import type { Command, CommandAction } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
+import { capitalizeCommand, describeCommand, formatCommandEvent } from './describeCommand';
 import { runToEnd } from './runToEnd';
 import { buildRunSummary } from './runSummary';
 
@@ -25,54 +26,57 @@ async function summarizeCommands(commands: readonly TimedCommand[], untilMs = 30
 }
 
 const NODES: readonly (readonly [TimedCommand, string])[] = [
-  [{ atMs: 10, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, 'n1 asked to put x = 1'],
-  [{ atMs: 20, do: 'request', node: 'n1', op: { get: 'x' } }, 'n1 asked to get x'],
-  [{ atMs: 100, do: 'crash', node: ['n2', 'n3'] }, 'n2, n3 crashed'],
-  [{ atMs: 110, do: 'wipe', node: 'n2' }, 'n2 down with disk wiped'],
-  [{ atMs: 120, do: 'restart', node: ['n2', 'n3'] }, 'n2, n3 restarted'],
   [
-    { atMs: 200, do: 'pause', node: 'n3', forMs: 800 },
-    'n3 paused for 800 ms (timers are handled first on resume)',
+    { atMs: 10, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
+    'a client asks n1 to set “x” to “1”',
   ],
+  [
+    { atMs: 20, do: 'request', node: 'n1', op: { get: 'x' } },
+    'a client asks n1 for the value of “x”',
+  ],
+  [{ atMs: 100, do: 'crash', node: ['n2', 'n3'] }, 'n2 and n3 crash'],
+  [{ atMs: 110, do: 'wipe', node: 'n2' }, 'n2 is down and loses its disk'],
+  [{ atMs: 120, do: 'restart', node: ['n2', 'n3'] }, 'n2 and n3 restart'],
+  [{ atMs: 200, do: 'pause', node: 'n3', forMs: 800 }, 'n3 pauses for 800 ms'],
   [
     { atMs: 201, do: 'pause', node: 'n4', resumeFirst: 'messages' },
-    'n4 paused until resumed (messages are handled first on resume)',
+    'n4 pauses (messages are handled first on resume)',
   ],
-  [{ atMs: 300, do: 'resume', node: 'n4' }, 'n4 resumed'],
+  [{ atMs: 300, do: 'resume', node: 'n4' }, 'n4 resumes'],
   [
     { atMs: 310, do: 'clock', node: 'n5', ppm: -500, jumpMs: 20 },
-    'clock of n5 now runs 500 ppm slow and jumped 20 ms forward',
+    "n5's clock jumps forward by 20 ms and now runs 0.05% slow",
   ],
   [
     { atMs: 320, do: 'clock', node: ['n4', 'n5'], ppm: 0 },
-    'clock of n4, n5 now runs at the normal rate',
+    'the clocks of n4 and n5 now run at the correct rate',
   ],
-  [{ atMs: 330, do: 'clock', node: 'n5', jumpMs: -1.5 }, 'clock of n5 jumped 1.5 ms backward'],
-  [{ atMs: 340, do: 'timeout', node: 'n4' }, 'n4 timed out'],
+  [{ atMs: 330, do: 'clock', node: 'n5', jumpMs: -1.5 }, "n5's clock jumps back by 1.5 ms"],
+  [{ atMs: 340, do: 'timeout', node: 'n4' }, 'n4 times out'],
   [
     { atMs: 350, do: 'timeout', node: 'n5', timer: 'heartbeat' },
-    'heartbeat timer on n5 expired early',
+    "n5's heartbeat timer expires early",
   ],
 ];
 
 const LINKS: readonly (readonly [TimedCommand, string])[] = [
   [
     { atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
-    'network partitioned: n1, n2 | n3, n4, n5',
+    'the network is partitioned into {n1, n2} and {n3, n4, n5}',
   ],
-  [{ atMs: 110, do: 'heal' }, 'network healed'],
+  [{ atMs: 110, do: 'heal' }, 'the network heals'],
   [
     { atMs: 120, do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true },
-    'links cut: n1 to n2, n3 (one way)',
+    'the links from n1 to n2 and n3 are cut in that direction',
   ],
-  [{ atMs: 130, do: 'join', from: 'n1', to: 'n2' }, 'links restored: n1 to n2'],
+  [{ atMs: 130, do: 'join', from: 'n1', to: 'n2' }, 'the link between n1 and n2 is restored'],
   [
     { atMs: 140, do: 'block', types: ['RequestVote'], from: 'n1', to: 'n2' },
-    'RequestVote from n1 to n2 blocked',
+    'RequestVote messages from n1 to n2 are blocked',
   ],
   [
     { atMs: 150, do: 'unblock', types: ['RequestVote'], from: 'n1', to: 'n2' },
-    'RequestVote from n1 to n2 unblocked',
+    'RequestVote messages from n1 to n2 are no longer blocked',
   ],
   [
     {
@@ -80,11 +84,11 @@ const LINKS: readonly (readonly [TimedCommand, string])[] = [
       do: 'set',
       network: { delayMs: [20, 30], loss: 0.2, duplicate: 0.015, fifo: true },
     },
-    'settings changed on all links: delay 20 to 30 ms, loss 20%, duplication 1.5%, in-order delivery',
+    'messages on all links take 20–30 ms, are lost 20% of the time, are duplicated 1.5% of the time and arrive in order',
   ],
   [
     { atMs: 170, do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, fifo: false } },
-    'settings changed on links from n1 to n2 (one way): reordering allowed',
+    'messages from n1 to n2 may be reordered',
   ],
   [
     {
@@ -92,30 +96,45 @@ const LINKS: readonly (readonly [TimedCommand, string])[] = [
       do: 'set',
       network: { delayMs: { dist: 'longTail', p50: 5, p99: 90, min: 1 } },
     },
-    'settings changed on all links: long-tailed delay (median 5 ms, 99th percentile 90 ms, minimum 1 ms)',
+    'messages on all links take about 5 ms (99th percentile: 90 ms)',
   ],
   [
     { atMs: 190, do: 'set', params: { electionTimeoutMs: [200, 400], heartbeatMs: 40 } },
-    'parameters changed: electionTimeoutMs 200 to 400, heartbeatMs 40',
+    'the parameters change to electionTimeoutMs = 200–400, heartbeatMs = 40',
   ],
 ];
 
 const MESSAGES: readonly (readonly [TimedCommand, string])[] = [
-  [{ atMs: 1, do: 'drop', message: 'n1>n2#1' }, 'n1>n2#1 (AppendEntries) dropped'],
-  [{ atMs: 1, do: 'duplicate', message: 'n1>n3#1' }, 'n1>n3#1 (AppendEntries) duplicated'],
+  [
+    { atMs: 1, do: 'drop', message: 'n1>n2#1' },
+    'the AppendEntries message from n1 to n2 is dropped',
+  ],
+  [
+    { atMs: 1, do: 'duplicate', message: 'n1>n3#1' },
+    'the AppendEntries message from n1 to n3 is duplicated',
+  ],
   [
     { atMs: 1, do: 'delay', message: 'n1>n4#1', byMs: 20 },
-    'n1>n4#1 (AppendEntries) delayed by 20 ms',
+    'the AppendEntries message from n1 to n4 is delayed by 20 ms',
   ],
-  [{ atMs: 1, do: 'deliver', message: 'n1>n5#1' }, 'n1>n5#1 (AppendEntries) delivered immediately'],
+  [
+    { atMs: 1, do: 'deliver', message: 'n1>n5#1' },
+    'the AppendEntries message from n1 to n5 arrives immediately',
+  ],
   [
     { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
-    'messages, timers put on hold on n2, n4',
+    'messages and timers at n2 and n4 are held',
   ],
-  [{ atMs: 3, do: 'choose', message: 'n1>n4#1' }, 'n1>n4#1 (AppendEntries) released'],
-  [{ atMs: 4, do: 'choose', node: 'n2', timer: 'election' }, 'election timer on n2 released'],
-  [{ atMs: 900, do: 'unhold' }, 'all held events released'],
-  [{ atMs: 910, do: 'hold' }, 'messages, timers, writes put on hold on all nodes'],
+  [
+    { atMs: 3, do: 'choose', message: 'n1>n4#1' },
+    'the AppendEntries message from n1 to n4 is released',
+  ],
+  [
+    { atMs: 4, do: 'choose', node: 'n2', timer: 'election' },
+    "n2's election timer is no longer on hold",
+  ],
+  [{ atMs: 900, do: 'unhold' }, 'all held events are released'],
+  [{ atMs: 910, do: 'hold' }, 'messages, timers and disk writes are held'],
 ];
 
 describe('command descriptions', () => {
@@ -157,4 +176,45 @@ describe('command descriptions', () => {
       ['pending', true, 'the run ended first'],
     ]);
   });
+});
+
+it.each<readonly [CommandAction, string]>([
+  [{ do: 'crash', node: 'leader' }, 'The leader crashes'],
+  [{ do: 'crash', node: 'rest' }, 'The remaining nodes crash'],
+  [{ do: 'pause', node: ['5', 'follower:2'] }, 'Node 5 and follower 2 pause'],
+  [{ do: 'wipe', node: 'a' }, 'Node a crashes and loses its disk'],
+  [{ do: 'restart', node: 'crashed' }, 'The most recently crashed node restarts'],
+  [
+    { do: 'partition', groups: [['n1', 'n2'], ['rest']] },
+    'The network is partitioned into {n1, n2} and {the remaining nodes}',
+  ],
+  [
+    { do: 'partition', groups: [['any'], ['any']] },
+    'The network is partitioned into {a random node} and {a random node}',
+  ],
+  [{ do: 'cut', from: 'n1', to: ['n2', 'n3'] }, 'The links from n1 to n2 and n3 and back are cut'],
+  [
+    { do: 'block', types: ['Ping'], from: ['n2', 'n4'], to: ['n2', 'n4'] },
+    'Ping messages between n2 and n4 are blocked',
+  ],
+  [{ do: 'block', types: ['vote'] }, 'vote messages are blocked'],
+  [{ do: 'drop', message: 'n1>n2#14' }, 'The message from n1 to n2 is dropped'],
+  [{ do: 'act', node: 'n1', action: 'transfer' }, 'n1 receives the command “transfer”'],
+  [
+    { do: 'set', disk: { node: 'n1', stuck: false, writeMs: [1, 4] } },
+    "n1's disk is working again and now takes 1–4 ms per write",
+  ],
+  [{ do: 'heal' }, 'The network heals'],
+])('describes the planned command %j as "%s"', (command, expected) => {
+  expect(capitalizeCommand(describeCommand(command))).toBe(expected);
+});
+
+it('labels an event with the resolved target, or as skipped', async () => {
+  await loadProperties('raft');
+  const commands = [10, 11].map((atMs): Command => ({ atMs, do: 'crash', node: 'leader' }));
+  const run = runToEnd({ ...BASE, commands, untilMs: 20 }, raft);
+  expect([0, 1].map((index) => formatCommandEvent(run, index))).toEqual([
+    'n1 crashes',
+    'Skipped: the leader crashes',
+  ]);
 });

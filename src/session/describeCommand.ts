@@ -1,194 +1,368 @@
 /**
- * Describes executed commands in plain English for the CLI summary. Each description covers the
- * action and its targets, but not its consequences.
+ * Puts a command into words, as a clause in the present tense: "the leader crashes". Every view and the CLI use it.
+ * It leaves out the consequences, which only captions report.
  */
 import type {
+  Algorithm,
   CommandAction,
   CommandTargets,
-  Fact,
-  Json,
+  DiskSettingsChange,
+  NetworkDelay,
   NetworkLinkSettings,
   NodeId,
 } from '../engine/protocol';
-import { getPartitionSides } from '../lib/partitionSides';
-import type { CommandRecord, Session } from './types';
+import { formatFullList } from '../lib/formatNameList';
+import { getOwnProperty } from '../lib/getOwnProperty';
 import { formatClause } from '../lib/nodeNames';
+import { getPartitionSides } from '../lib/partitionSides';
+import type { Scenario } from '../scenario/types';
+import { appendTimeUnit, formatDuration } from '../lib/textFormats';
+import { getTimeUnit } from './displayUnit';
+import type { CommandRecord, RunView } from './types';
 
-type RunRecords = Pick<Session, 'facts'> & { readonly trace: Pick<Session['trace'], 'sent'> };
-type CommandOutcome = NonNullable<CommandRecord['outcome']>;
-type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
+/** What is known besides the command. Without it, the clause repeats what the scenario says. */
+export interface CommandContext {
+  /** Determines the unit of time. */
+  readonly scenario?: Scenario;
+  /** Keeps durations in that unit, unrounded. */
+  readonly hasExactTimes?: boolean;
+  /** Has the labels of timers and actions. */
+  readonly algorithm?: Algorithm;
+  /** The nodes that the command affected. */
+  readonly targets?: readonly NodeId[];
+  /** The groups that a partition left. */
+  readonly groups?: readonly (readonly NodeId[])[];
+  /** True if a wipe found a target already down. */
+  readonly wasDown?: boolean;
+  /** The affected message, such as "RequestVote message". */
+  readonly message?: string;
+  readonly formatNodes?: (ids: readonly NodeId[]) => string;
+  /** Replaces "times out". */
+  readonly timeoutAction?: readonly [one: string, several: string];
+}
 
-const formatList = (nodes: readonly NodeId[]): string => nodes.join(', ');
-const formatMs = (ms: number): string => `${ms} ms`;
-const formatRange = (value: number | readonly number[]): string =>
-  typeof value === 'number' ? String(value) : value.join(' to ');
+type CommandOf<Name extends CommandAction['do']> = Extract<CommandAction, { do: Name }>;
+
+const ROLES: Readonly<Record<string, string>> = {
+  leader: 'the leader',
+  'store-leader': 'the service’s leader',
+  follower: 'a follower',
+  any: 'a random node',
+  crashed: 'the most recently crashed node',
+  rest: 'the remaining nodes',
+};
+
+/** Names a role. A node's ID stays as it is. */
+export function formatTarget(target: string): string {
+  if (target.startsWith('target:')) return 'the target of an earlier action';
+  return getOwnProperty(ROLES, target) ?? target.replace('follower:', 'follower ');
+}
+
+function formatTargets(targets: CommandTargets, { formatNodes }: CommandContext): string {
+  const list = [targets].flat();
+  if (list.some((one) => formatTarget(one) !== one))
+    return formatFullList(list.map((one) => formatClause`${formatTarget(one)}`));
+  return formatNodes?.(list) ?? formatClause`${formatFullList(list)}`;
+}
+
+const isPlural = (targets: CommandTargets): boolean =>
+  [targets].flat().length > 1 || String(targets) === 'rest';
+
+const formatRange = (value: unknown): string => [value].flat().join('–');
 const formatPercent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e4}%`;
-const formatTargets = (targets: CommandTargets): string =>
-  formatClause`${typeof targets === 'string' ? targets : formatList(targets)}`;
 
-/** Formats a message as in `n1>n2#14 (RequestVote)`. */
-function formatMessage(session: RunRecords, message: string, sent: number | undefined): string {
-  return sent === undefined ? message : `${message} (${session.trace.sent(sent).type})`;
+function formatSpan(ms: number | readonly number[], context: CommandContext): string {
+  const unit = getTimeUnit(context.scenario ?? {});
+  return typeof ms === 'number' && !context.hasExactTimes
+    ? formatDuration(ms, unit)
+    : appendTimeUnit(formatRange(ms), unit);
 }
 
-function formatLinkSettings({ delayMs, loss, duplicate, fifo }: NetworkLinkSettings): string {
-  const parts: string[] = [];
-  if (delayMs !== undefined) {
-    const isDistribution = typeof delayMs === 'object' && 'dist' in delayMs;
-    if (isDistribution) {
-      const { dist, p50, p99, min } = delayMs;
-      parts.push(
-        `${dist === 'longTail' ? 'long-tailed' : dist} delay (median ${formatMs(p50)}, 99th percentile ${formatMs(p99)}, minimum ${formatMs(min)})`,
-      );
-    } else parts.push(`delay ${formatRange(delayMs)} ms`);
-  }
-  if (loss !== undefined) parts.push(`loss ${formatPercent(loss)}`);
-  if (duplicate !== undefined) parts.push(`duplication ${formatPercent(duplicate)}`);
-  if (fifo !== undefined) parts.push(fifo ? 'in-order delivery' : 'reordering allowed');
-  return parts.join(', ');
+export const formatParamAssignments = (params: object): string =>
+  Object.entries(params)
+    .map(([name, value]) => `${name} = ${formatRange(value)}`)
+    .join(', ');
+
+/** The nodes that a command acts on, with the words that depend on their number. */
+interface Subject {
+  readonly nodes: string;
+  readonly pick: (one: string, several: string) => string;
+  /** Returns "n1's clock" or "the clocks of n1 and n2". */
+  readonly own: (noun: string) => string;
 }
 
-function describePause({ forMs, resumeFirst }: CommandOf<'pause'>, nodes: string): string {
-  const until = forMs === undefined ? 'until resumed' : `for ${formatMs(forMs)}`;
-  return `${nodes} paused ${until} (${resumeFirst ?? 'timers'} are handled first on resume)`;
+function getSubject(planned: CommandTargets, context: CommandContext): Subject {
+  const targets = context.targets ?? planned;
+  const nodes = formatTargets(targets, context);
+  const pick = (one: string, several: string): string => (isPlural(targets) ? several : one);
+  return { nodes, pick, own: (noun) => pick(`${nodes}'s ${noun}`, `the ${noun}s of ${nodes}`) };
 }
 
-function describeClock({ ppm, jumpMs }: CommandOf<'clock'>, nodes: string): string {
-  const parts: string[] = [];
-  if (ppm !== undefined) {
-    const rate =
-      ppm === 0 ? 'at the normal rate' : `${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}`;
-    parts.push(`now runs ${rate}`);
-  }
-  if (jumpMs !== undefined) {
-    parts.push(`jumped ${formatMs(Math.abs(jumpMs))} ${jumpMs < 0 ? 'backward' : 'forward'}`);
-  }
-  return `clock of ${nodes} ${parts.join(' and ')}`;
+function formatTimer(name: string, { algorithm }: CommandContext): string {
+  const wait = algorithm?.presentation.waits[name];
+  return (wait && algorithm.presentation.texts.en[wait.word]) ?? `${name} timer`;
 }
 
-function formatLinks({ from, to, oneWay }: CommandOf<'cut' | 'join'>): string {
-  return `${formatTargets(from)} to ${formatTargets(to)}${oneWay === true ? ' (one way)' : ''}`;
+/** A message's ID starts with its link: `n1>n2#14`. */
+function formatMessage(id: string, context: CommandContext): string {
+  const [from = '', to = ''] = id.split(/[>#]/);
+  return `the ${context.message ?? 'message'} ${formatEnds({ from, to, oneWay: true }, context)}`;
 }
 
-function describeSet(action: CommandOf<'set'>): string {
-  if ('network' in action)
-    return `settings changed on all links: ${formatLinkSettings(action.network)}`;
-  if ('link' in action) {
-    const { link } = action;
-    const direction = link.oneWay === true ? ' (one way)' : ' and back';
-    const ends = `${formatTargets(link.from)} to ${formatTargets(link.to)}${direction}`;
-    return `settings changed on links from ${ends}: ${formatLinkSettings(link)}`;
-  }
-  if ('disk' in action) {
-    const { node, writeMs, stuck } = action.disk;
-    const parts: string[] = [];
-    if (stuck !== undefined) parts.push(stuck ? 'stalled' : 'no longer stalled');
-    if (writeMs !== undefined) parts.push(`writes take ${formatRange(writeMs)} ms`);
-    return `disk of ${formatTargets(node)}: ${parts.join(', ')}`;
-  }
-  const values = Object.entries(action.params).map(
-    ([name, value]) => `${name} ${Array.isArray(value) ? value.join(' to ') : String(value)}`,
-  );
-  const scope = action.node === undefined ? '' : ` on ${formatTargets(action.node)}`;
-  return `parameters changed${scope}: ${values.join(', ')}`;
+function formatEnds(link: Omit<CommandOf<'cut'>, 'do'>, context: CommandContext): string {
+  const [from, to] = [formatTargets(link.from, context), formatTargets(link.to, context)];
+  if (link.oneWay === true) return `from ${from} to ${to}`;
+  return [link.from, link.to].flat().length > 2
+    ? `from ${from} to ${to} and back`
+    : `between ${from} and ${to}`;
 }
 
-function describeBlock({ do: word, types, from, to }: CommandOf<'block' | 'unblock'>): string {
-  const sender = from === undefined ? '' : ` from ${formatTargets(from)}`;
-  const receiver = to === undefined ? '' : ` to ${formatTargets(to)}`;
-  const describeEffect = word === 'block' ? 'blocked' : 'unblocked';
-  return `${types.join(', ')}${sender}${receiver} ${describeEffect}`;
+function formatDelay(delay: NetworkDelay, context: CommandContext): string {
+  return typeof delay === 'object' && 'dist' in delay
+    ? `about ${formatSpan(delay.p50, context)} (99th percentile: ${formatSpan(delay.p99, context)})`
+    : formatSpan(delay, context);
 }
 
-function describeRelease(action: CommandOf<'choose'>, nodes: string, message: string): string {
-  if ('message' in action) return `${message} released`;
-  if ('write' in action) return `disk write on ${nodes} released`;
-  return `${action.timer} timer on ${nodes} released`;
-}
-
-/** Formats the groups into which the command at this event partitioned the network. */
-function formatPartition(session: RunRecords, event: number): string {
-  const fact = session.facts.find(
-    (one): one is Fact & { readonly fact: 'links' } => one.fact === 'links' && one.event === event,
-  );
-  const { sides, between } = getPartitionSides(fact?.groups ?? []);
-  const groups = sides.map(formatTargets).join(' | ');
-  return between.length === 0
-    ? groups
-    : `${groups} (every side can still reach ${formatTargets(between)})`;
-}
-
-/** Formats an action's arguments if they are a string, a number or a list of those. */
-function formatActionArgs(args: Json = null): string {
-  const words = [args].flat().filter((one) => typeof one === 'string' || typeof one === 'number');
-  return words.length === 0 ? '' : ` ${words.join(', ')}`;
-}
-
-export function describeCommandEffect(
-  session: RunRecords,
-  action: CommandAction,
-  { event, targets, message: sent }: Pick<CommandOutcome, 'event' | 'targets' | 'message'>,
+function describeLinkSettings(
+  where: string,
+  { delayMs, loss, duplicate, fifo }: NetworkLinkSettings,
+  context: CommandContext,
 ): string {
-  const nodes = formatTargets(targets);
-  const message = 'message' in action ? formatMessage(session, action.message, sent) : '';
+  const parts: string[] = [];
+  if (delayMs !== undefined) parts.push(`take ${formatDelay(delayMs, context)}`);
+  if (loss !== undefined) parts.push(`are lost ${formatPercent(loss)} of the time`);
+  if (duplicate !== undefined) parts.push(`are duplicated ${formatPercent(duplicate)} of the time`);
+  if (fifo !== undefined) parts.push(fifo ? 'arrive in order' : 'may be reordered');
+  return `messages ${where} ${formatFullList(parts)}`;
+}
+
+function describeDisk(
+  { node, writeMs, stuck }: DiskSettingsChange,
+  context: CommandContext,
+): string {
+  const { own, pick } = getSubject(node, context);
+  const parts: string[] = [];
+  if (stuck !== undefined)
+    parts.push(stuck ? pick('stalls', 'stall') : `${pick('is', 'are')} working again`);
+  if (writeMs === 0) parts.push(`now ${pick('completes', 'complete')} writes instantly`);
+  else if (writeMs !== undefined)
+    parts.push(`now ${pick('takes', 'take')} ${formatSpan(writeMs, context)} per write`);
+  return `${own('disk')} ${parts.join(' and ')}`;
+}
+
+function describeSet(action: CommandOf<'set'>, context: CommandContext): string {
+  if ('network' in action) return describeLinkSettings('on all links', action.network, context);
+  if ('link' in action)
+    return describeLinkSettings(formatEnds(action.link, context), action.link, context);
+  if ('disk' in action) return describeDisk(action.disk, context);
+  const scope = action.node === undefined ? '' : ` of ${getSubject(action.node, context).nodes}`;
+  return `the parameters${scope} change to ${formatParamAssignments(action.params)}`;
+}
+
+function describeClock(
+  { node, ppm, jumpMs = 0 }: CommandOf<'clock'>,
+  context: CommandContext,
+): string {
+  const { own, pick } = getSubject(node, context);
+  const parts: string[] = [];
+  if (jumpMs !== 0) {
+    const span = formatSpan(Math.abs(jumpMs), context);
+    parts.push(`${pick('jumps', 'jump')} ${jumpMs > 0 ? 'forward' : 'back'} by ${span}`);
+  }
+  if (ppm !== undefined) {
+    const drift = `${formatPercent(Math.abs(ppm) / 1e6)} ${ppm > 0 ? 'fast' : 'slow'}`;
+    parts.push(`now ${pick('runs', 'run')} ${ppm === 0 ? 'at the correct rate' : drift}`);
+  }
+  return `${own('clock')} ${parts.join(' and ') || `${pick('is', 'are')} unchanged`}`;
+}
+
+function describeWipe({ node, keep }: CommandOf<'wipe'>, context: CommandContext): string {
+  const { nodes, pick } = getSubject(node, context);
+  const crash = context.wasDown ? pick('is down', 'are down') : pick('crashes', 'crash');
+  const kept = keep === undefined ? '' : `, except for ${formatFullList(keep)}`;
+  return `${nodes} ${crash} and ${pick('loses its disk', 'lose their disks')}${kept}`;
+}
+
+function describePause(
+  { node, forMs, resumeFirst }: CommandOf<'pause'>,
+  context: CommandContext,
+): string {
+  const { nodes, pick } = getSubject(node, context);
+  const length = forMs === undefined ? '' : ` for ${formatSpan(forMs, context)}`;
+  const order = resumeFirst === 'messages' ? ' (messages are handled first on resume)' : '';
+  return `${nodes} ${pick('pauses', 'pause')}${length}${order}`;
+}
+
+function describePartition({ groups }: CommandOf<'partition'>, context: CommandContext): string {
+  const { sides, between } = context.groups
+    ? getPartitionSides(context.groups)
+    : { sides: groups, between: [] };
+  const list = formatFullList(sides.map((side) => `{${side.map(formatTarget).join(', ')}}`));
+  const shared =
+    between.length === 0
+      ? ''
+      : `, but every side can still reach ${formatTargets(between, context)}`;
+  return `the network is partitioned into ${list}${shared}`;
+}
+
+function describeLinkChange(action: CommandOf<'cut' | 'join'>, context: CommandContext): string {
+  const [noun, verb] = [action.from, action.to].some(isPlural) ? ['links', 'are'] : ['link', 'is'];
+  const change = action.do === 'cut' ? 'cut' : 'restored';
+  return `the ${noun} ${formatEnds(action, context)} ${verb} ${change}${action.oneWay ? ' in that direction' : ''}`;
+}
+
+function describeBlock(action: CommandOf<'block' | 'unblock'>, context: CommandContext): string {
+  const from = action.from === undefined ? '' : ` from ${formatTargets(action.from, context)}`;
+  const to = action.to === undefined ? '' : ` to ${formatTargets(action.to, context)}`;
+  const isMutual = Array.isArray(action.to) && String(action.from) === String(action.to);
+  const where = isMutual ? ` between ${formatTargets(action.to, context)}` : from + to;
+  const state = action.do === 'block' ? 'blocked' : 'no longer blocked';
+  return `${formatFullList(action.types)} messages${where} are ${state}`;
+}
+
+/** The strings and numbers in an action's arguments, at any depth. */
+function listArguments(args: unknown): string[] {
+  if (typeof args === 'string' || typeof args === 'number') return [String(args)];
+  return typeof args === 'object' && args !== null
+    ? Object.values(args).flatMap(listArguments)
+    : [];
+}
+
+function describeAct({ node, action, args }: CommandOf<'act'>, context: CommandContext): string {
+  const { nodes, pick } = getSubject(node, context);
+  const presentation = context.algorithm?.presentation;
+  const label = presentation?.texts.en[`action.${action}`] ?? action;
+  const clause = `${nodes} ${pick('receives', 'receive')} the command “${label}”`;
+  const values = listArguments(args);
+  if (values.length === 0) return clause;
+  return presentation?.aboutNodes?.[action] === undefined
+    ? `${clause} (${values.join(', ')})`
+    : `${clause} for ${formatTargets(values, context)}`;
+}
+
+function describeHold({ kinds, nodes }: CommandOf<'hold'>, context: CommandContext): string {
+  const held = (kinds ?? ['messages', 'timers', 'writes']).map((kind) =>
+    kind === 'writes' ? 'disk writes' : kind,
+  );
+  const where = nodes === undefined ? '' : ` at ${getSubject(nodes, context).nodes}`;
+  return `${formatFullList(held)}${where} are held`;
+}
+
+function describeRelease(action: CommandOf<'choose'>, context: CommandContext): string {
+  if ('message' in action) return `${formatMessage(action.message, context)} is released`;
+  const { nodes, own, pick } = getSubject(action.node, context);
+  const event = 'write' in action ? 'disk write' : formatTimer(action.timer, context);
+  return pick(
+    `${own(event)} is no longer on hold`,
+    `the ${event} is no longer on hold at ${nodes}`,
+  );
+}
+
+function describeTimeout({ node, timer }: CommandOf<'timeout'>, context: CommandContext): string {
+  const { nodes, own, pick } = getSubject(node, context);
+  const [one, several] = context.timeoutAction ?? ['times out', 'time out'];
+  if (timer === undefined) return `${nodes} ${pick(one, several)}`;
+  const name = formatTimer(timer, context);
+  return pick(`${own(name)} expires early`, `the ${name} expires early at ${nodes}`);
+}
+
+export function describeCommand(action: CommandAction, context: CommandContext = {}): string {
+  const { nodes, pick } = getSubject('node' in action ? action.node : [], context);
   switch (action.do) {
     case 'crash':
-      return action.how === 'power' ? `${nodes} lost power` : `${nodes} crashed`;
+      return `${nodes} ${action.how === 'power' ? pick('loses power', 'lose power') : pick('crashes', 'crash')}`;
     case 'restart':
-      return `${nodes} restarted`;
+      return `${nodes} ${pick('restarts', 'restart')}`;
     case 'wipe':
-      return `${nodes} down with disk wiped${action.keep === undefined ? '' : ` (except ${formatList(action.keep)})`}`;
+      return describeWipe(action, context);
     case 'pause':
-      return describePause(action, nodes);
+      return describePause(action, context);
     case 'resume':
-      return `${nodes} resumed`;
+      return `${nodes} ${pick('resumes', 'resume')}`;
     case 'clock':
-      return describeClock(action, nodes);
+      return describeClock(action, context);
     case 'partition':
-      return `network partitioned: ${formatPartition(session, event)}`;
+      return describePartition(action, context);
     case 'heal':
-      return 'network healed';
+      return 'the network heals';
     case 'cut':
-      return `links cut: ${formatLinks(action)}`;
     case 'join':
-      return `links restored: ${formatLinks(action)}`;
+      return describeLinkChange(action, context);
     case 'block':
     case 'unblock':
-      return describeBlock(action);
+      return describeBlock(action, context);
     case 'timeout':
-      return action.timer === undefined
-        ? `${nodes} timed out`
-        : `${action.timer} timer on ${nodes} expired early`;
+      return describeTimeout(action, context);
     case 'request':
-      return `${nodes} asked to ${'put' in action.op ? `put ${action.op.put.join(' = ')}` : `get ${action.op.get}`}`;
+      return 'put' in action.op
+        ? `a client asks ${nodes} to set “${action.op.put[0]}” to “${action.op.put[1]}”`
+        : `a client asks ${nodes} for the value of “${action.op.get}”`;
     case 'act':
-      return `action requested on ${nodes}: ${action.action}${formatActionArgs(action.args)}`;
+      return describeAct(action, context);
     case 'drop':
-      return `${message} dropped`;
+      return `${formatMessage(action.message, context)} is dropped`;
     case 'duplicate':
-      return `${message} duplicated`;
+      return `${formatMessage(action.message, context)} is duplicated`;
     case 'deliver':
-      return `${message} delivered immediately`;
+      return `${formatMessage(action.message, context)} arrives immediately`;
     case 'delay':
-      return `${message} delayed by ${formatMs(action.byMs)}`;
+      return `${formatMessage(action.message, context)} is delayed by ${formatSpan(action.byMs, context)}`;
     case 'set':
-      return describeSet(action);
-    case 'hold': {
-      const kinds = (action.kinds ?? ['messages', 'timers', 'writes']).join(', ');
-      return `${kinds} put on hold ${action.nodes === undefined ? 'on all nodes' : `on ${nodes}`}`;
-    }
+      return describeSet(action, context);
+    case 'hold':
+      return describeHold(action, context);
     case 'choose':
-      return describeRelease(action, nodes, message);
+      return describeRelease(action, context);
     case 'unhold':
-      return 'all held events released';
+      return 'all held events are released';
   }
 }
+
+/** Starts a sentence with a command's clause. The name of a node or a message keeps its spelling. */
+export const capitalizeCommand = (clause: string): string =>
+  clause.replace(/^(?=(?:the|a|all|follower|nodes?|messages|timers|disk),? )./, (letter) =>
+    letter.toUpperCase(),
+  );
+
+type RunRecords = Pick<RunView, 'facts' | 'algorithm'> & {
+  readonly scenario?: Scenario;
+  readonly trace: Pick<RunView['trace'], 'sent'>;
+};
+type Outcome = Pick<
+  NonNullable<CommandRecord['outcome']>,
+  'effect' | 'event' | 'targets' | 'message'
+>;
 
 /** Describes what a command did. Returns an empty string if it was skipped or has not run yet. */
 export function describeCommandOutcome(
-  session: Session,
-  { command, outcome }: CommandRecord,
+  { scenario, algorithm, facts, trace }: RunRecords,
+  { command, outcome }: { readonly command: CommandAction; readonly outcome: Outcome | null },
+  context: CommandContext = {},
 ): string {
   if (outcome === null || outcome.effect === 'missed') return '';
-  return describeCommandEffect(session, command, outcome);
+  const { event, targets, message } = outcome;
+  // A long run has many facts, and only these commands need them.
+  const needsFacts = command.do === 'partition' || command.do === 'wipe';
+  const changes = needsFacts ? facts.filter((fact) => fact.event === event) : [];
+  const links = changes.find((fact) => fact.fact === 'links');
+  return describeCommand(command, {
+    algorithm,
+    targets,
+    wasDown: changes.filter(({ fact }) => fact === 'crashed').length < targets.length,
+    ...(scenario && { scenario }),
+    ...(links && { groups: links.groups }),
+    ...(message !== undefined && { message: `${trace.sent(message).type} message` }),
+    ...context,
+  });
+}
+
+/** The label of a command's event in a list of events. */
+export function formatCommandEvent(run: RunView, index: number): string {
+  const record = run.commands[index];
+  if (record === undefined) return '';
+  const clause = describeCommandOutcome(run, record);
+  return (
+    capitalizeCommand(clause) ||
+    `Skipped: ${describeCommand(record.command, { scenario: run.scenario })}`
+  );
 }

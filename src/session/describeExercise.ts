@@ -10,22 +10,20 @@ import {
   getDependentTimeouts,
   getTextbookTiming,
 } from '../scenario/textbookTiming';
-import { getCandidateIds } from '../scenario/expandNodeList';
 import type { Scenario } from '../scenario/types';
-import { describeCommandOutcome } from './describeCommand';
+import { capitalizeCommand, describeCommand, describeCommandOutcome } from './describeCommand';
+import type { CommandContext } from './describeCommand';
 import {
   describeLinkDelays,
   describeTimeRules,
   describeTimeout,
   listOtherNetworkSettings,
 } from './describeTwists';
-import { hasGivenDelays, getTimeUnit } from './displayUnit';
-import { formatDuration } from './exerciseTime';
+import { hasGivenDelays } from './displayUnit';
 import { getNodeCapacity } from './getNodeCapacity';
 import { countStartupEvents } from '../lib/countStartupEvents';
 import { readAtEvent } from './readAtEvent';
 import type { CommandRecord, RunView, Session } from './types';
-import { convertDurations } from '../lib/textFormats';
 
 /** Returns the words for a node and for the leader that the algorithm's source uses. */
 export function getExerciseNouns({ scenario }: Pick<RunView, 'scenario'>): {
@@ -230,33 +228,6 @@ function describeStarters(run: RunView, startSentence?: string): readonly string
 export const formatMessageDelays = (count: number): string =>
   `${count} message delay${count === 1 ? '' : 's'}`;
 
-/** Returns what the command makes its nodes do, for one node and for several. */
-function getNodeAction(
-  scenario: Scenario,
-  command: Command,
-): readonly [one: string, several: string] | null {
-  switch (command.do) {
-    case 'crash':
-      return command.how === 'power' ? ['loses power', 'lose power'] : ['crashes', 'crash'];
-    case 'wipe':
-      return command.keep ? null : ['crashes and loses its disk', 'crash and lose their disks'];
-    case 'restart':
-      return ['restarts', 'restart'];
-    case 'pause': {
-      const length =
-        command.forMs === undefined ? '' : ` for ${formatDuration(scenario, command.forMs)}`;
-      return [`pauses${length}`, `pause${length}`];
-    }
-    case 'resume':
-      return ['resumes', 'resume'];
-    case 'timeout':
-      if (command.timer !== undefined) return null;
-      return findDefinition(scenario)?.timeoutAction ?? ['starts an election', 'start an election'];
-    default:
-      return null;
-  }
-}
-
 /** An action between two rounds takes place one microsecond before the next messages arrive. */
 function formatCommandTime(us: Micros): string {
   return (us + 1) % TEXTBOOK_DELAY_US === 0
@@ -264,49 +235,38 @@ function formatCommandTime(us: Micros): string {
     : `At time ${us / TEXTBOOK_DELAY_US}`;
 }
 
-function describeNodeAction(
-  run: Pick<RunView, 'scenario'>,
-  us: Micros,
-  command: Command,
-  targets: readonly NodeId[],
-): string | null {
-  const verb = getNodeAction(run.scenario, command)?.[targets.length === 1 ? 0 : 1];
-  if (verb === undefined || targets.length === 0) return null;
-  return `${formatCommandTime(us)}, ${formatNodesInSentence(run, targets)} ${verb}.`;
+function getCommandContext(scenario: Scenario): CommandContext {
+  return {
+    scenario,
+    hasExactTimes: true,
+    formatNodes: (ids) => formatNodesInSentence({ scenario }, ids),
+    timeoutAction: findDefinition(scenario)?.timeoutAction ?? [
+      'starts an election',
+      'start an election',
+    ],
+  };
 }
 
 /** Describes a command of an exercise that may not have run yet. */
 export function describePlannedCommand(scenario: Scenario, command: Command): string {
   const { atMs, after } = command;
-  if (typeof atMs !== 'number' || after !== undefined) return `The command “${command.do}”.`;
-  const us = Math.round(atMs * TEXTBOOK_DELAY_US);
-  const targets = ('node' in command ? [command.node ?? []] : []).flat();
-  const areIds = targets.every((id) => getCandidateIds(scenario.nodes).includes(id));
-  return (
-    describeNodeAction({ scenario }, us, command, areIds ? targets : []) ??
-    `${formatCommandTime(us)}: the command “${command.do}”.`
-  );
+  const time =
+    typeof atMs === 'number' && after === undefined
+      ? formatCommandTime(Math.round(atMs * TEXTBOOK_DELAY_US))
+      : 'During the run';
+  return `${time}, ${describeCommand(command, getCommandContext(scenario))}.`;
 }
 
-function describeCommand(run: Session, record: CommandRecord): readonly string[] {
-  const effect =
-    isInitialTimeout(record) && hasInitiators(run) ? '' : describeCommandOutcome(run, record);
-  if (effect === '') return [];
-  const { us, command, outcome } = record;
-  const sentence = describeNodeAction(run, us, command, outcome?.targets ?? []);
-  if (sentence !== null) return [sentence];
-  if (command.do === 'heal') return [`${formatCommandTime(us)}, the network heals.`];
-  const groups = command.do === 'partition' ? command.groups : [];
-  // Other partitions have overlapping sides, or name their nodes by role.
-  const named = groups.flat();
-  const { ids } = run.world;
-  if (named.length !== ids.length || !ids.every((id) => named.includes(id)))
-    return [
-      `${formatCommandTime(us)}: ${convertDurations(effect, getTimeUnit(run.scenario)).replace(/\.$/, '')}.`,
-    ];
-  const sides = formatFullList(groups.map((side) => `{${side.join(', ')}}`));
-  const subject = us === 0 ? 'The network' : `${formatCommandTime(us)}, the network`;
-  return [`${subject} is partitioned into ${sides}.`];
+function describeExecutedCommand(run: Session, record: CommandRecord): readonly string[] {
+  if (isInitialTimeout(record) && hasInitiators(run)) return [];
+  const clause = describeCommandOutcome(run, record, getCommandContext(run.scenario));
+  if (clause === '') return [];
+  const isInitialPartition = record.us === 0 && record.command.do === 'partition';
+  return [
+    isInitialPartition
+      ? `${capitalizeCommand(clause)}.`
+      : `${formatCommandTime(record.us)}, ${clause}.`,
+  ];
 }
 
 /** States the parameters that the scenario gives, except for those that are `described` elsewhere. */
@@ -384,7 +344,7 @@ export function describeExercise(
     run.commands
       .filter(({ us }) => (us === 0) === isAtStart)
       .toSorted((a, b) => a.us - b.us)
-      .flatMap((record) => describeCommand(run, record)),
+      .flatMap((record) => describeExecutedCommand(run, record)),
   );
   const conventions = (definition?.conventions ?? []).flatMap(({ id, label, options }) => {
     const chosen = options.find(({ value }) => value === params[id]);

@@ -50,7 +50,7 @@ describe('per-node parameters', () => {
       ],
     });
     expect(commands[0]?.why).toContain('only while the node is down');
-    expect(commands[2]?.did).toBe('parameters changed on n2: preVote true');
+    expect(commands[2]?.did).toBe('the parameters of n2 change to preVote = true');
   });
 
   it("compare one node's heartbeat interval with another node's timeout in the assumptions", async () => {

@@ -65,7 +65,7 @@ describe('a leader crash in a five-node Raft cluster', () => {
         atMs: 1000,
         target: [reigns[0]?.leader],
         effect: 'done',
-        did: `${reigns[0]?.leader} crashed`,
+        did: `${reigns[0]?.leader} crashes`,
         why: '',
       },
     ]);

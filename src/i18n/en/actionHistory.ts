@@ -1,47 +1,5 @@
 /** English texts for the "Your actions" panel. Loaded with that panel. */
-import type { CommandAction } from '../../engine/protocol';
-
-/** An imperative label for each command. The panel shows it after the command's time. */
-const commandLabels: Readonly<Record<CommandAction['do'], string>> = {
-  crash: 'Crash {{nodes}}',
-  restart: 'Restart {{nodes}}',
-  pause: 'Pause {{nodes}}',
-  resume: 'Resume {{nodes}}',
-  partition: 'Partition the network: {{groups}}',
-  heal: 'Heal the network',
-  cut: 'Cut {{from}} – {{to}}',
-  join: 'Reconnect {{from}} – {{to}}',
-  block: 'Block messages: {{types}}',
-  unblock: 'Unblock messages: {{types}}',
-  timeout: 'Force a timeout on {{nodes}}',
-  request: 'Send a client request to {{nodes}}',
-  wipe: 'Crash {{nodes}} and wipe its disk',
-  clock: 'Change the clock on {{nodes}}',
-  drop: 'Drop a message {{from}} → {{to}}',
-  duplicate: 'Duplicate a message {{from}} → {{to}}',
-  deliver: 'Deliver a message {{from}} → {{to}} immediately',
-  delay: 'Delay a message {{from}} → {{to}}',
-  act: 'Ask {{nodes}} to {{action}}',
-  set: 'Change settings',
-  hold: 'Hold events',
-  choose: 'Choose what happens next',
-  unhold: 'Release held events',
-};
-
 export const actionHistoryTexts: { readonly [key: string]: string } = {
-  ...Object.fromEntries(
-    Object.entries(commandLabels).map(([command, label]) => [`did.${command}`, label]),
-  ),
-
-  'whom.leader': 'the leader',
-  'whom.store-leader': 'the service’s leader',
-  'whom.follower': 'a follower',
-  'whom.ranked.follower': 'follower {{rank}}',
-  'whom.ranked.target': 'the target of an earlier action',
-  'whom.any': 'any node',
-  'whom.crashed': 'the most recently crashed node',
-  'whom.rest': 'the remaining nodes',
-
   'done.title': 'Your actions',
   'done.none':
     'No actions yet. Anything you do to nodes or messages is listed here, where you can edit it later.',
@@ -52,7 +10,7 @@ export const actionHistoryTexts: { readonly [key: string]: string } = {
   'done.scenarioHelp':
     'Actions marked “scenario” are part of the scenario and are read-only. To change them, save the run as a file and edit the file.',
   'done.go': 'Go to {{time}}: {{what}}',
-  'done.time': 'Scheduled time for {{what}}',
+  'done.time': 'Scheduled time: {{what}}',
   'done.move': 'Move',
   'done.moveIt': 'Move to this time: {{what}}',
   'done.remove': 'Remove: {{what}}',

@@ -91,6 +91,5 @@ export const timelineTexts = {
   'timeline.event.restart': '{{node}} restarts',
   'timeline.event.request': '{{node}} receives a request',
   'timeline.event.act': '{{node}} runs an action',
-  'timeline.event.command': 'Command: {{what}} {{nodes}}',
   'timeline.place': '{{time}}: {{what}}',
 } as const;

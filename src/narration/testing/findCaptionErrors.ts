@@ -151,8 +151,10 @@ function findCommandErrors(
   facts: readonly Fact[],
 ): readonly string[] {
   const errors: string[] = [];
+  const detail = String(values['detail'] ?? '');
   const check = (pattern: RegExp, isTrue: (fact: Fact) => boolean, what: string): void => {
-    if (pattern.test(name) && !facts.some(isTrue)) errors.push(`${name}: ${what}`);
+    if ((pattern.test(name) || pattern.test(detail)) && !facts.some(isTrue))
+      errors.push(`${name}: ${what}`);
   };
   check(/^wipe/, ({ fact }) => fact === 'wiped', 'no disk was emptied');
   check(
@@ -162,28 +164,32 @@ function findCommandErrors(
   );
   check(/^restart/, ({ fact }) => fact === 'up', 'nobody started');
   check(/^wipeKeep/, (fact) => fact.fact === 'wiped' && fact.keep.length > 0, 'nothing was kept');
-  check(/^disk/, ({ fact }) => fact === 'disk', 'no disk was changed');
+  check(/'s disk (?!write)|^The disks/, ({ fact }) => fact === 'disk', 'no disk was changed');
   check(/^diskStuck/, (fact) => fact.fact === 'disk' && fact.stuck, 'no disk is stuck');
-  check(/^diskWorks/, (fact) => fact.fact === 'disk' && !fact.stuck, 'the disk is stuck');
-  check(/^diskSlow/, (fact) => fact.fact === 'disk' && fact.writeUsMax > 0, 'no disk is slow');
-  check(/^diskFast/, (fact) => fact.fact === 'disk' && fact.writeUsMax === 0, 'a write takes time');
-  check(/^clock/, ({ fact }) => fact === 'clock', 'no clock was set');
-  check(/^clockFast/, (fact) => fact.fact === 'clock' && fact.ppm > 0, 'no clock runs fast');
-  check(/^clockSlow/, (fact) => fact.fact === 'clock' && fact.ppm < 0, 'no clock runs slow');
-  check(/^clock.*Ahead/, (fact) => fact.fact === 'clock' && fact.jumpUs > 0, 'none jumped ahead');
-  check(/^clock.*Back/, (fact) => fact.fact === 'clock' && fact.jumpUs < 0, 'none jumped back');
+  check(/working again/, (fact) => fact.fact === 'disk' && !fact.stuck, 'the disk is stuck');
+  check(/per write/, (fact) => fact.fact === 'disk' && fact.writeUsMax > 0, 'no disk is slow');
+  check(
+    /writes instantly/,
+    (fact) => fact.fact === 'disk' && fact.writeUsMax === 0,
+    'a write takes time',
+  );
+  check(/'s clock |^The clocks/, ({ fact }) => fact === 'clock', 'no clock was set');
+  check(/% fast/, (fact) => fact.fact === 'clock' && fact.ppm > 0, 'no clock runs fast');
+  check(/% slow/, (fact) => fact.fact === 'clock' && fact.ppm < 0, 'no clock runs slow');
+  check(/jumps? forward/, (fact) => fact.fact === 'clock' && fact.jumpUs > 0, 'none jumped ahead');
+  check(/jumps? back/, (fact) => fact.fact === 'clock' && fact.jumpUs < 0, 'none jumped back');
   check(/^hold/, (fact) => fact.fact === 'holding' && fact.kinds.length > 0, 'nothing is held');
   check(
-    /^unhold/,
+    /^All held/,
     (fact) => fact.fact === 'holding' && fact.kinds.length === 0,
     'something is held',
   );
   check(
-    /^(dropMessage|duplicate|delay|deliver|chooseMessage)$/,
+    / message from /,
     (fact) => {
       if (fact.fact !== 'command' || fact.message === undefined) return false;
       const { from, to } = run.trace.sent(fact.message);
-      return from === values['from'] && to === values['to'];
+      return detail.replaceAll('node ', '').includes(` from ${from} to ${to} `);
     },
     'another message',
   );

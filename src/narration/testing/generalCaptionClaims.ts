@@ -420,8 +420,8 @@ const changes: Statements = {
     why !== COMMAND_SKIP_REASONS.notLeader.brief ||
     isEvery(node, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
   // `findStepCaptionErrors` compares these with the command's facts.
-  'request* set* clock* disk* hold* unhold choose* *block act* missed* timeoutNamed': isCommand,
-  'dropMessage duplicate delay deliver opened openedAtStart *ownFromStart*': isCommand,
+  'command_* setLinks disk* hold block missed*': isCommand,
+  'opened openedAtStart *ownFromStart*': isCommand,
 };
 
 function isCommand({ step }: Evidence): boolean {

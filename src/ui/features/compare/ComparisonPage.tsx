@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { Fragment, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { compareTexts } from '../../../i18n/en/compare';
 import { faultActionTexts } from '../../../i18n/en/faultActions';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -41,7 +40,7 @@ export { addClusters, compareAllFive } from './changeComparison';
 export { openRunsSideBySide } from './startComparison';
 export { GuaranteesDialog } from './GuaranteesDialog';
 
-registerUiTranslations({ ...actionHistoryTexts, ...faultActionTexts, ...compareTexts });
+registerUiTranslations({ ...faultActionTexts, ...compareTexts });
 
 /** Caption length limits when a lesson takes part of the width. */
 const MAX_CAPTION_CHARS = { taught: 112, presented: 84 } as const;

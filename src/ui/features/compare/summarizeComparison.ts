@@ -11,17 +11,19 @@ import type { Command } from '../../../engine/protocol';
 import type { ComparisonSummary } from '../../../scene/leader-bar/comparisonSummary';
 import { isExercise } from '../../../session/exerciseAnswer';
 import type { RunView } from '../../../session/types';
-import { formatCommand } from '../../lib/labels/formatCommand';
+import { capitalizeCommand, describeCommand } from '../../../session/describeCommand';
 import { describeNetworkLinkSettings } from '../actions/describeLinkSettings';
 import { describeClusters, groupHeadings } from './clusterHeadings';
 import { findFirstFaultUs, listAnswers, listStatistics, listTotals } from './comparisonTotals';
 import { RUN_COUNT, findManyRuns } from './manyRuns';
 
-function formatFault(t: TFunction, command: Command): string {
+function formatFault(t: TFunction, command: Command, { scenario }: RunView): string {
   const isCutOff = command.do === 'partition' && command.groups.join('|') === 'leader|rest';
   const hitsLeader =
     (command.do === 'crash' || command.do === 'pause') && String(command.node) === 'leader';
-  return isCutOff || hitsLeader ? t(`compare.fault.${command.do}`) : formatCommand(t, command);
+  return isCutOff || hitsLeader
+    ? t(`compare.fault.${command.do}`)
+    : capitalizeCommand(describeCommand(command, { scenario }));
 }
 
 const listFaults = ({ commands, scenario }: RunView): RunView['commands'] =>
@@ -37,7 +39,7 @@ export function getComparisonTitle(first: RunView, names: readonly string[]): st
   const [fault, second] = listFaults(first);
   if (first.scenario.name !== undefined) return first.scenario.name;
   return fault && !second
-    ? formatFault(i18next.t, fault.command)
+    ? formatFault(i18next.t, fault.command, first)
     : i18next.t('compare.names', { names });
 }
 
@@ -92,7 +94,7 @@ export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary
     settings: describeSettings(t, runs),
     faults: listFaults(first).map(({ command, us, outcome }) => {
       const isPending = outcome === null || outcome.event >= first.playhead.event;
-      const label = formatFault(t, command);
+      const label = formatFault(t, command, first);
       return { us, isPending, label: isPending ? t('compare.fault.next', { label }) : label };
     }),
     dots: null,

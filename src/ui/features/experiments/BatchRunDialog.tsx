@@ -23,7 +23,6 @@ import { Table } from '../../components/Table';
 import { ExportButton } from '../notices/ExportButton';
 import { countRunsWithSkippedCommands } from '../../../lab/statistics';
 import { downloadText } from '../../lib/download';
-import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { explainSweepChart, SweepChart } from './SweepChart';
@@ -44,7 +43,7 @@ import { useMetricNameFormatter } from './useMetricFormatters';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';
 import '../../../styles/batchRuns.css';
 
-registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
+registerUiTranslations(batchRunTexts);
 
 /**
  * Opens the run that a chart dot represents, at the start of its election. A notification links

@@ -7,7 +7,7 @@ import { findSweepHint } from '../../../lab/sweepHints';
 import { groupBy } from '../../../lib/groupBy';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
-import { formatCommand } from '../../lib/labels/formatCommand';
+import { describeCommand } from '../../../session/describeCommand';
 import { getParamLabel } from '../../lib/labels/paramLabel';
 import type { ExperimentResultGroup } from './experimentStore';
 
@@ -22,12 +22,13 @@ const RELATED_COMMANDS: readonly string[] = [
 ];
 const MAX_LISTED_COMMANDS = 4;
 
-/** Describes a scenario's faults, such as "Faults: Crash the leader; Heal the network." */
-export function describeFaults(t: TFunction, { commands = [], timing }: Scenario): string {
+/** Describes a scenario's faults, such as "Faults: the leader crashes; the network heals." */
+export function describeFaults(t: TFunction, scenario: Scenario): string {
+  const { commands = [], timing } = scenario;
   const labels = commands
     .filter((command) => timing !== 'textbook' || !isStartCommand(command))
     .filter((command) => FAULT_COMMANDS.has(command.do) || RELATED_COMMANDS.includes(command.do))
-    .map((command) => formatCommand(t, command));
+    .map((command) => describeCommand(command, { scenario }));
   if (labels.length === 0) return t('batch.faults.none');
   const more = labels.length - MAX_LISTED_COMMANDS;
   const listed =

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { formatTarget } from '../../../session/describeCommand';
 import type { Command, CommandAction, NodeId } from '../../../engine/protocol';
 import { createManualCommandAtMs } from '../../../session/editManualCommands';
 import { Button } from '../../components/Button';
@@ -41,7 +42,7 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
           value={chosen?.id ?? HEAL}
           options={[
             ...available.map((one) => ({ value: one.id, label: t(one.labelKey) })),
-            { value: HEAL, label: t('did.heal') },
+            { value: HEAL, label: t('way.heal') },
           ]}
           onChange={setActionId}
         />
@@ -51,7 +52,7 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
             hideLabel
             value={node ?? ''}
             options={[
-              { value: '', label: t(actionId === 'restart' ? 'whom.crashed' : 'whom.leader') },
+              { value: '', label: formatTarget(actionId === 'restart' ? 'crashed' : 'leader') },
               ...session.world.ids.map((value) => ({ value, label: value })),
             ]}
             onChange={setTarget}

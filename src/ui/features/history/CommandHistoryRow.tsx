@@ -11,7 +11,7 @@ import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Chip } from '../../components/Chip';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { formatCommand } from '../../lib/labels/formatCommand';
+import { capitalizeCommand, describeCommand } from '../../../session/describeCommand';
 import { useCommandTimeField } from './useCommandTimeField';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 
@@ -31,9 +31,10 @@ export function CommandHistoryRow(props: Props): ReactNode {
   const { record, isManual, isCurrent, onRemove } = props;
   const { t } = useTranslation();
   const times = useTimeFormatter();
-  const { controls } = useApp();
+  const { controls, session } = useApp();
+  const { scenario, algorithm } = session;
   const { us, outcome } = record;
-  const what = formatCommand(t, record.command);
+  const what = capitalizeCommand(describeCommand(record.command, { scenario, algorithm }));
   const time = times.instant(us);
   const place = outcome === null ? null : outcome.event + 1;
   const go = (): void => (place === null ? controls.seekUs(us) : controls.seekEvent(place));

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeView, Algorithm } from '../../../engine/protocol';
-import { formatParamAssignments } from '../../../narration/advancedCommandCaptions';
+import { formatParamAssignments } from '../../../session/describeCommand';
 import { describeNodeForScreenReader } from '../../../narration/describeNode';
 import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -80,7 +80,7 @@ export function NodeDetailsPanel(): ReactNode {
 function OverridesSection({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
   if (node.paramOverrides === null) return null;
-  const values = formatParamAssignments({ params: node.paramOverrides });
+  const values = formatParamAssignments(node.paramOverrides);
   return (
     <p className="muted node__aside">
       {formatPhrase({ key: 'node.overrides', values: { node: node.id, values } }, t)}

@@ -3,6 +3,7 @@
  * node pair, so that a million rows stay cheap.
  */
 import type { TFunction } from 'i18next';
+import { formatCommandEvent } from '../../../session/describeCommand';
 import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { EventMatcher } from './filteredEventList';
@@ -39,7 +40,7 @@ export class EventLabels implements EventMatcher {
         return this.format(key, { node, timer: name });
       });
     }
-    if (command !== null) return this.command(command);
+    if (command !== null) return formatCommandEvent(run, command);
     return this.memoize(`${kind} ${node}`, () => this.format(`event.${kind}`, { node }));
   }
 
@@ -81,12 +82,5 @@ export class EventLabels implements EventMatcher {
     return wait === undefined
       ? name
       : this.t(wait.word, { ns: getAlgorithmI18nNamespace(algorithm) });
-  }
-
-  private command(index: number): string {
-    const record = this.run.commands[index];
-    const action = this.t(`command.${record?.command.do ?? ''}`);
-    const nodes = record?.outcome?.targets.join(', ') ?? '';
-    return this.format('event.command', { command: action, nodes }).trim();
   }
 }

@@ -6,6 +6,7 @@ import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { TranslatablePhrase } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
+import { formatCommandEvent } from '../../../session/describeCommand';
 import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
@@ -50,9 +51,7 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
   if (command !== null) {
     const keyEvent = getKeyEvents(run).all.find((one) => one.event === event);
     if (keyEvent !== undefined) return context.say(keyEvent.phrase).replace(/\.$/, '');
-    const record = run.commands[command];
-    const nodes = record?.outcome?.targets.join(', ') ?? '';
-    return format('command', { what: record?.command.do ?? '', nodes }).trim();
+    return formatCommandEvent(run, command);
   }
   return format(kind, { node: actor ?? '' });
 }
