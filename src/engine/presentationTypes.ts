@@ -182,6 +182,11 @@ export interface Presentation {
   /** The appearance of each kind of node, including the kinds that workloads add. */
   readonly kinds?: { readonly [kind: string]: NodeKindStyle };
   readonly messages: { readonly [type: string]: (message: AnyMessage) => MessageStyle };
+  /**
+   * The types of message that grant a vote or a promise whenever their shape is `grant`. `defineAlgorithm()` adds
+   * those with a fixed style.
+   */
+  readonly grants?: readonly string[];
   /** True for traffic that recurs when nothing is wrong (heartbeats, pings). */
   readonly routine: (message: AnyMessage) => boolean;
   /** Types of routine message that stay in the background even when a new leader sends them. */

@@ -83,6 +83,9 @@ export function createProgramPresentation(
         (message: AnyMessage) => styleMessage(message, heartbeats.includes(type)),
       ]),
     ),
+    grants: messageTypes.filter(
+      (type) => !heartbeats.includes(type) && readAnswer({ type })?.isYes === true,
+    ),
     variables: listVariables,
     treeParent: ({ parent }) => parent ?? null,
     // The standard roles have their own icons. Any other role is shown by its name.

@@ -91,7 +91,8 @@ export function buildPresentation(definition: LayeredDefinition): Presentation {
   const {
     roles: _roles,
     kinds: _kinds,
-    messages: _messages,
+    messages = {},
+    grants = [],
     timers: _timers,
     texts,
     getCaptionValues,
@@ -106,10 +107,14 @@ export function buildPresentation(definition: LayeredDefinition): Presentation {
     { layers: listOwnLayers(nodeKinds), failureTimer: election.suspect, heartbeats },
   );
   const { texts: aboutTexts, ...about } = buildAbout(definition);
+  const fixedGrants = Object.entries(messages).flatMap(([type, style]) =>
+    typeof style !== 'function' && style.shape === 'grant' ? type : [],
+  );
   const own: Presentation = {
     roles: styles.roles,
     ...(presentation.kinds && { kinds: styles.kinds }),
     messages: styles.messages,
+    grants: [...grants, ...fixedGrants],
     waits: styles.waits,
     routine,
     periods: inferPeriods(createParamSpecs(params)),

@@ -166,6 +166,7 @@ export const toyAlgorithm: Algorithm = {
       leader: { glyph: 'crown', word: 'role.leader' },
       follower: { glyph: 'plain', word: 'role.follower' },
     },
+    grants: ['Fine'],
     messages: {
       Claim: () => ({ word: 'word.claim', initial: 'C', shape: 'announce', color: 'lead' }),
       Fine: () => ({ word: 'word.fine', initial: 'F', shape: 'grant', color: 'yes' }),

@@ -166,6 +166,7 @@ export const presentation: PresentationOptions = {
     // No badge: the only number shown on a client is the generation of its lock.
     client: { glyph: 'client', badge: () => null, variables: getClientVariables },
   },
+  grants: ['VOTE', 'OPENED', 'LOCK', 'CONTENTS_SET'],
   messages,
   timers: {
     backoff: { label: 'election backoff', detection: false, until: 'until.backoff' },

@@ -175,6 +175,7 @@ export const presentation: PresentationOptions = {
     replica: { ...serverKind, variables: getServerVariables },
     candidate: { glyph: 'client' },
   },
+  grants: ['SessionCreateReply', 'AcquireReply'],
   messages,
   routine: ({ type, done }) =>
     (type === 'SessionRenew' || type === 'SessionRenewReply') && done !== false,

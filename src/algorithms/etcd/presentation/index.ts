@@ -206,6 +206,7 @@ export const presentation: PresentationOptions = {
     replica: { ...serverKind, variables: getServerVariables },
     candidate: { glyph: 'client' },
   },
+  grants: ['RangeReply'],
   messages,
   routine: ({ type, ttl }) =>
     (type === 'LeaseKeepAlive' || type === 'LeaseKeepAliveReply') && ttl !== 0,

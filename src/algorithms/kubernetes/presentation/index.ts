@@ -170,6 +170,7 @@ export const presentation: PresentationOptions = {
     },
     candidate: {},
   },
+  grants: ['CreateReply', 'UpdateReply'],
   messages,
   // Polls and successful lease renewals repeat forever, so the UI treats them as background
   // traffic.

@@ -78,6 +78,7 @@ export const presentation: PresentationOptions = {
     learner: { passive: true },
     outside: { label: 'non-member', outside: true, passive: true },
   },
+  grants: ['RequestVoteReply', 'PreVoteReply'],
   messages,
   routine: (m) =>
     m.type === 'AppendEntries'

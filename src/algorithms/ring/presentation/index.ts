@@ -204,6 +204,7 @@ export const listPresentation: PresentationOptions = {
 
 export const hirschbergSinclairPresentation: PresentationOptions = {
   ...shared,
+  grants: ['REPLY'],
   messages: {
     PROBE: withCarriedId({ word: 'word.probe', initial: 'PR' }),
     REPLY: withCarriedId({ word: 'word.reply', initial: 'R', shape: 'grant', color: 'yes' }),

@@ -22,6 +22,7 @@ export const presentation: PresentationOptions<State, Params> = {
     collecting: { label: 'waiting for ACKs' },
     reported: { label: 'has reported' },
   },
+  grants: ['ACK'],
   messages: {
     ELECTION: ({ election }) => ({ carries: Number(election) }),
     ACK: ({ best, capacity }) =>

@@ -213,6 +213,7 @@ export const presentation: PresentationOptions = {
     elected: { glyph: 'hand', does: 'mark.elected' },
     leading: { glyph: 'crown' },
   },
+  grants: ['ACKEPOCH'],
   messages,
   timers: {
     syncLimit: { label: 'syncLimit timer', until: 'until.syncLimit' },

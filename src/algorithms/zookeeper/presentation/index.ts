@@ -201,6 +201,7 @@ export const presentation: PresentationOptions = {
     server,
     replica: { ...server, word: 'kind.server' },
   },
+  grants: ['ConnectReply', 'fle/ACKEPOCH', 'fle/ACK'],
   messages,
   routine: ({ type }) => ROUTINE_MESSAGES.includes(type),
   timers: {

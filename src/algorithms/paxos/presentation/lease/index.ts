@@ -155,6 +155,7 @@ export const presentation: PresentationOptions = {
     follower: {},
     leader: { label: 'leaseholder', glyph: 'crown' },
   },
+  grants: ['PrepareReply', 'ProposeReply'],
   messages,
   routine: (m) => m['extends'] === true || (m.type === 'Learn' && m['b'] !== m['first']),
   timers: {

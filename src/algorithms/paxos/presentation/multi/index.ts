@@ -98,6 +98,7 @@ export const presentation: PresentationOptions = {
     preparing: { label: 'proposer (phase 1)', glyph: 'hand' },
     leader: { label: 'distinguished leader', glyph: 'crown' },
   },
+  grants: ['Promise', 'Accepted'],
   messages: {
     ...styleMessages(({ slots }) => (slots as readonly NumberedLogEntry[]).length > 0),
     Heartbeat: withBallot({ word: 'word.heartbeat', initial: 'HB' }),

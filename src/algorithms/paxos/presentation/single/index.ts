@@ -105,6 +105,7 @@ export const presentation: PresentationOptions = {
     learner: { label: 'learner (knows the chosen value)' },
     leader: { label: 'chosen leader', glyph: 'crown' },
   },
+  grants: ['Promise', 'Accepted'],
   messages: styleMessages(({ vVal }) => vVal !== null),
   timers: {
     propose: { label: 'proposal timer', arc: true, until: 'until.propose' },
