@@ -13,7 +13,8 @@ export function appendTimeUnit(amount: number | string, unit: TimeUnit | 'delays
 /** Returns `7.5 ms`, `1,240 ms`, `1.5 s`, `10.6 s` or `18.9 min`. Under 10 s, nothing is rounded away. */
 export function formatDuration(ms: number, unit: TimeUnit = 'ms'): string {
   if (unit !== 'ms' || ms < 1000) return appendTimeUnit(roundDecimal(ms, 3), unit);
-  if (ms < 10_000 && ms % 100 !== 0) return `${ms.toLocaleString('en-US')} ms`;
+  if (ms < 10_000 && ms % 100 !== 0)
+    return `${String(roundDecimal(ms, 3)).replace(/^\d/, '$&,')} ms`;
   return ms < 300_000 ? `${roundDecimal(ms / 1000, 1)} s` : `${roundDecimal(ms / 60_000, 1)} min`;
 }
 

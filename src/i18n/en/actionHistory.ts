@@ -1,5 +1,5 @@
 /** English texts for the "Your actions" panel. Loaded with that panel. */
-export const actionHistoryTexts: { readonly [key: string]: string } = {
+export const actionHistoryTexts = {
   'done.title': 'Your actions',
   'done.none':
     'No actions yet. Anything you do to nodes or messages is listed here, where you can edit it later.',
@@ -41,4 +41,4 @@ export const actionHistoryTexts: { readonly [key: string]: string } = {
   'done.added': 'Added at {{time}}.',
   'done.idle_one': '{{count}} of your actions has no effect.',
   'done.idle_other': '{{count}} of your actions have no effect.',
-};
+} as const;

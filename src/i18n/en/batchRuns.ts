@@ -145,4 +145,4 @@ export const batchRunTexts = {
   'complexity.topology': 'topology: {{topology}}',
   'complexity.caption': '{{name}}, if {{when}}',
   'notice.batchRun': 'You are viewing the run with seed {{seed}}.',
-};
+} as const;

@@ -17,7 +17,10 @@ interface ConditionLabels {
  * named node, and an `.all` label for when no node is named. `goal.who` holds the grammatical
  * subject of the `.all` label.
  */
-const buildConditionTexts = (kind: string, table: { readonly [name: string]: ConditionLabels }) =>
+const buildConditionTexts = (
+  kind: string,
+  table: { readonly [name: string]: ConditionLabels },
+): { readonly [key: string]: string } =>
   Object.fromEntries(
     Object.entries(table).flatMap(([name, { any, does = any, all = ['', does] }]) => [
       [`goal.${kind}.${name}`, does],
@@ -30,7 +33,7 @@ const metricTexts = Object.fromEntries(
   Object.entries(RUN_METRICS).map(([name, { amount }]) => [`goal.figure.${name}`, amount]),
 );
 
-export const conditionEditorTexts: { readonly [key: string]: string } = {
+export const conditionEditorTexts = {
   ...buildConditionTexts('event', EVENT_CONDITIONS),
   ...buildConditionTexts('state', CLUSTER_STATE_CONDITIONS),
   ...metricTexts,
@@ -100,4 +103,4 @@ export const conditionEditorTexts: { readonly [key: string]: string } = {
   'goal.no': 'Not met in this run so far.',
   'goal.early': 'The run has not reached that point yet.',
   'goal.looking': 'Searching the run…',
-};
+} as const;

@@ -80,4 +80,4 @@ export const counterexampleTexts = {
   'story.explore': 'Explore run',
   'story.exploring': 'You are exploring a counterexample.',
   'story.return': 'Back to the steps',
-};
+} as const;

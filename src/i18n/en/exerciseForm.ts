@@ -120,4 +120,4 @@ export const exerciseFormTexts = {
   'exercise.conventionsChanged': 'Conventions ({{count}} changed)',
   'exercise.showAnswer': 'Show the answer',
   'exercise.stepThrough': 'Step through',
-};
+} as const;

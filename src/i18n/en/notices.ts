@@ -1,5 +1,5 @@
 /** English texts for notifications. */
-export const noticeTexts: { readonly [key: string]: string } = {
+export const noticeTexts = {
   'notice.region': 'Notifications',
   'notice.watch': '{{watch}}',
   'notice.more': 'Read more',
@@ -37,4 +37,4 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.textCut_other':
     'This field is limited to {{limit}} characters. The last {{count}} did not fit: “{{excerpt}}”',
   'notice.runFailed': 'The run could not be opened: {{why}}',
-};
+} as const;

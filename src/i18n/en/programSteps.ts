@@ -2,4 +2,4 @@
 export const programStepsTexts = {
   'violation.cause': 'Cause',
   'violation.code': 'Code of the main steps',
-};
+} as const;

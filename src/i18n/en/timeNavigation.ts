@@ -9,7 +9,7 @@ import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
  * Labels for the conditions that can trigger a breakpoint. The `stops.does` labels are shown after
  * a node's name.
  */
-const breakpointTexts = Object.fromEntries(
+const breakpointTexts: { readonly [key: string]: string } = Object.fromEntries(
   Object.entries(EVENT_CONDITIONS).flatMap(
     ([when, { any, does = '', at = `{{node}} ${does}` }]) => [
       [`stop.${when}`, any],

@@ -23,4 +23,4 @@ export const whatIfTexts = {
   'whatIf.switchOff': 'Switch off',
   'whatIf.switchOffLabel': 'Switch off the bug',
   'whatIf.compare': 'Compare with the correct algorithm',
-};
+} as const;
