@@ -53,14 +53,22 @@ export function listFollowers(world: WorldView, leader: NodeId | null): readonly
   );
 }
 
-/** Returns the command target that selects this node now. A node that no role describes keeps its ID. */
-export function getNodeRole(world: WorldView, id: NodeId, initialLeader?: NodeId): string {
+/**
+ * Returns the command target that selects this node now. A node that no role describes keeps its ID.
+ * A repair is meant for the target of the fault, even if that node leads.
+ */
+export function getNodeRole(
+  world: WorldView,
+  id: NodeId,
+  initialLeader: NodeId | undefined,
+  isRepair: boolean,
+): string {
   const { candidate, paused } = world.node(id);
   if (!candidate) return id;
   const leader = findTargetLeader(world, initialLeader);
-  // Another run may already have replaced a paused leader.
-  if (id === leader && !paused) return 'leader';
   const named = findLastNaming(world, ({ nodes }) => nodes.includes(id));
+  // Another run may already have replaced a paused leader.
+  if (id === leader && !paused && !(isRepair && named)) return 'leader';
   if (named !== null)
     return `target:${named.key}${named.nodes.length > 1 ? `:${named.nodes.indexOf(id) + 1}` : ''}`;
   const rank = listFollowers(world, leader).indexOf(id);

@@ -3,6 +3,7 @@
  * under one list of faults.
  */
 import type { Algorithm } from '../engine/protocol';
+import { withFixedKey } from './commandKey';
 import { omitNodeParams } from './expandNodeList';
 import { failWithProblems } from './validationProblems';
 import { validateScenario } from './validateScenario';
@@ -26,7 +27,9 @@ export function adaptScenarioToAlgorithm(
   if (checked.ok) return { ok: true, value: { scenario: checked.value, leftOut } };
   const unsupported = new Set(checked.problems.map(getProblemKey));
   const { commands = [] } = scenario;
-  const kept = commands.filter((_, index) => !unsupported.has(`commands[${index}]`));
+  const kept = [...commands.entries()]
+    .filter(([index]) => !unsupported.has(`commands[${index}]`))
+    .map(([index, command], at) => (at === index ? command : withFixedKey(command, index)));
   const rest = Object.fromEntries(
     Object.entries(scenario).filter(
       ([key]) => !REMOVABLE_KEYS.includes(key) || !unsupported.has(key),

@@ -22,6 +22,7 @@ import type {
   NetworkLinkSpec,
   RunSpec,
 } from '../engine/runSpec';
+import { getCommandKey } from './commandKey';
 import type { Scenario } from './types';
 import {
   DEFAULT_CRASHED_NODE_INBOX_POLICY,
@@ -207,7 +208,7 @@ export function buildCommandSpec(command: Command, index: number): CommandSpec {
     atLoUs,
     atHiUs,
     after: command.after ?? 0,
-    key: command.id ?? String(index),
+    key: getCommandKey(command, index),
     ...(rules !== undefined && { rules: toPartialLinkSpec(rules) }),
     ...(disk !== undefined && { disk }),
   };

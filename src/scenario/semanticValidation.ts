@@ -4,6 +4,7 @@
  * checked separately.
  */
 import type { Command, CommandTargets, NetworkLinkSettings, NodeId } from '../engine/protocol';
+import { getCommandKey } from './commandKey';
 import type { NetworkConfig, Problem, Scenario } from './types';
 import type { PathSegment } from './validationProblems';
 import { isNumericNodeId } from '../lib/numericNodeId';
@@ -332,8 +333,7 @@ class ScenarioChecker {
     const [ranked, key] = RANKED_ROLE.exec(target) ?? [];
     if (!isRole && ranked === undefined) return this.node(target, path);
     const { commands = [] } = this.scenario;
-    if (key === undefined || commands.some(({ id }, index) => (id ?? String(index)) === key))
-      return;
+    if (key === undefined || commands.map(getCommandKey).includes(key)) return;
     const hint = 'Use the "id" of an earlier command, or its index from 0 if it has no ID.';
     this.found.add(path, `There is no command ${formatValueForErrorMessage(key)}.`, hint);
   }

@@ -234,7 +234,7 @@ export const nodeIdSchema: FieldSchema<string> = customSchema(parseNodeId);
  */
 export const commandIdSchema: FieldSchema<string> = customSchema((value, report) => {
   const text = parseBoundedText(value, MAX_LABEL_CODE_POINTS, 'line', report);
-  if (text === undefined || NAME.test(text)) return text;
+  if (text === undefined || NAME.test(text) || /^#\d+$/.test(text)) return text;
   return report(
     `${formatValueForErrorMessage(text)} is not a valid command ID.`,
     'Start with a letter and use only letters, digits, hyphens and underscores, as in first-crash.',

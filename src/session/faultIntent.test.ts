@@ -79,3 +79,10 @@ it.each([
 ])('says whether Bully can take %j', (intent, isPossible) => {
   expect(canApplyIntent(intent, { v: 2, algorithm: 'bully', nodes: 5 }, bully)).toBe(isPossible);
 });
+
+it('keeps the nodes that an action chose at random', () => {
+  session.act({ do: 'crash', node: ['any', 'follower', 'any'] });
+  const copy = open(withRecordedIntents(session));
+  copy.seekUs(2_000_000);
+  expect(copy.commands[0].outcome).toEqual(session.commands[0].outcome);
+});

@@ -7,6 +7,7 @@ import type { Algorithm, Command, CommandAction, CommandTarget, NodeId } from '.
 import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
+import { withFixedKey } from '../scenario/commandKey';
 import { createSession } from './createSession';
 import type { RunView, Session } from './types';
 
@@ -33,7 +34,9 @@ export function recordIntent(action: CommandAction, run: RunView): Intent {
   const whole =
     action.do === 'partition' ? { ...action, groups: withRest(action.groups, world.ids) } : action;
   const getRole = (name: string): string =>
-    world.ids.includes(name) ? getNodeRole(world, name, scenario.initial?.leader) : name;
+    world.ids.includes(name)
+      ? getNodeRole(world, name, scenario.initial?.leader, action.do === 'join')
+      : name;
   const [byRole] = swapNodesInCommands([whole as Command], getRole) as [Command];
   // These hold plain IDs, not targets.
   const literal = Object.entries(action).filter(([key]) =>
@@ -46,7 +49,10 @@ export function recordIntent(action: CommandAction, run: RunView): Intent {
 export const isTiedToRun = (action: CommandAction): boolean =>
   'message' in action || ['hold', 'choose', 'unhold'].includes(action.do);
 
-/** False if the cluster has no such node, timer, message type, parameter or service. */
+/**
+ * False if the cluster has no such node, timer, message type, parameter or service. The scenario
+ * must include the user's earlier commands, which an intent can refer to.
+ */
 export function canApplyIntent(
   intent: CommandAction,
   scenario: Scenario,
@@ -76,9 +82,11 @@ export function withRecordedIntents(run: Session): Scenario {
     ...scenario,
     commands: scenario.commands!.filter(({ origin }) => origin !== 'hand'),
   });
-  for (const { origin, command, outcome } of original.commands) {
+  for (const [index, { origin, command, outcome }] of original.commands.entries()) {
     if (origin !== 'hand' || outcome === null) continue;
-    const { atMs: _at, after: _after, origin: _origin, ...action } = command;
+    const isRandom = /"(any|follower)"/.test(JSON.stringify(command));
+    const keyed = isRandom ? withFixedKey(command, index) : command;
+    const { atMs: _at, after: _after, origin: _origin, ...action } = keyed;
     copy.seekEvent(outcome.event);
     copy.advanceTo(outcome.us, 0);
     copy.act(recordIntent(action, copy));

@@ -47,7 +47,7 @@ function addManualCommands(
   let leftOut = 0;
   for (const { atMs, after: _after, origin: _origin, ...intent } of commands) {
     run.seekUs(msToUs(Number(atMs)) + delayUs);
-    if (canApplyIntent(intent, scenario, algorithm)) run.act(intent);
+    if (canApplyIntent(intent, run.toScenario(), algorithm)) run.act(intent);
     else leftOut++;
   }
   return { scenario: run.toScenario(), leftOut };

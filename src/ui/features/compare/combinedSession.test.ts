@@ -146,3 +146,54 @@ it.each([
   };
   expect([210_000, 4_000_000].map(isSettledAt)).toEqual([false, true]);
 });
+
+describe('an action on the target of an earlier command', () => {
+  const initial = { leader: 'n1' };
+  const listLastTargets = ({ together }: ComparisonSetup) =>
+    together.runs.map(({ commands }) => commands.at(-1)?.outcome?.targets);
+
+  function crashAndRestart(run: Session): void {
+    run.seekUs(1_000_000);
+    run.act({ do: 'crash', node: 'n1' });
+    run.seekUs(3_000_000);
+    run.act({ do: 'restart', node: 'n1' });
+    run.seekUs(3_100_000);
+  }
+
+  it('applies during a comparison', () => {
+    const all = compare(raft({ initial }), 'bully');
+    crashAndRestart(all.together);
+    expect(listLastTargets(all)).toEqual([['n1'], ['n5']]);
+  });
+
+  it('is repeated when a comparison starts', () => {
+    const run = raft({ initial });
+    crashAndRestart(run);
+    const all = compare(run, 'bully');
+    expect(all.leftOut).toBe(0);
+    expect(listLastTargets(all)).toEqual([['n1'], ['n5']]);
+  });
+
+  it('finds that command in a cluster that lacks a part of the script', () => {
+    const commands: Command[] = [
+      { atMs: 500, do: 'block', types: ['RequestVote'] },
+      CRASH,
+      { atMs: 1100, do: 'crash', node: 'n2' },
+    ];
+    const all = compare(raft({ initial, commands }), 'bully');
+    all.together.seekUs(3_000_000);
+    all.together.act({ do: 'restart', node: 'n1' });
+    expect(listLastTargets(all)).toEqual([['n1'], ['n5']]);
+  });
+
+  it('restores the link that was cut, although only one cluster has kept its leader', () => {
+    const all = compare(raft({ initial, params: { preVote: true, checkQuorum: true } }), 'bully');
+    const { together } = all;
+    together.seekUs(1_000_000);
+    together.act({ do: 'cut', from: 'n1', to: 'n5' });
+    together.seekUs(5_000_000);
+    expect(together.runs.map(({ world }) => world.leaderships.at(-1)?.node)).toEqual(['n1', 'n4']);
+    together.act({ do: 'join', from: 'n1', to: 'n5' });
+    expect(together.runs[1].world.linked('n5', 'n4')).toBe(true);
+  });
+});

@@ -103,7 +103,8 @@ export class CombinedSession implements Session {
     // A bug and its correct twin get the very same commands.
     const areTwins = second && !third && areBugTwins(first!.scenario, second.scenario);
     const intent = areTwins ? command : recordIntent(command, run);
-    if (!this.runs.every((one) => canApplyIntent(intent, one.scenario, one.algorithm))) return null;
+    if (!this.runs.every((one) => canApplyIntent(intent, one.toScenario(), one.algorithm)))
+      return null;
     return this.runs.map((one) => one.act(intent));
   }
 

@@ -1,0 +1,11 @@
+/** A command's key names its random stream, and is what `target:COMMAND` refers to. */
+import type { Command } from '../engine/protocol';
+
+export const getCommandKey = ({ id }: Command, index: number): string =>
+  id?.replace('#', '') ?? String(index);
+
+/** Lets a command keep the key that it has at `index` wherever it moves. */
+export const withFixedKey = (command: Command, index: number): Command => ({
+  id: `#${index}`,
+  ...command,
+});
