@@ -11,9 +11,11 @@ import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_TIME_MS } from '../scenario/limits';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import type { NodeSwap } from '../scenario/swapNodes';
-import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Scenario } from '../scenario/types';
-import { findLeaderSwapBetweenClusters } from '../session/alignComparedClusterLeaders';
+import {
+  applyLeaderSwap,
+  findLeaderSwapBetweenClusters,
+} from '../session/alignComparedClusterLeaders';
 import { getSharedCommands } from '../session/alignComparedExercises';
 import { getDetectionUs } from '../session/detectionTime';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
@@ -188,11 +190,6 @@ interface SeedTiming {
   readonly afterFault: readonly Totals[];
 }
 
-function applySwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
-  if (swap === null) return scenario;
-  return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };
-}
-
 function computeSeedTiming(
   given: readonly Scenario[],
   algorithms: readonly Algorithm[],
@@ -213,7 +210,7 @@ function computeSeedTiming(
   const swaps = clusters.map((one, index) =>
     index === 0 ? null : findLeaderSwapBetweenClusters(one, clusters[0] ?? one),
   );
-  const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
+  const scenarios = clusters.map(({ scenario }, index) => applyLeaderSwap(scenario, swaps[index]));
   const lastUs = Math.max(
     ...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))),
   );
@@ -269,7 +266,7 @@ export function runComparisonBatch(
     const own = { shiftMs: shiftUs / 1000, untilMs: (endUs - shiftUs) / 1000 };
     for (const [index, batch] of batches.entries()) {
       const swapped = swaps[index];
-      const { commands = [] } = applySwap(scenarios[index] as Scenario, swapped);
+      const { commands = [] } = applyLeaderSwap(scenarios[index] as Scenario, swapped);
       const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs, commands });
       const more = {
         afterFault: afterFault[index]!,
@@ -288,7 +285,7 @@ export function runComparisonBatch(
 /** Returns a standalone scenario that reproduces the row's trace hash. */
 export function buildScenarioForResultRow(scenario: Scenario, row: ClusterComparisonRow): Scenario {
   const { seed, shiftMs, untilMs, swapped } = row;
-  return { ...applySwap(scenario, swapped), seed, shiftMs, untilMs };
+  return { ...applyLeaderSwap(scenario, swapped), seed, shiftMs, untilMs };
 }
 
 /**

@@ -107,12 +107,14 @@ function findLeaderAt(cluster: ComparedCluster, us: Micros): NodeId | undefined 
 /**
  * Returns the leaders of both clusters at the time of the first command. Swapping the two IDs in
  * the commands makes a fault hit the same role in both clusters. Returns null if no swap is needed.
+ * Unlike a user's action, a script is not converted to roles: its IDs also refer to the nodes'
+ * settings, and `compare` reports the swap.
  */
 export function findLeaderSwapBetweenClusters(
   other: ComparedCluster,
   first: ComparedCluster,
 ): NodeSwap | null {
-  if (keepsRoles(other, first)) return null;
+  if (keepsRoles(other, first) || areBugTwins(other.scenario, first.scenario)) return null;
   const { commands = [], nodes } = other.scenario;
   const text = JSON.stringify(commands);
   const ids = getCandidateIds(nodes);
@@ -127,17 +129,13 @@ export function findLeaderSwapBetweenClusters(
   return JSON.stringify(swapNodesInCommands(commands, [from, to])) === text ? null : [from, to];
 }
 
-/**
- * Returns the scenario of `other` with its commands adjusted, so that faults aimed at the leader of
- * `first` hit its own leader.
- */
-export function retargetFaultsToClusterLeader(
-  other: ComparedCluster,
-  first: ComparedCluster,
-): Scenario {
-  const { scenario } = other;
-  if (areBugTwins(scenario, first.scenario)) return scenario;
-  const swap = findLeaderSwapBetweenClusters(other, first);
+export function applyLeaderSwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
   if (swap === null) return scenario;
   return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };
 }
+
+/** Makes the scripted faults that are aimed at the leader of `first` hit the leader of `other`. */
+export const retargetFaultsToClusterLeader = (
+  other: ComparedCluster,
+  first: ComparedCluster,
+): Scenario => applyLeaderSwap(other.scenario, findLeaderSwapBetweenClusters(other, first));
