@@ -39,6 +39,13 @@ const FILES: { readonly [name: string]: object } = {
     nodes: [{ id: 'n1', params: { electionTimeoutMs: 5 } }, 'n2', 'n3'],
   },
   'etcd.json': { v: 2, algorithm: 'etcd', nodes: 3 },
+  // The leader stays established, but has no quorum.
+  'paused.json': {
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    commands: [{ atMs: 100, do: 'pause', node: ['follower', 'follower'] }],
+  },
   'halves.json': {
     v: 2,
     algorithm: 'bully',
@@ -73,6 +80,7 @@ async function compare(...argv: readonly string[]) {
   const { code, out, said } = await runInMemory('compare', ...argv, '--jobs', '1');
   type Row = ClusterComparisonReport['clusters'][number]['perRun'][number] & {
     readonly link: string;
+    readonly measuredLink: string;
   };
   type Cluster = Omit<ClusterComparisonReport['clusters'][number], 'perRun'> & {
     readonly perRun: Row[];
@@ -109,6 +117,16 @@ describe('compare', () => {
       ) as Summary;
       expect(traceHash).toBe(row.traceHash);
       expect(elections.at(-1)?.endMs).toBe(row.endMs);
+    }
+  });
+
+  it('links every row to the run that it measures, also if an outage outlasts `untilMs`', async () => {
+    const { clusters } = await compare('paused.json', 'raft.json', '--runs', '2');
+    const rows = clusters.flatMap(({ perRun }) => perRun);
+    expect(rows.some((row) => row.measuredUntilMs > row.untilMs)).toBe(true);
+    for (const { measuredLink, afterFault, outageMs, twoActiveLeadersMs } of rows) {
+      const replay = JSON.parse((await runInMemory('run', measuredLink)).out);
+      expect(replay).toMatchObject({ afterFault, outageMs, twoActiveLeadersMs });
     }
   });
 

@@ -90,14 +90,16 @@ function chooseStart(
   return scenario;
 }
 
-/**
- * Returns a function that adds a share link to a row, unless the scenario is too large for a link.
- */
-function withLink(scenario: Scenario, algorithm: Algorithm) {
+/** Returns a function that adds the share links to a row, unless the scenario is too large for one. */
+function withLinks(scenario: Scenario, algorithm: Algorithm) {
+  const made = getCurrentVersions(algorithm);
+  const encode = (run: Scenario): string | undefined => {
+    const link = encodeShareLink({ scenario: run, made });
+    return link.ok ? link.value : undefined;
+  };
   return (row: ClusterComparisonRow): object => {
-    const made = getCurrentVersions(algorithm);
-    const link = encodeShareLink({ scenario: buildScenarioForResultRow(scenario, row), made });
-    return { ...row, ...(link.ok && { link: link.value }) };
+    const run = buildScenarioForResultRow(scenario, row);
+    return { ...row, link: encode({ ...run, untilMs: row.untilMs }), measuredLink: encode(run) };
   };
 }
 
@@ -130,7 +132,7 @@ function printJson(
 ): void {
   io.out(`${JSON.stringify({ runs, election }, null, 2).slice(0, -2)},\n  "clusters": [\n`);
   for (const [index, { perRun, ...cluster }] of clusters.entries()) {
-    const rows = perRun.map(withLink(cluster.scenario, algorithms[index] as Algorithm));
+    const rows = perRun.map(withLinks(cluster.scenario, algorithms[index] as Algorithm));
     const answer = answers[index];
     printJsonWithRows({ ...cluster, ...(answer && { answer }) }, 'perRun', rows, io, '    ');
     io.out(index < clusters.length - 1 ? ',\n' : '\n');

@@ -41,8 +41,6 @@ import { getDetectionUs } from '../session/detectionTime';
 import { MessageCountLog } from './messageCountLog';
 import { RunMeter } from './runMeter';
 import type { MetricId, Totals } from '../measure/metrics';
-import { METRICS } from '../measure/metrics';
-import { RUN_START } from '../measure/statusHistory';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */
 export interface BatchRunJob {
@@ -309,13 +307,10 @@ export class BatchRunner {
     const leaderless = findLeaderlessSpans(history.leadershipPeriods, endUs);
     const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
     const { leadershipRule } = spec.algorithm;
-    const whole = { from: RUN_START, to: { event: kernel.events, us: endUs } };
     const run: NewRunMetrics = {
       seed,
       traceHash,
-      outageMs: METRICS.outageMs.measure(meter, whole),
-      twoActiveLeadersMs: METRICS.twoActiveLeadersMs.measure(meter, whole),
-      afterFault: meter.measureFromFirstFault(endUs),
+      ...meter.measureUntil(endUs),
       leaderlessMs: sumSpansInRange(leaderless, 0, endUs) / 1000,
       splitBrainMs: computeSplitBrainUs(history.selfBeliefs, endUs) / 1000,
       skippedCommands: facts.filter((one) => one.fact === 'command' && one.effect === 'missed')

@@ -2,7 +2,7 @@
  * Runs several clusters with the same seeds and the same faults. Targets such as "leader" are
  * resolved in each cluster separately. The faults start once every cluster has a leader, and the
  * runs last until every cluster has recovered or clearly never will. Each result row records these
- * times (`shiftMs`, `untilMs`), so that it can be replayed exactly.
+ * times (`shiftMs`, `measuredUntilMs`), so that it can be replayed exactly.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Command, Fact, Micros } from '../engine/protocol';
@@ -23,8 +23,8 @@ import type { Property } from '../properties/types';
 import type { ElectionResultRow, RunStoppedAtLimit } from './batchRunner';
 import { BatchRunner } from './batchRunner';
 import { MessageCountLog } from './messageCountLog';
+import type { RunMeasurements } from './runMeter';
 import { RunMeter } from './runMeter';
-import type { Totals } from '../measure/metrics';
 import { hasRecovered } from '../measure/released/hasRecovered';
 import { getStatusAfter } from '../measure/statusHistory';
 import { buildPropertyReports } from './batchPropertyChecks';
@@ -53,6 +53,9 @@ export interface ClusterComparisonJob {
 /** A row with the per-seed settings needed to replay its run. */
 export interface ClusterComparisonRow extends ElectionResultRow {
   readonly shiftMs: number;
+  /** The end of the run that `afterFault`, `outageMs` and `twoActiveLeadersMs` measure. */
+  readonly measuredUntilMs: number;
+  /** The end of the run that the released fields describe. */
   readonly untilMs: number;
   /** False if the run ended without a leader, in split brain, or with an election still open. */
   readonly recovered: boolean;
@@ -140,9 +143,9 @@ class ProbeRun {
     return working !== null && conflicting.length === 0;
   };
 
-  measureUntil(us: Micros): Totals {
+  measureUntil(us: Micros): RunMeasurements {
     this.runUntil(() => true, us, us);
-    return this.meter.measureFromFirstFault(us);
+    return this.meter.measureUntil(us);
   }
 }
 
@@ -187,7 +190,8 @@ interface SeedTiming {
   /** Whether each cluster recovered, in cluster order. */
   readonly recovered: readonly boolean[];
   readonly swaps: readonly (NodeSwap | null)[];
-  readonly afterFault: readonly Totals[];
+  readonly settledUs: Micros;
+  readonly measurements: readonly RunMeasurements[];
 }
 
 function computeSeedTiming(
@@ -229,14 +233,14 @@ function computeSeedTiming(
   const ends = probes.map((probe) => probe.runUntil(probe.hasRecovered, earliestUs, limitUs));
   const endUs = Math.ceil(Math.max(...ends.map((us) => us ?? limitUs)));
   // The released `untilMs` can cut off an outage, because a leader is established before it works.
-  const settledUs = Math.max(
-    ...probes.map((probe) => probe.runUntil(probe.hasOneWorkingLeader, endUs, limitUs) ?? limitUs),
-  );
+  const settled = probes.map((probe) => probe.runUntil(probe.hasOneWorkingLeader, endUs, limitUs));
+  const settledUs = Math.ceil(Math.max(...settled.map((us) => us ?? limitUs)));
   return {
     fromUs,
     shiftUs,
     endUs,
-    afterFault: probes.map((probe) => probe.measureUntil(settledUs)),
+    settledUs,
+    measurements: probes.map((probe) => probe.measureUntil(settledUs)),
     recovered: ends.map((us) => us !== null),
     swaps,
   };
@@ -259,7 +263,7 @@ export function runComparisonBatch(
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
-    const { fromUs, shiftUs, endUs, recovered, swaps, afterFault } = computeSeedTiming(
+    const { fromUs, shiftUs, endUs, recovered, swaps, settledUs, measurements } = computeSeedTiming(
       scenarios.map((one) => ({ ...one, seed })),
       algorithms,
     );
@@ -269,8 +273,9 @@ export function runComparisonBatch(
       const { commands = [] } = applyLeaderSwap(scenarios[index] as Scenario, swapped);
       const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs, commands });
       const more = {
-        afterFault: afterFault[index]!,
+        ...measurements[index],
         ...own,
+        measuredUntilMs: (settledUs - shiftUs) / 1000,
         recovered: recovered[index] === true,
         ...(swapped && { swapped }),
       };
@@ -282,9 +287,9 @@ export function runComparisonBatch(
   return results;
 }
 
-/** Returns a standalone scenario that reproduces the row's trace hash. */
+/** Returns a standalone scenario that repeats the run that the row measures. */
 export function buildScenarioForResultRow(scenario: Scenario, row: ClusterComparisonRow): Scenario {
-  const { seed, shiftMs, untilMs, swapped } = row;
+  const { seed, shiftMs, measuredUntilMs: untilMs, swapped } = row;
   return { ...applyLeaderSwap(scenario, swapped), seed, shiftMs, untilMs };
 }
 

@@ -5,14 +5,18 @@ import type { Fact, Micros, Step } from '../engine/protocol';
 import { markElectionMessages } from '../measure/markElectionMessages';
 import { MessageCounter, sumCounts } from '../measure/messageTotals';
 import type { MeasuredRun, Totals } from '../measure/metrics';
-import { getRangeFromFirstFault, measureTotals } from '../measure/metrics';
+import { METRICS, getRangeFromFirstFault, measureTotals } from '../measure/metrics';
 import type { RunRange, StatusChange } from '../measure/statusHistory';
-import { StatusRecorder } from '../measure/statusHistory';
+import { RUN_START, StatusRecorder } from '../measure/statusHistory';
 import type { MessageCountLog } from './messageCountLog';
 
 interface StepObserver {
   readonly trace: Trace;
   readonly see: (step: Step) => void;
+}
+
+export interface RunMeasurements extends Pick<Totals, 'outageMs' | 'twoActiveLeadersMs'> {
+  readonly afterFault: Totals;
 }
 
 export class RunMeter implements MeasuredRun {
@@ -57,10 +61,12 @@ export class RunMeter implements MeasuredRun {
   }
 
   /** `us` must lie at or after the last event. */
-  measureFromFirstFault(us: Micros): Totals {
-    return measureTotals(
-      this,
-      getRangeFromFirstFault(this.facts, { event: this.kernel.events, us }),
-    );
+  measureUntil(us: Micros): RunMeasurements {
+    const whole = { from: RUN_START, to: { event: this.kernel.events, us } };
+    return {
+      outageMs: METRICS.outageMs.measure(this, whole),
+      twoActiveLeadersMs: METRICS.twoActiveLeadersMs.measure(this, whole),
+      afterFault: measureTotals(this, getRangeFromFirstFault(this.facts, whole.to)),
+    };
   }
 }

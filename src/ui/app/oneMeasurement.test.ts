@@ -61,7 +61,7 @@ it.each<[string, Partial<Scenario>]>([
     algorithm,
   ]);
   const { untilMs, ...endless } = buildScenarioForResultRow(scenario, rows[0]);
-  const run = playTo(endless, algorithm, rows[0].shiftMs + untilMs + 100);
+  const run = playTo(endless, algorithm, rows[0].shiftMs + untilMs);
   const metrics = getExperimentMetrics([{ ...buildBatchStatisticsReport(rows, 1), scenario }]);
   const totals = measureFromFirstFault(run);
   expect(totals.outageMs).toBeGreaterThan(100);

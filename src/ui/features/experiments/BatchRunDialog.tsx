@@ -55,7 +55,7 @@ async function openRun(
   row: ClusterComparisonRow,
 ) {
   pageStore.setState({ dialog: null });
-  // The metrics can reach beyond the row's end time.
+  // The user can play on after the recovery.
   const { untilMs: _, ...run } = buildScenarioForResultRow(report.scenario, row);
   if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
   controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
