@@ -223,7 +223,7 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
       : null,
   );
   const formatStatistics = (): string[] =>
-    formatClusterComparisonTable(series, seeds.runs, scenarios[0]!);
+    formatClusterComparisonTable(series, seeds.runs, scenarios);
   const formatAnswers = (width: number): string[] => [
     ...formatComparedAnswers(
       series.map(({ label }, index) => ({

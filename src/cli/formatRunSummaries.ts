@@ -6,7 +6,7 @@ import type { Algorithm } from '../engine/protocol';
 import type { BatchStatisticsReport, MetricDistribution } from '../lab/statistics';
 import type { BatchReportFile } from '../lab/mergeShards';
 import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
-import { METRICS, METRIC_IDS } from '../measure/metrics';
+import { METRICS, listComparableMetrics } from '../measure/metrics';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
@@ -134,14 +134,18 @@ type LabeledMetric = readonly [label: string, measure: MetricDistribution];
 type MeasuredBatch = Pick<BatchReportFile, 'scenario' | 'election'>;
 
 /** An exercise shows its answer in place of the election messages. */
-function listMetrics({ afterFault, answer }: Measures, unit: string): LabeledMetric[] {
+function listMetrics(
+  { afterFault, answer }: Measures,
+  unit: string,
+  scenarios: readonly Scenario[],
+): LabeledMetric[] {
   const answers: LabeledMetric[] = answer
     ? [
         ['Messages in total', answer.total],
         [`Time in ${unit.replace('delays', 'message delays')}`, answer.duration],
       ]
     : [];
-  const metrics = METRIC_IDS.flatMap((id): LabeledMetric[] => {
+  const metrics = listComparableMetrics(scenarios).flatMap((id): LabeledMetric[] => {
     const { name, unit: own } = METRICS[id];
     if (afterFault === undefined || (answer && id === 'electionMessages')) return [];
     return [[own === 'ms' ? `${name} (${unit})` : name, afterFault[id]]];
@@ -157,7 +161,7 @@ const showsOneElection = (
 
 function listBatchMetrics(batch: MeasuredBatch, measures: Measures): LabeledMetric[] {
   const unit = getTimeUnit(batch.scenario);
-  if (!showsOneElection(batch, measures)) return listMetrics(measures, unit);
+  if (!showsOneElection(batch, measures)) return listMetrics(measures, unit, [batch.scenario]);
   return [
     [`Downtime (${unit})`, measures.downtimeMs],
     [`Election duration (${unit})`, measures.doubtMs],
@@ -239,19 +243,19 @@ function formatSeriesTable(
 export function formatClusterComparisonTable(
   clusters: readonly Series[],
   runs: number,
-  first: Scenario,
+  scenarios: readonly Scenario[],
 ): string[] {
   const areExercises = clusters.every(({ measures }) => measures.answer);
   const listOwn = ({ answer: _, ...measures }: Measures): LabeledMetric[] =>
-    listMetrics(measures, 'ms');
+    listMetrics(measures, 'ms', scenarios);
   const workloads = clusters.filter(({ measures }) => measures.workload);
   return [
-    `${formatCountWithNoun(runs, 'run')} per cluster, ${formatRange(first)} (median / 95th percentile)`,
+    `${formatCountWithNoun(runs, 'run')} per cluster, ${formatRange(scenarios[0]!)} (median / 95th percentile)`,
     '',
     ...formatSeriesTable(
       '',
       clusters,
-      areExercises ? (measures) => listMetrics(measures, 'delays') : listOwn,
+      areExercises ? (measures) => listMetrics(measures, 'delays', scenarios) : listOwn,
     ),
     ...(workloads.length === 0 ? [] : ['', ...formatWorkloads(workloads)]),
   ];

@@ -1,5 +1,6 @@
 /** Every metric that users see. Views, experiments, the CLI and the manual all read this table. */
 import type { CommandAction, Fact } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import type { Playhead } from '../session/types';
 import type { ClusterStatus } from './clusterStatus';
 import type { RunRange, StatusChange } from './statusHistory';
@@ -71,6 +72,13 @@ export const METRIC_IDS = [
 ] as const;
 
 export type MetricId = (typeof METRIC_IDS)[number];
+
+/** Each algorithm has its own kind of attempt, so attempts are compared only within one. */
+export const listComparableMetrics = (scenarios: readonly Scenario[]): readonly MetricId[] =>
+  METRIC_IDS.filter(
+    (id) =>
+      id !== 'attempts' || scenarios.every((one) => one.algorithm === scenarios[0]?.algorithm),
+  );
 
 export interface Totals extends Readonly<Record<MetricId, number>> {
   /** The durations that were still growing at the end of the range. */

@@ -4,8 +4,8 @@ import { chooseDurationUnit } from '../../../i18n/timeFormatter';
 import type { ElectionResultRow } from '../../../lab/batchRunner';
 import type { BatchStatisticsReport, MetricDistribution } from '../../../lab/statistics';
 import { computeDistribution, readAfterFault, readWorkloadMetric } from '../../../lab/statistics';
-import { METRICS, METRIC_IDS } from '../../../measure/metrics';
-import type { Metric } from '../../../measure/metrics';
+import { METRICS, listComparableMetrics } from '../../../measure/metrics';
+import type { Metric, MetricId } from '../../../measure/metrics';
 import type { Scenario } from '../../../scenario/types';
 
 interface MetricDefinition {
@@ -24,24 +24,20 @@ export interface ExperimentMetric extends MetricDefinition {
   readonly unit: DurationUnit | null;
 }
 
-const BUILT_IN_METRICS = METRIC_IDS.map((id): MetricDefinition => ({
+const defineBuiltInMetric = (id: MetricId): MetricDefinition => ({
   id,
   builtIn: METRICS[id],
   workloadMetric: null,
   getValue: (row) => readAfterFault(row, id),
   measure: ({ measures }) => measures.afterFault![id],
-}));
+});
 
-/** An exercise shows its answer in place of the election messages. */
-const EXERCISE_METRICS: readonly MetricDefinition[] = [
-  ...(['total', 'duration'] as const).map((key): MetricDefinition => ({
-    id: `answer.${key}`,
-    workloadMetric: null,
-    getValue: ({ answer }) => answer![key],
-    measure: ({ measures }) => measures.answer?.[key] ?? computeDistribution([]),
-  })),
-  ...BUILT_IN_METRICS.filter(({ id }) => id !== 'electionMessages'),
-];
+const ANSWER_METRICS = (['total', 'duration'] as const).map((key): MetricDefinition => ({
+  id: `answer.${key}`,
+  workloadMetric: null,
+  getValue: ({ answer }) => answer![key],
+  measure: ({ measures }) => measures.answer?.[key] ?? computeDistribution([]),
+}));
 
 /** Returns the built-in metrics followed by the workload's. */
 export function getExperimentMetrics(
@@ -56,16 +52,18 @@ export function getExperimentMetrics(
     }),
   );
   const areExercises = reports.every(({ measures }) => measures.answer);
-  return [...(areExercises ? EXERCISE_METRICS : BUILT_IN_METRICS), ...workloadMetrics].map(
-    (metric) => {
-      const longest = reports
-        .map(metric.measure)
-        .map(({ max, p95, p75, p50, p25, p5 }) => max ?? p95 ?? p75 ?? p50 ?? p25 ?? p5);
-      // Message delays have no larger unit.
-      const unit = reports[0]?.scenario.timing === 'textbook' ? 'ms' : chooseDurationUnit(longest);
-      return { ...metric, unit: metric.id.endsWith('Ms') ? unit : null };
-    },
-  );
+  // An exercise shows its answer in place of the election messages.
+  const builtIn = listComparableMetrics(reports.map(({ scenario }) => scenario))
+    .filter((id) => !areExercises || id !== 'electionMessages')
+    .map(defineBuiltInMetric);
+  return [...(areExercises ? ANSWER_METRICS : []), ...builtIn, ...workloadMetrics].map((metric) => {
+    const longest = reports
+      .map(metric.measure)
+      .map(({ max, p95, p75, p50, p25, p5 }) => max ?? p95 ?? p75 ?? p50 ?? p25 ?? p5);
+    // Message delays have no larger unit.
+    const unit = reports[0]?.scenario.timing === 'textbook' ? 'ms' : chooseDurationUnit(longest);
+    return { ...metric, unit: metric.id.endsWith('Ms') ? unit : null };
+  });
 }
 
 /** One statistic of a metric: `Infinity` if it falls among the runs that never recovered, null if there is no data. */
