@@ -155,6 +155,7 @@ test('Compare all five opens before the partition, which splits three of them', 
     'Two active leaders: Bully, Ring, and Successor watch. One active leader: Chubby voting and Raft.',
   );
   expect(await getMiddle(), 'no cluster moves').toEqual(before);
+  await comparison.expectUncoveredHeadings('Two active leaders', 'One active leader');
   expect(await comparison.readMetrics('Raft')).toMatchObject({
     'No working leader': '309 ms',
     'Two active leaders': '0 ms',
@@ -235,5 +236,13 @@ test.describe('a phone', () => {
     await expect(comparison.cluster('Raft').getByRole('term')).toHaveCount(3);
     await expect(comparison.nodes('Raft', /^n1:/)).toBeInViewport();
     await expect(page.getByRole('slider')).toBeInViewport({ ratio: 1 });
+
+    for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
+    await conclave.play();
+    await conclave.expectPlaying(false);
+    await comparison.expectUncoveredHeadings('One active leader');
+    await expect(comparison.outageLabels).toHaveCount(5);
+    const [clock, chart] = [await getBox(comparison.clock), await getBox(page.getByRole('slider'))];
+    expect(clock.x + clock.width).toBeLessThan(chart.x + chart.width + 1);
   });
 });

@@ -11,6 +11,9 @@ export class ComparisonPage {
   readonly status: Locator;
   readonly clusters: Locator;
   readonly table: Locator;
+  /** The time label of the playhead. */
+  readonly clock: Locator;
+  readonly outageLabels: Locator;
   readonly showAnswers: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
@@ -19,6 +22,8 @@ export class ComparisonPage {
     this.status = page.getByRole('status', { name: 'Status of the clusters' });
     this.clusters = page.locator('.compare__cluster');
     this.table = page.getByRole('table');
+    this.clock = page.locator('.strip__head rect');
+    this.outageLabels = page.locator('.strip__nobody, .strip__wait');
     this.showAnswers = page.getByRole('button', { name: 'Show the answers' });
   }
 
@@ -62,6 +67,23 @@ export class ComparisonPage {
   async pauseLeader(cluster: string): Promise<void> {
     await this.leader(cluster).click();
     await this.cluster(cluster).getByRole('button', { name: 'Pause', exact: true }).click();
+  }
+
+  /** Checks that the status headings are these, and that nothing lies over them. */
+  async expectUncoveredHeadings(...texts: string[]): Promise<void> {
+    const headings = this.conclave.page.locator('.compare__heading h2').filter({ visible: true });
+    await expect(headings).toHaveText(texts);
+    const covered = await headings.evaluateAll((all) =>
+      all.flatMap((one) => {
+        const { left, top, width, height } = one.getBoundingClientRect();
+        return [0.05, 0.5, 0.95]
+          .filter(
+            (at) => !one.contains(document.elementFromPoint(left + at * width, top + height / 2)),
+          )
+          .map((at) => `${one.textContent} at ${at}`);
+      }),
+    );
+    expect(covered).toEqual([]);
   }
 
   /** The sentence below a cluster. */

@@ -14,9 +14,12 @@ import { StatusBar } from './StatusBar';
 /** The page's table has the same heights. */
 export const CHART_HEAD_PX = 40;
 export const CHART_ROW_PX = 34;
+export const CLOCK_PX = 84;
 const AXIS_PX = 26;
 const BAR_PX = 28;
 const FONT_PX = 16;
+const NARROW_CHART_PX = 400;
+const NARROW_FONT_PX = 13;
 const NEVER_PX = 90;
 
 export const getChartHeightPx = (rows: number): number =>
@@ -80,7 +83,7 @@ export function ComparisonBars({
               y={getRowY(row)}
               height={BAR_PX}
               words={words}
-              fontPx={FONT_PX}
+              fontPx={widthPx < NARROW_CHART_PX ? NARROW_FONT_PX : FONT_PX}
               isBrief
             />
           </g>
@@ -119,9 +122,11 @@ export function ComparisonBars({
 /** The playhead at x = 0. Its child is the text with the time. */
 export function ComparisonPlayhead({
   rows,
+  clockRef,
   children,
 }: {
   readonly rows: number;
+  readonly clockRef?: Ref<SVGGElement>;
   readonly children: ReactNode;
 }): ReactNode {
   const bottom = getRowY(rows);
@@ -129,8 +134,10 @@ export function ComparisonPlayhead({
     <>
       <line x1={0} x2={0} y1={CHART_HEAD_PX} y2={bottom} />
       <g transform={`translate(0 ${bottom + 14})`}>
-        <rect x={-42} y={-15} width={84} height={21} rx={10} />
-        {children}
+        <g ref={clockRef}>
+          <rect x={-CLOCK_PX / 2} y={-15} width={CLOCK_PX} height={21} rx={10} />
+          {children}
+        </g>
       </g>
     </>
   );

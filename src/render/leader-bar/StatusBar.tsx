@@ -40,6 +40,8 @@ const LABEL_CLASSES = {
 };
 
 const WARNING_PATH = 'M0 -7 8 7H-8Z M0 -2V2 M0 4.5V4.6';
+const HOURGLASS_PATH = 'M-4 -6H4L-4 6H4Z';
+const HOURGLASS_PX = 12;
 const HOLLOW_CROWN_PATH = 'M-8 -4 -4 0 0 -6 4 0 8 -4 6 6H-6Z';
 
 export function StatusBar({
@@ -77,17 +79,20 @@ export function StatusBar({
       count: stale.nodes.length,
     });
     const leader = bar.segments.findLast(({ kind, x }) => kind === 'leader' && x <= stale.x);
-    const fromX = Math.max(stale.x, leader ? leader.x + measure(getLabel(leader)) : 0);
-    const x = stale.x + stale.shownWidth - measure(label) - ICON_PX + PADDING;
+    const x = Math.max(stale.x, leader ? leader.x + measure(getLabel(leader)) : 0);
+    const lineY = y + height - 2;
     return (
-      x >= fromX && (
-        <g key={stale.x} className="strip__stale">
+      <g key={stale.x} className="strip__stale">
+        <line x1={stale.x} x2={stale.x + stale.width} y1={lineY} y2={lineY} />
+        {x + ICON_PX <= stale.x + stale.shownWidth && (
           <path d={HOLLOW_CROWN_PATH} transform={`translate(${x + 8} ${middle}) rotate(-20)`} />
+        )}
+        {x + ICON_PX + measure(label) - PADDING <= stale.x + stale.shownWidth && (
           <text x={x + ICON_PX} {...text}>
             {label}
           </text>
-        </g>
-      )
+        )}
+      </g>
     );
   };
   return (
@@ -118,6 +123,12 @@ export function StatusBar({
         {bar.segments.map((segment) => {
           const { kind, x, shownWidth, fromUs } = segment;
           const label = getLabel(segment);
+          if (kind === 'outage' && label === '' && shownWidth >= HOURGLASS_PX) {
+            const transform = `translate(${x + shownWidth / 2} ${middle})`;
+            return (
+              <path key={fromUs} className="strip__wait" d={HOURGLASS_PATH} transform={transform} />
+            );
+          }
           const hasIcon = kind === 'conflict' && shownWidth >= measure(label) + ICON_PX;
           return (
             label !== '' && (

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import {
   CHART_HEAD_PX,
   CHART_ROW_PX,
+  CLOCK_PX,
   ComparisonBars,
   ComparisonDots,
   ComparisonPlayhead,
@@ -119,7 +120,7 @@ function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNo
     void changeKey;
     return runs.map((run) => layOutStatusBar(run, spanUs, widthPx));
   }, [runs, changeKey, spanUs, widthPx]);
-  const { shown, head } = usePlayheadRefs(runs, spanUs, widthPx);
+  const { shown, head, label } = usePlayheadRefs(runs, spanUs, widthPx, CLOCK_PX);
   const [id, words] = [useId(), useLeaderBarFormatters()];
   useEffect(() => frames.invalidate(), [frames, bars]);
   useEffect(
@@ -145,7 +146,7 @@ function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNo
           shown={{ id, width: 0, ref: shown }}
         />
         <g ref={head} className="strip__head">
-          <ComparisonPlayhead rows={runs.length}>
+          <ComparisonPlayhead rows={runs.length} clockRef={label}>
             <text ref={clock} />
           </ComparisonPlayhead>
         </g>

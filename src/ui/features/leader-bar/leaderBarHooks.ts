@@ -107,13 +107,19 @@ export function useBarChangeKey(runs: readonly RunView[], spanUs: number, widthP
 }
 
 /** Returns refs for the clipping rectangle and the playhead, which the frame loop moves directly. */
-export function usePlayheadRefs(runs: readonly RunView[], spanUs: number, widthPx: number) {
+export function usePlayheadRefs(
+  runs: readonly RunView[],
+  spanUs: number,
+  widthPx: number,
+  labelPx = 0,
+) {
   const { session, frames } = useApp();
   const fail = useThrowToBoundary();
   const shown = useRef<SVGRectElement>(null);
   const head = useRef<SVGGElement>(null);
+  const label = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
-    const [shownRect, headGroup] = [shown, head].map(
+    const [shownRect, headGroup, labelGroup] = [shown, head, label].map(
       ({ current }) => current && new CachedSvgElement(current),
     );
     const move = (): void => {
@@ -121,10 +127,12 @@ export function usePlayheadRefs(runs: readonly RunView[], spanUs: number, widthP
       const at = Math.min(widthPx, session.playhead.us * scale);
       shownRect?.set('width', Math.min(...runs.map((run) => getBarEndUs(run, spanUs))) * scale);
       headGroup?.set('transform', `translate(${roundToTenth(at)} 0)`);
+      const overhang = Math.max(0, at + labelPx / 2 - widthPx);
+      labelGroup?.set('transform', `translate(${roundToTenth(-overhang)} 0)`);
     };
     // After a resize, the playhead must not stay outside the bar until the next frame.
     move();
     return frames.on('picture', move, fail);
-  }, [session, runs, frames, spanUs, widthPx, fail]);
-  return { shown, head };
+  }, [session, runs, frames, spanUs, widthPx, labelPx, fail]);
+  return { shown, head, label };
 }
