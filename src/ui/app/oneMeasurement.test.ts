@@ -77,7 +77,7 @@ it.each([
 ])('beside Raft, the election attempts of %s are shown: %s', async (other, isShown) => {
   const [a, b] = ['raft', other].map((algorithm): Scenario => ({ v: 2, algorithm, nodes: 3 }));
   const argv = ['compare', 'a.json', 'b.json', '--runs', '1', '--jobs', '1', '--format'];
-  const print = async (format) =>
+  const print = async (format: string) =>
     (await runCli([...argv, format], { 'a.json': a, 'b.json': b })).stdout;
   expect((await print('text')).includes('Election attempts')).toBe(isShown);
   const { clusters } = JSON.parse(await print('json'));

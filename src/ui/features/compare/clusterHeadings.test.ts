@@ -91,3 +91,15 @@ it('does not reveal that the correct twin of a bug violates the property later',
   summarizeAt(1114);
   expect(summarizeAt(100).clusters).toEqual(clusters);
 });
+
+it('names each node that a scripted fault hits', async () => {
+  const summarizeAt = await open(
+    ['n1', 'n5', 'n5'].map((node) => ({
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      commands: [{ atMs: 100, do: 'crash', node }],
+    })),
+  );
+  expect(summarizeAt(200).faults).toMatchObject([{ label: 'n1 crashes / n5 crashes' }]);
+});

@@ -194,6 +194,6 @@ describe('an action on the target of an earlier command', () => {
     together.seekUs(5_000_000);
     expect(together.runs.map(({ world }) => world.leaderships.at(-1)?.node)).toEqual(['n1', 'n4']);
     together.act({ do: 'join', from: 'n1', to: 'n5' });
-    expect(together.runs[1].world.linked('n5', 'n4')).toBe(true);
+    expect(together.runs[1]?.world.linked('n5', 'n4')).toBe(true);
   });
 });

@@ -131,7 +131,7 @@ function showComparison(
     },
     getTitle: () =>
       getComparisonTitle(
-        together.first,
+        together.runs,
         names.map(({ short }) => short),
       ),
     summarize: () => summarizeComparison(together.runs),

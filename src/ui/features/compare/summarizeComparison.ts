@@ -34,13 +34,22 @@ const listFaults = ({ commands, scenario }: RunView): RunView['commands'] =>
     )
     .toSorted((a, b) => a.us - b.us);
 
+/** Lists each wording of one of the first cluster's faults. A script can name other nodes in each cluster. */
+function describeFault(runs: readonly RunView[], fault: RunView['commands'][number]): string[] {
+  const listAlike = ({ commands }: RunView): RunView['commands'] =>
+    commands.filter(({ us, command }) => us === fault.us && command.do === fault.command.do);
+  const rank = listAlike(runs[0]!).findIndex(({ command }) => command === fault.command);
+  const counterparts = runs.flatMap((run) => listAlike(run)[rank] ?? []);
+  return [...new Set(counterparts.map(({ command }) => formatFault(i18next.t, command, runs[0]!)))];
+}
+
 /** A comparison without a name is named after its only fault, or else after its clusters. */
-export function getComparisonTitle(first: RunView, names: readonly string[]): string {
-  const [fault, second] = listFaults(first);
-  if (first.scenario.name !== undefined) return first.scenario.name;
-  return fault && !second
-    ? formatFault(i18next.t, fault.command, first)
-    : i18next.t('compare.names', { names });
+export function getComparisonTitle(runs: readonly RunView[], names: readonly string[]): string {
+  const faults = listFaults(runs[0]!).flatMap((fault) => describeFault(runs, fault));
+  return (
+    runs[0]!.scenario.name ??
+    (faults.length === 1 ? faults[0]! : i18next.t('compare.names', { names }))
+  );
 }
 
 export const formatSilence = (ms: number): string =>
@@ -92,9 +101,10 @@ export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary
       range,
     ),
     settings: describeSettings(t, runs),
-    faults: listFaults(first).map(({ command, us, outcome }) => {
+    faults: listFaults(first).map((fault) => {
+      const { us, outcome } = fault;
       const isPending = outcome === null || outcome.event >= first.playhead.event;
-      const label = formatFault(t, command, first);
+      const label = describeFault(runs, fault).join(' / ');
       return { us, isPending, label: isPending ? t('compare.fault.next', { label }) : label };
     }),
     dots: null,
