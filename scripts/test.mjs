@@ -20,12 +20,15 @@ const { runUnitTests } = await import('./lib/vitest.mjs');
 
 /** @typedef {import('./lib/testStages.mjs').Stage} Stage */
 
+const KNIP = [resolveTool('knip/bin/knip.js'), '-c', 'config/knip.jsonc'];
+
 /** The static checks and the build are independent of each other, so they run in two parallel lanes. */
 const STATIC_CHECKS = [
   [
     createNodeStage('format', resolveTool('oxfmt/bin/oxfmt'), '--check'),
     createNodeStage('lint', resolveTool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
     createNodeStage('lint Python', join(ROOT, 'scripts/lintPython.mjs')),
+    createNodeStage('unused code', ...KNIP),
     createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
   ],
   [
@@ -37,6 +40,7 @@ const STATIC_CHECKS = [
       'src',
     ),
     createNodeStage('type check', join(ROOT, 'scripts/typecheck.mjs')),
+    createNodeStage('unused files', ...KNIP, '--production', '--include', 'files'),
   ],
 ];
 

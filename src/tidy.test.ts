@@ -1,9 +1,8 @@
 /**
- * Repository conventions that the linter cannot check: file headers, unused files, forbidden strings and algorithm
- * folders.
+ * Repository conventions that the linter cannot check: file headers, forbidden strings and algorithm folders.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, normalize, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { COMPLETE_ALGORITHMS } from './algorithms/testing/completeAlgorithms';
 
@@ -24,7 +23,6 @@ function listFiles(folder: string): string[] {
 const FILES = listFiles(ROOT);
 const CODE = FILES.filter((file) => /^(src|bench|e2e|scripts)\/.*\.(ts|tsx|mjs)$/.test(file));
 const TEXT = FILES.filter((file) => !/\.(png|woff2?|gif|webm|ico)$/.test(file));
-const IS_TEST = /\.test\.tsx?$|\/test(ing|s)\//;
 
 const texts = new Map<string, string>();
 
@@ -62,47 +60,7 @@ describe('files', () => {
     );
     expect(FILES.filter((file) => file.startsWith('src/') && !known.test(file))).toEqual([]);
   });
-
-  it('are reachable from an entry point, unless they are tests', () => {
-    const isEntry = (file: string) =>
-      /^src\/(main\.tsx|ui\/app\/embed\/main\.tsx|cli\/(main|installed)\.ts|sdk\/defineAlgorithm\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
-        file,
-      ) || file.startsWith('bench/');
-    const reached = new Set(CODE.filter(isEntry));
-    for (const file of reached) for (const target of findImports(file)) reached.add(target);
-    const shipped = CODE.filter((file) => file.startsWith('src/') && !IS_TEST.test(file));
-    expect(shipped.filter((file) => !reached.has(file))).toEqual([]);
-  });
 });
-
-/** The source files that `file` imports, re-exports or matches with `import.meta.glob`. */
-function findImports(file: string): string[] {
-  const text = read(file);
-  const named = [...text.matchAll(/(?:from|import|import\()\s*['"](\.[^'"]+)['"]/g)].flatMap(
-    ([, path = '']) => resolve(file, path.replace(/\?.*$/, '')),
-  );
-  const globbed = [...text.matchAll(/import\.meta\.glob[^(]*\(\s*['"](\.[^'"]+)['"]/g)].flatMap(
-    ([, pattern = '']) => expandGlob(file, pattern),
-  );
-  return [...named, ...globbed];
-}
-
-function resolve(file: string, path: string): string[] {
-  const base = normalize(join(dirname(file), path)).replaceAll('\\', '/');
-  const candidates = ['', '.ts', '.tsx', '/index.ts', '/index.tsx'].map((end) => base + end);
-  return candidates.filter((candidate) => CODE.includes(candidate)).slice(0, 1);
-}
-
-function expandGlob(file: string, pattern: string): string[] {
-  const base = normalize(join(dirname(file), pattern)).replaceAll('\\', '/');
-  const source = base
-    .replaceAll('.', '\\.')
-    .replaceAll('**/', '(.+/)?')
-    .replaceAll('*', '[^/]*')
-    .replaceAll(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
-  const expression = new RegExp(`^${source}$`);
-  return CODE.filter((candidate) => expression.test(candidate));
-}
 
 describe('file contents', () => {
   // Each pattern is split in two so that this file does not match itself.

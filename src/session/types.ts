@@ -16,7 +16,6 @@ import type {
   Fact,
   InFlightMessage,
   LeadershipEndReason,
-  MessageDeliveryStatus,
   Micros,
   NodeId,
   PendingEvent,
@@ -263,4 +262,4 @@ export interface Session extends RunView {
   toLink(): ShareLinkContent;
 }
 
-export type { MessageDeliveryStatus, InFlightMessage };
+export type { InFlightMessage };
