@@ -1,6 +1,6 @@
 /** Types for texts before translation. */
 
-/** English texts by translation key. They are i18next templates with `{{name}}` placeholders. */
+/** English texts by translation key. They are i18next templates with `{{name}}` or `{{name, format}}` placeholders. */
 export type Texts = { readonly [key: string]: string };
 
 /** An untranslated sentence: the translation key of its template and the placeholder values. */

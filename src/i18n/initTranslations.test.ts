@@ -9,6 +9,7 @@ initTranslations(
     wait: '{{title}}: {{ms, duration}}',
     broken: '{{why, report}}',
     names: '{{names, list}}',
+    vote: '{{who, Node}} sends {{text}} to {{whom, node}}.',
     typo: '{{ms, duraton}}',
   },
 );
@@ -23,6 +24,13 @@ it.each([
   expect(t('wait', { title: 'A 5 s lease', ms: 2000 })).toBe(`A 5 s lease: ${wait}`);
   expect(t('broken', { why: 'n1 was 1 ms late' })).toBe(`n1 was ${late} late`);
   expect(i18next.language).toBe('en');
+});
+
+it('names only the values that are declared as nodes', () => {
+  expect(t('vote', { who: '3', text: 'A', whom: '5 and 7' })).toBe(
+    'Node 3 sends A to nodes 5 and 7.',
+  );
+  expect(t('vote', { who: 'n3', text: '1', whom: 'n5' })).toBe('n3 sends 1 to n5.');
 });
 
 it('joins lists', () => {

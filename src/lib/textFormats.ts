@@ -1,6 +1,7 @@
 /** The formats that a placeholder can declare, as in `{{waitMs, duration}}`. */
 import { roundDecimal } from './roundDecimal';
 import { getOwnProperty } from './getOwnProperty';
+import { addNodeNoun } from './nodeNames';
 
 /** What one simulated millisecond is called. Under textbook timing, it is a message delay or a round. */
 export type TimeUnit = 'ms' | 'rounds' | 'message delays';
@@ -10,11 +11,11 @@ export function appendTimeUnit(amount: number | string, unit: TimeUnit | 'delays
   return `${amount} ${String(amount) === '1' && unit !== 'ms' ? unit.slice(0, -1) : unit}`;
 }
 
-/** Returns `7.5 ms`, `1,240 ms`, `1.5 s`, `10.6 s` or `18.9 min`. Under 10 s, nothing is rounded away. */
+/** Returns `7.5 ms`, `1,240 ms`, `1.5 s`, `10.6 s` or `18.9 min`. */
 export function formatDuration(ms: number, unit: TimeUnit = 'ms'): string {
   if (unit !== 'ms' || ms < 1000) return appendTimeUnit(roundDecimal(ms, 3), unit);
-  if (ms < 10_000 && ms % 100 !== 0)
-    return `${String(roundDecimal(ms, 3)).replace(/^\d/, '$&,')} ms`;
+  const tenths = roundDecimal(ms, 1);
+  if (tenths < 10_000 && tenths % 100 !== 0) return `${String(tenths).replace(/^\d/, '$&,')} ms`;
   return ms < 300_000 ? `${roundDecimal(ms / 1000, 1)} s` : `${roundDecimal(ms / 60_000, 1)} min`;
 }
 
@@ -25,6 +26,9 @@ export const convertDurations = (text: string, unit: TimeUnit): string =>
 type Value = string | number;
 
 const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit) => string } = {
+  node: (ids) => addNodeNoun(String(ids)),
+  /** At the start of a sentence. */
+  Node: (ids) => addNodeNoun(String(ids), 'Node'),
   duration: (ms, unit) => formatDuration(Number(ms), unit),
   /** Never in seconds: for the end of a range, and for a value that a form takes in milliseconds. */
   ms: appendTimeUnit,

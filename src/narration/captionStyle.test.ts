@@ -13,7 +13,7 @@ const CAPTION_KEY = /(?:^|[.:])(?:say|quiet|awaits|under|stranded)\./;
  * Matches the template placeholders that stand for node names. Any other placeholder at the end of
  * a sentence is assumed to be a number.
  */
-const NODE = String.raw`\{\{(?:nodes?|others?|leaders?|from|to|who|whom|of|next|holder|owner|master|servers?|clients?|askers?|target|transferee|initiator|votedFor|gap|missing|between)\}\}`;
+const NODE = String.raw`\{\{(?:nodes?|others?|leaders?|from|to|who|whom|of|next|holder|owner|master|servers?|clients?|askers?|target|transferee|initiator|votedFor|gap|missing|between)(?:, [nN]ode)?\}\}`;
 const NUMBER_BEFORE_NODE = new RegExp(String.raw`(?:\b\d+|\}\})(?<!${NODE})\. ${NODE}`);
 
 async function loadCaptions(): Promise<readonly string[]> {
@@ -41,4 +41,12 @@ it('keeps every caption to two sentences', () => {
 it('never ends a sentence on a number right before a node name', () => {
   expect('{{node}} wins term {{term}}. {{leader}} steps down.').toMatch(NUMBER_BEFORE_NODE);
   expect(captions.filter((text) => NUMBER_BEFORE_NODE.test(text))).toEqual([]);
+});
+
+it('declares the nodes in a caption, with a capital only at the start of a sentence', () => {
+  const sentences = captions.filter((text) => text.endsWith('.'));
+  const undeclared =
+    /(?<!\b(?:nodes?|servers?|IDs?|value) |\()\{\{(?:nodes?|others?|leaders?|from|to)\}\}/i;
+  const wrongCase = /(?<=^|[.?] )\{\{\w+, node|(?<!^|[.?] )\{\{\w+, Node/;
+  expect(sentences.filter((text) => undeclared.test(text) || wrongCase.test(text))).toEqual([]);
 });

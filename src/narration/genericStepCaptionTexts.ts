@@ -8,22 +8,25 @@ import { formatNameList } from './phraseFormat';
 /** Templates for messages that are dropped, or queued on arrival. */
 const messageTexts = {
   nothing: 'Nothing changes.',
-  dropLost: 'The {{message}} message from {{from}} to {{to}} is lost.',
-  dropCut: 'The {{message}} message from {{from}} does not reach {{to}} because the link is down.',
-  dropCrashed: 'The {{message}} message from {{from}} is discarded because {{to}} is down.',
+  dropLost: 'The {{message}} message from {{from, node}} to {{to, node}} is lost.',
+  dropCut:
+    'The {{message}} message from {{from, node}} does not reach {{to, node}} because the link is down.',
+  dropCrashed:
+    'The {{message}} message from {{from, node}} is discarded because {{to, node}} is down.',
   dropBlocked:
-    'The {{message}} message from {{from}} to {{to}} is dropped because this message type is blocked.',
+    'The {{message}} message from {{from, node}} to {{to, node}} is dropped because this message type is blocked.',
   dropOwnBlocked:
-    "{{from}}'s {{message}} message to itself is dropped because this message type is blocked.",
-  dropOwn: '{{from}} is down and never handles its own {{message}} message.',
-  dropByHand: 'The {{message}} message from {{from}} to {{to}} is dropped manually.',
-  dropped: 'The {{message}} message from {{from}} to {{to}} is not delivered.',
-  arriveDown: 'The {{message}} message from {{from}} is queued because {{to}} is down.',
-  arrivePaused: 'The {{message}} message from {{from}} is queued because {{to}} is paused.',
+    "{{from, Node}}'s {{message}} message to itself is dropped because this message type is blocked.",
+  dropOwn: '{{from, Node}} is down and never handles its own {{message}} message.',
+  dropByHand: 'The {{message}} message from {{from, node}} to {{to, node}} is dropped manually.',
+  dropped: 'The {{message}} message from {{from, node}} to {{to, node}} is not delivered.',
+  arriveDown: 'The {{message}} message from {{from, node}} is queued because {{to, node}} is down.',
+  arrivePaused:
+    'The {{message}} message from {{from, node}} is queued because {{to, node}} is paused.',
   arriveWriting:
-    'The {{message}} message from {{from}} is queued because {{to}} is writing to disk.',
+    'The {{message}} message from {{from, node}} is queued because {{to, node}} is writing to disk.',
   arriveBusy:
-    'The {{message}} message from {{from}} is queued because {{to}} is handling earlier events first.',
+    'The {{message}} message from {{from, node}} is queued because {{to, node}} is handling earlier events first.',
 };
 
 /**
@@ -31,16 +34,19 @@ const messageTexts = {
  * the second stands alone.
  */
 const CAUSES: { readonly [cause: string]: string | readonly [string, string] } = {
-  start: '{{node}} starts',
-  restart: '{{node}} restarts with its saved state',
-  restartUnsaved: '{{node}} restarts with no saved state',
-  restartWiped: '{{node}} restarts with an empty disk',
-  deliver: '{{node}} receives {{message}} from {{from}}',
-  own: '{{node}} receives its own {{message}} message',
-  timer: ['When its {{timer}} expires, {{node}}', "{{node}}'s {{timer}} expires"],
-  written: ['When its disk write completes, {{node}}', "{{node}}'s disk write completes"],
-  request: '{{node}} receives a client request',
-  act: '{{node}} receives a command',
+  start: '{{node, Node}} starts',
+  restart: '{{node, Node}} restarts with its saved state',
+  restartUnsaved: '{{node, Node}} restarts with no saved state',
+  restartWiped: '{{node, Node}} restarts with an empty disk',
+  deliver: '{{node, Node}} receives {{message}} from {{from, node}}',
+  own: '{{node, Node}} receives its own {{message}} message',
+  timer: ['When its {{timer}} expires, {{node, node}}', "{{node, Node}}'s {{timer}} expires"],
+  written: [
+    'When its disk write completes, {{node, node}}',
+    "{{node, Node}}'s disk write completes",
+  ],
+  request: '{{node, Node}} receives a client request',
+  act: '{{node, Node}} receives a command',
 };
 
 /**
@@ -51,13 +57,13 @@ const CHANGES = {
   '': '',
   leads: 'becomes the leader',
   leadsIn: 'becomes the leader for {{word}} {{attempt}}',
-  follows: 'follows {{leader}}',
-  followsIn: 'follows {{leader}} in {{word}} {{attempt}}',
-  yields: 'steps down to follow {{leader}}',
-  yieldsIn: 'steps down to follow {{leader}} in {{word}} {{attempt}}',
+  follows: 'follows {{leader, node}}',
+  followsIn: 'follows {{leader, node}} in {{word}} {{attempt}}',
+  yields: 'steps down to follow {{leader, node}}',
+  yieldsIn: 'steps down to follow {{leader, node}} in {{word}} {{attempt}}',
   resignsIn: 'steps down in {{word}} {{attempt}}',
   entersIn: 'enters {{word}} {{attempt}}',
-  keepsIn: 'enters {{word}} {{attempt}} with {{leader}} still as its leader',
+  keepsIn: 'enters {{word}} {{attempt}} with {{leader, node}} still as its leader',
   staysIn: 'enters {{word}} {{attempt}} while it still names itself as the leader',
   forgets: 'no longer has a leader',
   opens: 'starts an election',
@@ -68,7 +74,7 @@ const CHANGES = {
 /** Clauses for what the node sent or, if it sent nothing, what it now waits for. */
 const SENDS = {
   '': '',
-  one: 'sends {{sent}} to {{to}}',
+  one: 'sends {{sent}} to {{to, node}}',
   many: 'sends {{sent}} to {{count}} nodes',
   mixed: 'sends {{count}} messages',
   self: 'sends {{sent}} to itself',
@@ -90,7 +96,7 @@ function buildCombinations(): { readonly [key: string]: string } {
         const effects = joinClauses([changed, sent]);
         let text = joinClauses([String(opening), changed, sent]);
         // "n1 starts, starts an election" would stutter.
-        if (cause === 'start' && effects !== '') text = `At startup, {{node}} ${effects}`;
+        if (cause === 'start' && effects !== '') text = `At startup, {{node, node}} ${effects}`;
         if (typeof opening !== 'string')
           text = effects === '' ? opening[1] : `${opening[0]} ${effects}`;
         all[`step_${cause}_${change}_${send}`] = `${text}.`;

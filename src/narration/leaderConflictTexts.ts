@@ -5,10 +5,10 @@
  */
 
 const OPENINGS: { readonly [key: string]: string } = {
-  takes: '{{node}} becomes the leader',
-  restarts: '{{node}} restarts and becomes the leader',
-  leads: '{{node}} is the leader',
-  believes: '{{node}} believes it is the leader',
+  takes: '{{node, Node}} becomes the leader',
+  restarts: '{{node, Node}} restarts and becomes the leader',
+  leads: '{{node, Node}} is the leader',
+  believes: '{{node, Node}} believes it is the leader',
 };
 
 /**
@@ -16,14 +16,15 @@ const OPENINGS: { readonly [key: string]: string } = {
  * not learned: the newer term, or that there is a new leader.
  */
 const REASONS: { readonly [key: string]: string } = {
-  Partitioned: ' {{other}} has not {news} because of the partition.',
-  OneWay: ' {{other}} has not {news} because the link from {{node}} to {{other}} is down.',
-  Paused: ' {{other}} is paused and has not {news}.',
-  Stuck: ' {{other}} has a stalled disk and has not {news}.',
-  Untold: ' {{node}} has not notified {{other}}.',
-  Yet: ' {{other}} has not {news} yet.',
-  Asleep: ' {{other}} is paused and has not noticed that it lost leadership.',
-  Lost: ' {{other}} has not noticed that it lost leadership.',
+  Partitioned: ' {{other, Node}} has not {news} because of the partition.',
+  OneWay:
+    ' {{other, Node}} has not {news} because the link from {{node, node}} to {{other, node}} is down.',
+  Paused: ' {{other, Node}} is paused and has not {news}.',
+  Stuck: ' {{other, Node}} has a stalled disk and has not {news}.',
+  Untold: ' {{node, Node}} has not notified {{other, node}}.',
+  Yet: ' {{other, Node}} has not {news} yet.',
+  Asleep: ' {{other, Node}} is paused and has not noticed that it lost leadership.',
+  Lost: ' {{other, Node}} has not noticed that it lost leadership.',
   Plain: '',
 };
 
@@ -31,7 +32,7 @@ function buildCombinations(): { readonly [key: string]: string } {
   const all: { [key: string]: string } = {};
   for (const [head, openingText] of Object.entries(OPENINGS)) {
     for (const [reason, reasonText] of Object.entries(REASONS)) {
-      const still = 'but {{other}} believes it is still the leader.';
+      const still = 'but {{other, node}} believes it is still the leader.';
       all[`rivals_${head}_${reason}`] =
         `${openingText}, ${still}${reasonText.replace('{news}', 'learned of the change')}`;
       all[`rivals_${head}_${reason}In`] =
@@ -43,25 +44,26 @@ function buildCombinations(): { readonly [key: string]: string } {
 
 export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   ...buildCombinations(),
-  rivalsLate: '{{node}} is the leader, but {{other}} now also believes it is the leader.',
+  rivalsLate:
+    '{{node, Node}} is the leader, but {{other, node}} now also believes it is the leader.',
   rivalsLateIn:
-    '{{node}} is the leader for {{word}} {{attempt}}, but {{other}} now believes it is the leader for an earlier {{word}}.',
-  rivalsLateBelieves: '{{node}} believes it is the leader, and now so does {{other}}.',
+    '{{node, Node}} is the leader for {{word}} {{attempt}}, but {{other, node}} now believes it is the leader for an earlier {{word}}.',
+  rivalsLateBelieves: '{{node, Node}} believes it is the leader, and now so does {{other, node}}.',
   rivalsLateBelievesIn:
-    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{other}} now believes it is the leader for an earlier {{word}}.',
-  rivalsSame: '{{node}} and {{other}} both believe they are the leader{for}.',
-  rivalsBrief: '{{nodes}} both believe they are the leader.',
+    '{{node, Node}} believes it is the leader for {{word}} {{attempt}}, and {{other, node}} now believes it is the leader for an earlier {{word}}.',
+  rivalsSame: '{{node, Node}} and {{other, node}} both believe they are the leader{for}.',
+  rivalsBrief: '{{nodes, Node}} both believe they are the leader.',
   rivalsSplitPartitioned:
-    'Split brain: {{node}} and {{other}} are both leaders because a network partition separates them.',
+    'Split brain: {{node, node}} and {{other, node}} are both leaders because a network partition separates them.',
   rivalsSplitOneWay:
-    'Split brain: {{node}} and {{other}} are both leaders because the link from {{node}} to {{other}} is down.',
+    'Split brain: {{node, node}} and {{other, node}} are both leaders because the link from {{node, node}} to {{other, node}} is down.',
   rivalsSplitUntold:
-    'Split brain: {{node}} and {{other}} are both leaders. They are connected, but {{other}} has not been notified about {{node}}.',
+    'Split brain: {{node, node}} and {{other, node}} are both leaders. They are connected, but {{other, node}} has not been notified about {{node, node}}.',
   rivalsSplitYet:
-    'Split brain: {{node}} and {{other}} are both leaders. {{other}} has not learned about {{node}} yet.',
+    'Split brain: {{node, node}} and {{other, node}} are both leaders. {{other, Node}} has not learned about {{node, node}} yet.',
   rivalsSplitMembers:
-    'Split brain: {{node}} and {{other}} are both leaders, each with a majority in its own view of the membership.',
-  rivalsSplitPlain: 'Split brain: {{node}} and {{other}} are both leaders.',
-  manySplit: 'Split brain: {{nodes}} all believe they are the leader.',
-  manyLeaders: '{{nodes}} all believe they are the leader.',
+    'Split brain: {{node, node}} and {{other, node}} are both leaders, each with a majority in its own view of the membership.',
+  rivalsSplitPlain: 'Split brain: {{node, node}} and {{other, node}} are both leaders.',
+  manySplit: 'Split brain: {{nodes, node}} all believe they are the leader.',
+  manyLeaders: '{{nodes, Node}} all believe they are the leader.',
 };

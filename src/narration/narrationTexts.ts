@@ -23,109 +23,117 @@ const violationTexts = {
 
 /** Templates for the state of the cluster and of single nodes. */
 const stateTexts = {
-  downFromStart: 'The run begins with {{node}} down.',
-  downFromStartMany: 'The run begins with {{nodes}} down.',
-  leaderDownFromStart: 'The run begins after the leader, {{node}}, has crashed.',
-  leaderDownFromStartMany: 'The run begins with {{nodes}} down, including the leader, {{leader}}.',
+  downFromStart: 'The run begins with {{node, node}} down.',
+  downFromStartMany: 'The run begins with {{nodes, node}} down.',
+  leaderDownFromStart: 'The run begins after the leader, {{node, node}}, has crashed.',
+  leaderDownFromStartMany:
+    'The run begins with {{nodes, node}} down, including the leader, {{leader, node}}.',
   stateAllDown: 'All nodes are down.',
   stateAllDownEligible: 'All eligible nodes are down.',
-  stateAgreed: '{{node}} is the leader{for}, and all nodes agree.',
-  stateAgreedUp: '{{node}} is the leader{for}, and all live nodes agree.',
-  stateAllButOne: '{{node}} is the leader{for}, but {{other}} is not following it.',
-  stateAllBut: '{{node}} is the leader{for}, but {{others}} are not following it.',
+  stateAgreed: '{{node, Node}} is the leader{for}, and all nodes agree.',
+  stateAgreedUp: '{{node, Node}} is the leader{for}, and all live nodes agree.',
+  stateAllButOne: '{{node, Node}} is the leader{for}, but {{other, node}} is not following it.',
+  stateAllBut: '{{node, Node}} is the leader{for}, but {{others, node}} are not following it.',
   stateAgreedCut:
-    '{{node}} is the leader{for}, and all live nodes follow it even though some links are down.',
-  stateApart: '{{node}} is the leader{for}, but {{others}} cannot communicate with {{whom}}.',
+    '{{node, Node}} is the leader{for}, and all live nodes follow it even though some links are down.',
+  stateApart:
+    '{{node, Node}} is the leader{for}, but {{others, node}} cannot communicate with {{whom, node}}.',
   stateApartFew:
-    '{{node}} is the leader{for}, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
-  stateAlone: '{{node}} is the leader{for} because it is the only node.',
-  statePausedLeader: 'There is no working leader because {{node}} is paused.',
-  leadsBy: '{{node}} is the leader{for} because {{why}}.',
-  leadsFromStart: '{{node}} is the initial leader{for} because {{why}}.',
-  startsLed: '{{node}} is the initial leader.',
+    '{{node, Node}} is the leader{for}, but {{others, node}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
+  stateAlone: '{{node, Node}} is the leader{for} because it is the only node.',
+  statePausedLeader: 'There is no working leader because {{node, node}} is paused.',
+  leadsBy: '{{node, Node}} is the leader{for} because {{why}}.',
+  leadsFromStart: '{{node, Node}} is the initial leader{for} because {{why}}.',
+  startsLed: '{{node, Node}} is the initial leader.',
   stateMinority:
-    '{{node}} believes it is still the leader{for}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
-  stateLostMajority: '{{node}} believes it is still the leader{for}, but it has lost its majority.',
+    '{{node, Node}} believes it is still the leader{for}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateLostMajority:
+    '{{node, Node}} believes it is still the leader{for}, but it has lost its majority.',
   stateUnbacked:
-    '{{node}} believes it is the leader, but the service does not recognize it, so there is no working leader.',
+    '{{node, Node}} believes it is the leader, but the service does not recognize it, so there is no working leader.',
   stateUnserved:
-    'There is no working leader because {{node}} cannot reach a server that is serving.',
+    'There is no working leader because {{node, node}} cannot reach a server that is serving.',
   stateCutOff:
-    '{{node}} believes it is the leader{for}, but it can reach only {{reached}} of {{total}} live nodes.',
-  stateNoPrimary: '{{node}} is the leader, but no client is working as the primary.',
-  stateTwoPrimaries: '{{node}} is the leader, but {{clients}} each act as the primary.',
+    '{{node, Node}} believes it is the leader{for}, but it can reach only {{reached}} of {{total}} live nodes.',
+  stateNoPrimary: '{{node, Node}} is the leader, but no client is working as the primary.',
+  stateTwoPrimaries: '{{node, Node}} is the leader, but {{clients, node}} each act as the primary.',
   longOutage:
     'There has been no working leader for at least {{span, duration}}, after {{count}} attempts.',
   stateLapsed:
-    '{{node}} believes it is still the leader, but it has lost its lease, so there is no working leader.',
-  sleeps: '{{node}} believes it is the leader, but it is paused. When it resumes, {{what}}.',
+    '{{node, Node}} believes it is still the leader, but it has lost its lease, so there is no working leader.',
+  sleeps: '{{node, Node}} believes it is the leader, but it is paused. When it resumes, {{what}}.',
   sleepsLed:
-    '{{leader}} is the leader, but {{node}} is paused and believes it is still the leader. When {{node}} resumes, {{what}}.',
-  hangs: 'There is no leader, and {{node}} cannot respond because its disk is stalled.',
-  hangsSoon: '{{node}} is the leader, but its disk is stalled, so it will block on its next write.',
+    '{{leader, Node}} is the leader, but {{node, node}} is paused and believes it is still the leader. When {{node, node}} resumes, {{what}}.',
+  hangs: 'There is no leader, and {{node, node}} cannot respond because its disk is stalled.',
+  hangsSoon:
+    '{{node, Node}} is the leader, but its disk is stalled, so it will block on its next write.',
   hangsSoonLed:
-    '{{leader}} is the leader. {{node}} has a stalled disk and will block on its next write.',
+    '{{leader, Node}} is the leader. {{node, Node}} has a stalled disk and will block on its next write.',
   unawareAsks:
-    'There is no leader. {{node}} does not know that it is no longer a voter, and its elections may disrupt the cluster.',
+    'There is no leader. {{node, Node}} does not know that it is no longer a voter, and its elections may disrupt the cluster.',
   unaware:
-    '{{leader}} is the leader. {{node}} does not know that it is no longer a voter, so it may still start elections.',
-  hangsLed: '{{leader}} is the leader, but {{node}} cannot respond because its disk is stalled.',
-  stateElected: '{{node}} has been elected{for} and is notifying the other nodes.',
-  hasWon: '{{node}} has been elected{for} because {{why}}. It is now notifying the other nodes.',
+    '{{leader, Node}} is the leader. {{node, Node}} does not know that it is no longer a voter, so it may still start elections.',
+  hangsLed:
+    '{{leader, Node}} is the leader, but {{node, node}} cannot respond because its disk is stalled.',
+  stateElected: '{{node, Node}} has been elected{for} and is notifying the other nodes.',
+  hasWon:
+    '{{node, Node}} has been elected{for} because {{why}}. It is now notifying the other nodes.',
   stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
   nodeGroupAll: 'nodes',
   nodeGroupVoters: 'voters',
   nodeGroupServers: 'servers',
   nodeGroupReachable: 'reachable nodes',
   stateUnheard:
-    '{{node}} believes it is the leader{for}, and {{count}} of {{total}} {{among}} agree.',
-  stateUnheardByAll: '{{node}} believes it is the leader{for}, but no other node follows it.',
-  stateCandidate: 'There is no leader yet, but {{nodes}} is trying to get elected. {{how}}',
-  stateCandidates: 'There is no leader yet, but {{nodes}} are trying to get elected. {{how}}',
+    '{{node, Node}} believes it is the leader{for}, and {{count}} of {{total}} {{among}} agree.',
+  stateUnheardByAll: '{{node, Node}} believes it is the leader{for}, but no other node follows it.',
+  stateCandidate: 'There is no leader yet, but {{nodes, node}} is trying to get elected. {{how}}',
+  stateCandidates: 'There is no leader yet, but {{nodes, node}} are trying to get elected. {{how}}',
   undecided: 'The outcome has not been decided yet.',
   serversDecide: 'The service decides which candidate becomes the leader.',
-  stateSomeBelieve: 'There is no leader, but {{nodes}} consider {{leader}} to be the leader.',
+  stateSomeBelieve:
+    'There is no leader, but {{nodes, node}} consider {{leader, node}} to be the leader.',
   stateSomeBelieveDown:
-    'There is no leader because {{leader}} is down, but {{nodes}} still follow it.',
-  stateOneBelieves: 'There is no leader, but {{node}} considers {{leader}} to be the leader.',
+    'There is no leader because {{leader, node}} is down, but {{nodes, node}} still follow it.',
+  stateOneBelieves:
+    'There is no leader, but {{node, node}} considers {{leader, node}} to be the leader.',
   stateOneBelievesDown:
-    'There is no leader because {{leader}} is down, but {{node}} still follows it.',
-  stateStale: 'There is no leader, but some nodes still follow {{leaders}}.',
+    'There is no leader because {{leader, node}} is down, but {{node, node}} still follows it.',
+  stateStale: 'There is no leader, but some nodes still follow {{leaders, node}}.',
   stateLeaderless: 'There is no leader.',
   stateNobodyAgain: 'There is no leader, and no node has started a new election yet.',
   stateNobody: 'There is no leader, and no node has started an election yet.',
-  held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for about {{left, duration}} more, unless it is renewed or released.",
+  held: "There is no leader, and {{node, node}}'s {{what}} blocks all other candidates for about {{left, duration}} more, unless it is renewed or released.",
   heldDown:
-    'There is no leader because {{node}} is down, and its {{what}} blocks all other candidates for about {{left, duration}} more.',
+    'There is no leader because {{node, node}} is down, and its {{what}} blocks all other candidates for about {{left, duration}} more.',
   heldOld:
-    "There is no leader, and {{node}}'s old {{what}} blocks all candidates for about {{left, duration}} more. Even {{node}} must wait, because it now counts as a new client.",
+    "There is no leader, and {{node, node}}'s old {{what}} blocks all candidates for about {{left, duration}} more. Even {{node, node}} must wait, because it now counts as a new client.",
   heldBack:
     'There is no leader, and the {{what}} is unavailable for about {{left, duration}} more in case its previous holder is still working.',
-  leadsApart: 'There is no working leader because {{node}} cannot reach {{servers}}.',
+  leadsApart: 'There is no working leader because {{node, node}} cannot reach {{servers, node}}.',
   leadsApartUntil:
-    'There is no working leader because {{node}} cannot reach {{servers}}. Without a renewal, it can be replaced in about {{left, duration}}.',
+    'There is no working leader because {{node, node}} cannot reach {{servers, node}}. Without a renewal, it can be replaced in about {{left, duration}}.',
   leadsFew:
-    '{{node}} still holds its lease. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
+    '{{node, Node}} still holds its lease. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
   leadsFewUntil:
-    '{{node}} holds its lease for about {{left, duration}} more. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
-  turnUntaken: 'There is no leader yet because {{node}} has not learned that it has won.',
+    '{{node, Node}} holds its lease for about {{left, duration}} more. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
+  turnUntaken: 'There is no leader yet because {{node, node}} has not learned that it has won.',
   turnOver:
-    'There is no leader because {{node}} has stepped down, although the service still lists it as the leader.',
+    'There is no leader because {{node, node}} has stepped down, although the service still lists it as the leader.',
   serversChoose: 'There is no leader because the servers are still holding their own election.',
   serversWait:
-    'There is no leader because the servers must first hold their own election. {{node}} is due to start it in about {{left, duration}}.',
+    'There is no leader because the servers must first hold their own election. {{node, Node}} is due to start it in about {{left, duration}}.',
   serverStarts:
-    'There is no leader because the server, {{node}}, has just started and will not be ready for about {{left, duration}} more.',
+    'There is no leader because the server, {{node, node}}, has just started and will not be ready for about {{left, duration}} more.',
   firstToAsk:
-    'There is no leader yet, and {{node}} is due to time out first, within {{left, duration}}.',
+    'There is no leader yet, and {{node, node}} is due to time out first, within {{left, duration}}.',
   votes:
-    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}} so far.',
+    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}} so far.',
   votesDown:
-    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}}, with {{others}} down.',
+    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}}, with {{others, node}} down.',
   votesApart:
-    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}}. Its requests do not reach {{others}}.',
+    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}}. Its requests do not reach {{others, node}}.',
   votesDeaf:
-    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}}. Its requests reach {{others}}, but the replies cannot get back.',
+    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}}. Its requests reach {{others, node}}, but the replies cannot get back.',
   votesOfEach:
     'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}}.',
   votesOfMany:
@@ -136,7 +144,7 @@ const stateTexts = {
   nodeBadge: '{{word}} {{value}}',
   nodeKnowsNobody: 'no known leader',
   nodeThinksItLeads: 'believes it is the leader',
-  nodeFollows: 'follows {{leader}}',
+  nodeFollows: 'follows {{leader, node}}',
   nodePaused: 'paused',
   nodeWriting: 'writing to disk',
   nodeClockFast: 'clock {{rate}}% fast',
@@ -179,7 +187,7 @@ export const narrationTexts: Texts = expandTerms({
   ...commandCaptionTexts,
   ...skippedCommandTexts,
   missedScripted: 'The scenario’s “{{command}}” command is skipped because {{why}}.',
-  refused: 'The request to {{node}} has no effect because {{why}}.',
+  refused: 'The request to {{node, node}} has no effect because {{why}}.',
   ...leaderConflictCaptionTexts,
   ...stuckClusterCaptionTexts,
   ...violationTexts,

@@ -4,7 +4,6 @@
  */
 import type { TranslatablePhrase, Texts } from '../engine/protocol';
 import { mapValues } from '../lib/mapValues';
-import { translateSentence } from '../lib/nodeNames';
 
 /** The i18next namespace under which the narration templates are registered. */
 export const NARRATION_NAMESPACE = 'narration';
@@ -45,17 +44,14 @@ export function markAsTranslationKey(key: string): string {
   return TRANSLATION_KEY_PREFIX + key;
 }
 
-/**
- * Formats a phrase as text. Values created by `markAsTranslationKey` are translated first, and nodes
- * with numeric IDs are named as in "node 5".
- */
+/** Formats a phrase as text. Values created by `markAsTranslationKey` are translated first. */
 export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn): string {
   const values: { [name: string]: string | number } = {};
   for (const [name, value] of Object.entries(source.values ?? {})) {
     const isKey = typeof value === 'string' && value.startsWith(TRANSLATION_KEY_PREFIX);
     values[name] = isKey ? translate(value.slice(1), {}) : value;
   }
-  return translateSentence(translate, source.key, values);
+  return translate(source.key, values);
 }
 
 /** Puts a time before a sentence. The colon keeps it apart from a number that follows. */

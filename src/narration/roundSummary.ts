@@ -223,9 +223,7 @@ function describeOmitted(
   if (first === undefined) return null;
   const count = new Set(counted.map(({ node }) => node)).size;
   const key = `roundRest${senders.length > 0 ? 'Send' : 'Receive'}${messages === 1 ? 'One' : ''}`;
-  const text = say(
-    createNarrationPhrase(key, { count, messages, node: formatNodeNames(first.node) }),
-  );
+  const text = say(createNarrationPhrase(key, { count, messages, node: first.node }));
   const own = count === 1 ? parts.find(({ nodes }) => nodes.includes(first.node)) : undefined;
   return own !== undefined && own.text.length <= text.length ? own.text : text;
 }

@@ -2,7 +2,7 @@
 
 /** Votes that were cast before the fault can still elect a node, but it cannot work as the leader. */
 const NO_LEADER = 'there can be no working leader.';
-const NO_PROGRESS = '{{leader}} believes it is still the leader but cannot make progress.';
+const NO_PROGRESS = '{{leader, Node}} believes it is still the leader but cannot make progress.';
 const NO_SIDE = 'side of the partition has a majority ({{needed}} of {{total}} {{group}})';
 
 function createQuorumTemplates(key: string, missing: string, able: string): Record<string, string> {
@@ -10,7 +10,7 @@ function createQuorumTemplates(key: string, missing: string, able: string): Reco
   for (const [form, verb] of Object.entries({ one: 'is', other: 'are' })) {
     const few = `{{count}} of {{total}} {{group}} ${verb} ${able}`;
     all[`endMajority${key}_${form}`] =
-      `With {{missing}} ${missing}, only ${few}. A majority is {{needed}}, so ${NO_LEADER}`;
+      `With {{missing, node}} ${missing}, only ${few}. A majority is {{needed}}, so ${NO_LEADER}`;
     all[`endMajority${key}Led_${form}`] = `Only ${few}, but {{needed}} are needed. ${NO_PROGRESS}`;
   }
   return all;
@@ -23,31 +23,33 @@ const deadEndTemplates = {
   endAllPaused: 'All live nodes are paused, so there can be no working leader until one resumes.',
   endAllPausedEligible:
     'All live eligible nodes are paused, so there can be no working leader until one resumes.',
-  endGroupDown: `With {{missing}} down, ${NO_LEADER}`,
-  endGroupPaused: `With {{missing}} unavailable, ${NO_LEADER}`,
+  endGroupDown: `With {{missing, node}} down, ${NO_LEADER}`,
+  endGroupPaused: `With {{missing, node}} unavailable, ${NO_LEADER}`,
   ...createQuorumTemplates('Down', 'down', 'up'),
   ...createQuorumTemplates('Paused', 'unavailable', 'running'),
   endMajorityStalled:
-    'Only {{count}} of {{total}} {{group}} can respond, but {{needed}} are needed. The disk of {{node}} is stalled.',
+    'Only {{count}} of {{total}} {{group}} can respond, but {{needed}} are needed. The disk of {{node, node}} is stalled.',
   endMajorityCut: `No ${NO_SIDE}, so ${NO_LEADER}`,
-  endMajorityCutDown: `With {{missing}} down, no ${NO_SIDE}, so ${NO_LEADER}`,
+  endMajorityCutDown: `With {{missing, node}} down, no ${NO_SIDE}, so ${NO_LEADER}`,
   endMajorityCutLed: `No ${NO_SIDE}. ${NO_PROGRESS}`,
   endServersCut: `No live client can reach a server, so ${NO_LEADER}`,
   endUntil: 'The scenario has ended.',
   endRingBroken:
-    'The ring is broken at {{node}}, so no election can finish until that node restarts.',
-  endAnswerLost: 'There is no leader. {{node}} is down, and the other nodes do not retry.',
-  endNoRetry: 'There is no leader. {{node}} is down, and this algorithm does not tolerate crashes.',
+    'The ring is broken at {{node, node}}, so no election can finish until that node restarts.',
+  endAnswerLost: 'There is no leader. {{node, Node}} is down, and the other nodes do not retry.',
+  endNoRetry:
+    'There is no leader. {{node, Node}} is down, and this algorithm does not tolerate crashes.',
   endLinkLost:
     'There is no leader, and a link is down. No node will retry, even after the network heals.',
   endMessageLost:
     'There is no leader. A message was lost, and no node resends it: this algorithm assumes reliable channels.',
   endQuiet: 'There is no leader, and no events remain that could change that.',
-  endQuietLed: 'No events remain. {{node}} is the leader{for} because {{why}}.',
-  endQuietLeader: 'No events remain. {{node}} is the leader.',
-  endQuietBelieved: 'No events remain. {{node}} believes it is the leader.',
-  endQuietTwo: 'No events remain. {{node}} and {{other}} both believe they are the leader.',
-  endQuietMany: 'No events remain. {{nodes}} all believe they are the leader.',
+  endQuietLed: 'No events remain. {{node, Node}} is the leader{for} because {{why}}.',
+  endQuietLeader: 'No events remain. {{node, Node}} is the leader.',
+  endQuietBelieved: 'No events remain. {{node, Node}} believes it is the leader.',
+  endQuietTwo:
+    'No events remain. {{node, Node}} and {{other, node}} both believe they are the leader.',
+  endQuietMany: 'No events remain. {{nodes, Node}} all believe they are the leader.',
   endHeld: 'All remaining events are on hold. Nothing will happen until you release one.',
   endGuardInstant:
     'The run stopped because it reached the limit of 10,000 events at a single instant.',

@@ -276,20 +276,20 @@ const KINDS = {
   /** A node handles any event, or is the target of a command. */
   acts: {
     any: 'any event occurs on a node',
-    at: 'any event occurs on {{node}}',
+    at: 'any event occurs on {{node, node}}',
     does: 'is involved in any event',
     find: findNodeActivity,
   },
   delivered: {
     any: '{{type}} is delivered',
-    at: '{{type}} is delivered to {{node}}',
+    at: '{{type}} is delivered to {{node, node}}',
     does: 'receives {{type}}',
     find: findDelivery,
     typed: true,
   },
   lost: {
     any: 'a message is lost',
-    at: 'a message to {{node}} is lost',
+    at: 'a message to {{node, node}} is lost',
     does: 'fails to receive a message',
     find: findMessageLoss,
   },

@@ -30,26 +30,27 @@ export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'capti
       ...DETECTOR,
       else: { of: 'PI3', if: withLeader('i does not follow another node') },
       lines: ['on PING, unless i follows another node: reply PONG'],
-      caption: '{{node}} replies to {{from}} with PONG to show that it is alive.',
+      caption: '{{node, Node}} replies to {{from, node}} with PONG to show that it is alive.',
     },
     PI3: {
       ...DETECTOR,
       if: withLeader('i follows another node'),
       lines: ['on PING, if i follows another node: do not reply'],
       caption:
-        '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
+        '{{node, Node}} ignores the PING from {{from, node}}, because it now follows {{leader, node}} and is not the coordinator.',
     },
     PO1: {
       ...DETECTOR,
       if: withWait('i is waiting for a PONG from the leader'),
       lines: ['on PONG from leader: cancel pingWait'],
-      caption: '{{node}} receives PONG from its coordinator, {{from}}, and remains a follower.',
+      caption:
+        '{{node, Node}} receives PONG from its coordinator, {{from, node}}, and remains a follower.',
     },
     PO2: {
       ...DETECTOR,
       else: { of: 'PO1', if: withWait('i is not waiting for a PONG from this node') },
       lines: ['on any other PONG: ignore it'],
-      caption: '{{node}} ignores a late PONG from {{from}}.',
+      caption: '{{node, Node}} ignores a late PONG from {{from, node}}.',
     },
   };
 }

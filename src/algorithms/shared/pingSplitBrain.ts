@@ -5,8 +5,8 @@ import { formatNameList } from '../../lib/formatNameList';
 const UNNOTICED = 'They are connected, but each follower pings only its own leader.';
 
 export const splitBrainTexts: Texts = {
-  'splitBrain.established': `Split brain: {{leaders}} are both leaders. ${UNNOTICED}`,
-  'splitBrain.many': `{{leaders}} all believe they are the leader. ${UNNOTICED}`,
+  'splitBrain.established': `Split brain: {{leaders, node}} are both leaders. ${UNNOTICED}`,
+  'splitBrain.many': `{{leaders, Node}} all believe they are the leader. ${UNNOTICED}`,
 };
 
 /** The remedy is an election at the highest leader, whose result reaches every node. */

@@ -195,7 +195,7 @@ export const toyAlgorithm: Algorithm = {
         'word.fine': 'Fine',
         'wait.wait': 'patience',
         'badge.claims': 'claim',
-        'says.claim': '{{node}} heard nothing, so it claims to lead.',
+        'says.claim': '{{node, Node}} heard nothing, so it claims to lead.',
         'about.assumes': 'That nobody relies on it.',
         'about.differs': 'It follows no paper.',
         'help.waitMs': 'How long a node waits.',

@@ -45,9 +45,9 @@ export const counterexampleTexts = {
   'violation.expectedWhy': 'The run broke an assumption: {{assumption, report}}.',
   'violation.assumes': 'The property assumes: {{assumes}}',
   'violation.slowClock':
-    'At the violation, {{node}}’s clock has lost {{time}} since {{since}}, so its timers and leases expire late.',
+    'At the violation, {{node, node}}’s clock has lost {{time}} since {{since}}, so its timers and leases expire late.',
   'violation.fastClock':
-    'At the violation, {{node}}’s clock has gained {{time}} since {{since}}, so its timers and leases expire early.',
+    'At the violation, {{node, node}}’s clock has gained {{time}} since {{since}}, so its timers and leases expire early.',
   'violation.unexpected': 'This indicates a bug.',
   'violation.unexpectedWhy': 'The run met all assumptions of the property.',
   'violation.property': 'This violates property {{property}}. {{claim}}',

@@ -137,7 +137,7 @@ export const initialPageTexts = {
   'invite.course': 'New to leader election?',
   'invite.courseStart': 'Start the 20-minute lesson',
   'invite.lessonOn': 'Continue lesson: {{at}} of {{of}}',
-  'invite.why': 'See why {{node}} won.',
+  'invite.why': 'See why {{node, node}} won.',
   'invite.share': 'Share this run as a link.',
   'invite.dismiss': 'Not now',
 

@@ -11,7 +11,7 @@ import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
  */
 const breakpointTexts: { readonly [key: string]: string } = Object.fromEntries(
   Object.entries(EVENT_CONDITIONS).flatMap(
-    ([when, { any, does = '', at = `{{node}} ${does}` }]) => [
+    ([when, { any, does = '', at = `{{node, Node}} ${does}` }]) => [
       [`stop.${when}`, any],
       [`stop.${when}.at`, at],
       [`stops.does.${when}`, does],

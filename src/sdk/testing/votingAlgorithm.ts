@@ -56,7 +56,7 @@ export const algorithm = defineAlgorithm({
       source: 'Raft, section 5.2',
       if: 'the node has not voted in this term',
       do: 'vote for the sender',
-      caption: '{{node}} votes for {{from}}.',
+      caption: '{{node, Node}} votes for {{from, node}}.',
     },
   },
   onStart: (_state, ctx) => resetTimeout(ctx),

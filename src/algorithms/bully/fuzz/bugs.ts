@@ -22,7 +22,7 @@ const getCaptions = (rule: string): CaptionVariants => rules[rule]?.caption as C
 const UNANNOUNCED_ER3 = {
   caption: {
     ...getCaptions('ER3'),
-    true: '{{node}} replies OK to {{from}}. It does not start an election, because it has just become the coordinator.',
+    true: '{{node, Node}} replies OK to {{from, node}}. It does not start an election, because it has just become the coordinator.',
   },
 };
 
@@ -44,9 +44,9 @@ export const coordinatorNotAnnounced = defineBug({
       caption: {
         by: 'case',
         expiredAlone:
-          '{{node}} receives no OK within {{okMs, duration}} and declares itself coordinator, but notifies no other node.',
+          '{{node, Node}} receives no OK within {{okMs, duration}} and declares itself coordinator, but notifies no other node.',
         forcedAlone:
-          '{{node}} times out early while waiting for an OK and declares itself coordinator, but notifies no other node.',
+          '{{node, Node}} times out early while waiting for an OK and declares itself coordinator, but notifies no other node.',
       },
     },
     ER3: UNANNOUNCED_ER3,
@@ -73,7 +73,7 @@ export const noCoordinatorTimeout = defineBug({
         '  status := WAITING; do not start coordWait',
       ],
       caption:
-        '{{node}} receives OK from {{from}}, which has a higher ID. It now waits for a COORDINATOR message, with no timeout.',
+        '{{node, Node}} receives OK from {{from, node}}, which has a higher ID. It now waits for a COORDINATOR message, with no timeout.',
     },
   },
 });
@@ -102,14 +102,15 @@ export const noElectionOnRestart = defineBug({
       caption: {
         ...getCaptions('ST1'),
         restartAlone:
-          '{{node}} restarts. It has the highest ID, so it declares itself coordinator, but notifies no other node.',
+          '{{node, Node}} restarts. It has the highest ID, so it declares itself coordinator, but notifies no other node.',
       },
     },
     ST2: {
       lines: ['else: leader := none; start an election', '  after a restart, send no ELECTION'],
       caption: {
         ...getCaptions('ST2'),
-        restart: '{{node}} restarts and waits {{okMs, duration}} for an OK, but sends no ELECTION.',
+        restart:
+          '{{node, Node}} restarts and waits {{okMs, duration}} for an OK, but sends no ELECTION.',
       },
     },
     ER3: UNANNOUNCED_ER3,

@@ -153,11 +153,13 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       start:
-        '{{node}} starts up. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
-      startAlone: '{{node}} starts up. It is the only node, so it declares itself coordinator.',
+        '{{node, Node}} starts up. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told, node}}.',
+      startAlone:
+        '{{node, Node}} starts up. It is the only node, so it declares itself coordinator.',
       restart:
-        '{{node}} restarts. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
-      restartAlone: '{{node}} restarts. It is the only node, so it declares itself coordinator.',
+        '{{node, Node}} restarts. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told, node}}.',
+      restartAlone:
+        '{{node, Node}} restarts. It is the only node, so it declares itself coordinator.',
     },
     getValues: ({ step }) => ({
       case: markIfAlone(step.event.kind === 'restart' ? 'restart' : 'start', step),
@@ -170,9 +172,9 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'event',
       restart:
-        '{{node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
+        '{{node, Node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
       other:
-        '{{node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
+        '{{node, Node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
     },
     getValues: ({ step }) => ({ event: step.event.kind }),
   },
@@ -183,8 +185,8 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
     caption: {
       by: 'leads',
-      true: '{{node}} is already the coordinator when the run starts.',
-      false: '{{node}} is already following {{leader}} when the run starts.',
+      true: '{{node, Node}} is already the coordinator when the run starts.',
+      false: '{{node, Node}} is already following {{leader, node}} when the run starts.',
     },
     getValues: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
   },
@@ -195,7 +197,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  start pingWait unless it is already running',
     ],
     caption:
-      '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs, duration}}, it will suspect a crash.',
+      '{{node, Node}} sends PING to its coordinator, {{leader, node}}. If no PONG arrives within {{pingMs, duration}}, it will suspect a crash.',
   }),
   SU1: {
     ...DETECT,
@@ -203,26 +205,26 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       'silent.asks':
-        '{{node}} gets no PONG from {{leader}} within {{pingMs, duration}} and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
+        '{{node, Node}} gets no PONG from {{leader, node}} within {{pingMs, duration}} and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
       'silent.wins':
-        '{{node}} gets no PONG from {{leader}} within {{pingMs, duration}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+        '{{node, Node}} gets no PONG from {{leader, node}} within {{pingMs, duration}}. It has the highest ID, so it sends COORDINATOR to {{told, node}}.',
       'suspects.asks':
-        '{{node}} suspects that {{leader}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs, duration}} for an OK.',
+        '{{node, Node}} suspects that {{leader, node}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs, duration}} for an OK.',
       'suspects.wins':
-        '{{node}} suspects that {{leader}} has crashed. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+        '{{node, Node}} suspects that {{leader, node}} has crashed. It has the highest ID, so it sends COORDINATOR to {{told, node}}.',
       early:
-        '{{node}} suspects that {{leader}} has crashed, because it times out early. It sends ELECTION to every higher node ({{higher}}).',
+        '{{node, Node}} suspects that {{leader, node}} has crashed, because it times out early. It sends ELECTION to every higher node ({{higher}}).',
       'leaderless.asks':
-        '{{node}} knows no coordinator. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs, duration}} for an OK.',
+        '{{node, Node}} knows no coordinator. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs, duration}} for an OK.',
       'leaderless.wins':
-        '{{node}} knows no coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
-      'leaderless.winsAlone': '{{node}} is the only node, so it declares itself coordinator.',
+        '{{node, Node}} knows no coordinator. It has the highest ID, so it sends COORDINATOR to {{told, node}}.',
+      'leaderless.winsAlone': '{{node, Node}} is the only node, so it declares itself coordinator.',
       'self.asks':
-        '{{node}} gives up its role as coordinator and sends ELECTION to every node with a higher ID ({{higher}}).',
+        '{{node, Node}} gives up its role as coordinator and sends ELECTION to every node with a higher ID ({{higher}}).',
       'self.wins':
-        '{{node}} has the highest ID and remains the coordinator. It resends COORDINATOR to {{told}}.',
-      'self.winsAlone': '{{node}} is the only node and remains the coordinator.',
-      busy: '{{node}} is already holding an election.',
+        '{{node, Node}} has the highest ID and remains the coordinator. It resends COORDINATOR to {{told, node}}.',
+      'self.winsAlone': '{{node, Node}} is the only node and remains the coordinator.',
+      busy: '{{node, Node}} is already holding an election.',
     },
     getValues: describeSuspicion,
   },
@@ -240,9 +242,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['  if only the suspected leader has a higher ID: win immediately'],
     caption: {
       by: 'case',
-      wins: '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and sends COORDINATOR to {{told}}.',
+      wins: '{{node, Node}} suspects {{leader, node}}, the only node with a higher ID. It skips the election and sends COORDINATOR to {{told, node}}.',
       winsAlone:
-        '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and declares itself coordinator.',
+        '{{node, Node}} suspects {{leader, node}}, the only node with a higher ID. It skips the election and declares itself coordinator.',
     },
     getValues: ({ step }) => ({ case: markIfAlone('wins', step) }),
   },
@@ -278,9 +280,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['reply OK', 'start an election'],
     caption: {
       by: 'case',
-      asks: '{{node}} replies OK to {{from}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
-      wins: '{{node}} replies OK to {{from}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
-      busy: '{{node}} replies OK to {{from}}. A node that gets ELECTION also runs its own election, and {{node}} is already holding one.',
+      asks: '{{node, Node}} replies OK to {{from, node}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
+      wins: '{{node, Node}} replies OK to {{from, node}}. It has the highest ID, so it sends COORDINATOR to {{told, node}}.',
+      busy: '{{node, Node}} replies OK to {{from, node}}. A node that gets ELECTION also runs its own election, and {{node, node}} is already holding one.',
     },
     getValues: ({ step }) => ({ case: getOutcome(step) }),
   },
@@ -289,7 +291,8 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Common optimization (parameter: incumbent)',
     if: withIncumbent('i is the leader and incumbent = coordinator'),
     lines: ['alternatively, if i is the leader: reply COORDINATOR'],
-    caption: '{{node}} is already the coordinator, so it replies to {{from}} with COORDINATOR.',
+    caption:
+      '{{node, Node}} is already the coordinator, so it replies to {{from, node}} with COORDINATOR.',
   },
   ER3: {
     ...ON_ELECTION,
@@ -299,9 +302,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['or, if i announced or accepted a leader within the last okWait: only reply OK'],
     caption: {
       by: 'leads',
-      true: '{{node}} replies OK to {{from}}. It does not start an election, because it has just announced itself as coordinator.',
+      true: '{{node, Node}} replies OK to {{from, node}}. It does not start an election, because it has just announced itself as coordinator.',
       false:
-        '{{node}} replies OK to {{from}}. It does not start an election, because {{leader}} has just been announced as coordinator.',
+        '{{node, Node}} replies OK to {{from, node}}. It does not start an election, because {{leader, node}} has just been announced as coordinator.',
     },
     getValues: ({ step, before }) => ({ leads: before.leader === step.node }),
   },
@@ -310,7 +313,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: expectStatus('ELECTING'),
     lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
     caption:
-      '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs, duration}} for a COORDINATOR message.',
+      '{{node, Node}} receives OK from {{from, node}}, which has a higher ID. It now waits {{coordMs, duration}} for a COORDINATOR message.',
   },
   OK2: {
     ...ON_OK,
@@ -319,13 +322,14 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       again:
-        '{{node}} receives another OK, from {{from}}, and keeps waiting for a COORDINATOR message.',
-      late: 'The OK from {{from}} arrives {{lateMs, duration}} after {{node}} declared itself coordinator, too late to have any effect.',
+        '{{node, Node}} receives another OK, from {{from, node}}, and keeps waiting for a COORDINATOR message.',
+      late: 'The OK from {{from, node}} arrives {{lateMs, duration}} after {{node, node}} declared itself coordinator, too late to have any effect.',
       lateRival:
-        'The OK from {{from}} arrives {{lateMs, duration}} after {{node}} declared itself coordinator. If {{from}} also times out, it will do the same.',
+        'The OK from {{from, node}} arrives {{lateMs, duration}} after {{node, node}} declared itself coordinator. If {{from, node}} also times out, it will do the same.',
       lateBoth:
-        'The OK from {{from}} arrives {{lateMs, duration}} too late. Both {{node}} and {{from}} have declared themselves coordinator.',
-      follower: '{{node}} ignores the OK from {{from}}, because it already has a coordinator.',
+        'The OK from {{from, node}} arrives {{lateMs, duration}} too late. Both {{node, node}} and {{from, node}} have declared themselves coordinator.',
+      follower:
+        '{{node, Node}} ignores the OK from {{from, node}}, because it already has a coordinator.',
     },
     getValues: describeIgnoredOk,
   },
@@ -333,7 +337,8 @@ export const rules: TypedRuleTable<State, Params> = {
     group: 'When any timeout is reached',
     source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
-    caption: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
+    caption:
+      '{{node, Node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
   WN1: {
     group: 'When okWait expires',
@@ -347,13 +352,13 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       expired:
-        '{{node}} receives no OK within {{okMs, duration}}, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+        '{{node, Node}} receives no OK within {{okMs, duration}}, so it declares itself coordinator and sends COORDINATOR to {{told, node}}.',
       expiredAlone:
-        '{{node}} receives no OK within {{okMs, duration}}, so it declares itself coordinator. There is no node with a lower ID to notify.',
+        '{{node, Node}} receives no OK within {{okMs, duration}}, so it declares itself coordinator. There is no node with a lower ID to notify.',
       forced:
-        '{{node}} times out early while waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told}}.',
+        '{{node, Node}} times out early while waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told, node}}.',
       forcedAlone:
-        '{{node}} times out early while waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
+        '{{node, Node}} times out early while waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
     },
     getValues: (context) => ({
       case: markIfAlone(context.step.byHand ? 'forced' : 'expired', context.step),
@@ -368,9 +373,9 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       expired:
-        '{{node}} received an OK but no COORDINATOR message within {{coordMs, duration}}. It resends ELECTION to every higher node ({{higher}}).',
+        '{{node, Node}} received an OK but no COORDINATOR message within {{coordMs, duration}}. It resends ELECTION to every higher node ({{higher}}).',
       forced:
-        '{{node}} times out early while waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
+        '{{node, Node}} times out early while waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
     },
     getValues: (context) => ({
       case: context.step.byHand ? 'forced' : 'expired',
@@ -384,12 +389,12 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'case',
       accepts:
-        '{{node}} accepts {{from}} as coordinator, because {{from}} has a higher ID than {{node}}.',
-      again: '{{node}} receives COORDINATOR from {{from}}, which it already follows.',
+        '{{node, Node}} accepts {{from, node}} as coordinator, because {{from, node}} has a higher ID than {{node, node}}.',
+      again: '{{node, Node}} receives COORDINATOR from {{from, node}}, which it already follows.',
       switches:
-        '{{node}} switches from {{old}} to {{from}}, because {{from}} sent COORDINATOR and has a higher ID than {{node}}.',
+        '{{node, Node}} switches from {{old, node}} to {{from, node}}, because {{from, node}} sent COORDINATOR and has a higher ID than {{node, node}}.',
       stepsDown:
-        '{{node}} receives COORDINATOR from {{from}}, which has a higher ID, and steps down.',
+        '{{node, Node}} receives COORDINATOR from {{from, node}}, which has a higher ID, and steps down.',
     },
     getValues: describeAnnouncement,
   },
@@ -400,9 +405,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['if j has a lower ID than i: start an election'],
     caption: {
       by: 'case',
-      asks: '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It sends ELECTION to {{higher}}.',
-      wins: '{{node}} rejects {{from}} as coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
-      busy: '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It is already holding an election.',
+      asks: '{{node, Node}} rejects {{from, node}} as coordinator, because its own ID is higher. It sends ELECTION to {{higher, node}}.',
+      wins: '{{node, Node}} rejects {{from, node}} as coordinator. It has the highest ID, so it sends COORDINATOR to {{told, node}}.',
+      busy: '{{node, Node}} rejects {{from, node}} as coordinator, because its own ID is higher. It is already holding an election.',
     },
     getValues: ({ step }) => ({ case: getOutcome(step) }),
   },

@@ -45,7 +45,7 @@ export const votesTwice = defineBug({
       if: ['waitUntil = none', 'role is not master', 'b is new, or a repeated request'],
       caption: {
         by: 'isSecond',
-        true: '{{node}} votes for {{from}}, although it is still promised to {{first}}.',
+        true: '{{node, Node}} votes for {{from, node}}, although it is still promised to {{first, node}}.',
         other: votingRules['VR2']?.caption as string,
       },
       getValues: ({ before, step: { world, node, from } }) => ({
@@ -55,14 +55,14 @@ export const votesTwice = defineBug({
     },
   },
   texts: {
-    'state.bound': '{{node}} no longer renews its lease.',
-    'state.voted': '{{nodes}} voted for {{node}}.',
-    'state.votedExcept': '{{nodes}} voted for {{node}}.',
-    'state.competing': '{{nodes}} compete for votes.',
+    'state.bound': '{{node, Node}} no longer renews its lease.',
+    'state.voted': '{{nodes, Node}} voted for {{node, node}}.',
+    'state.votedExcept': '{{nodes, Node}} voted for {{node, node}}.',
+    'state.competing': '{{nodes, Node}} compete for votes.',
   },
 });
 
-const RENEWS_ALONE = '{{node}} is the master, and renews its lease without counting votes.';
+const RENEWS_ALONE = '{{node, Node}} is the master, and renews its lease without counting votes.';
 
 export const renewsAlone = defineBug({
   id: 'chubby-renews-alone',
@@ -83,7 +83,7 @@ export const renewsAlone = defineBug({
   changes: {
     RN1: {
       lines: ['if master: send RENEW to all', '  leaseEnd := now + leaseMs x (1 - margin)'],
-      caption: '{{node}} sends RENEW, and extends its lease without waiting for any vote.',
+      caption: '{{node, Node}} sends RENEW, and extends its lease without waiting for any vote.',
     },
   },
   texts: { 'state.announced': RENEWS_ALONE, 'state.renewed': RENEWS_ALONE },
@@ -108,7 +108,7 @@ export const noRestartWait = defineBug({
   changes: {
     ST2: {
       lines: ['promises are lost: start a random backoff, and vote when asked'],
-      caption: '{{node}} restarts without its promises, and is free to vote at once.',
+      caption: '{{node, Node}} restarts without its promises, and is free to vote at once.',
     },
   },
 });

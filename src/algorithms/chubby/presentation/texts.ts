@@ -30,7 +30,7 @@ export const texts: Texts = {
   'mark.spent': 'has lost the lock without knowing it',
   'held.lease': 'lease',
   'awaits.promises':
-    'There is no master. After a restart, {{nodes}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',
+    'There is no master. After a restart, {{nodes, node}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',
   'mark.held': 'time until a new master can be elected',
   'mark.lease': 'lease time left (outer ring: grantor, inner ring: holder)',
   'mark.session': 'lease time left (outer ring: grantor, inner ring: holder)',
@@ -63,13 +63,14 @@ export const texts: Texts = {
 
   // Captions for messages that cause no state change.
   'quiet.word.RENEW_ACK':
-    '{{node}} receives RENEW_ACK from {{from}}, which promises not to elect a different master during the lease.',
+    '{{node, Node}} receives RENEW_ACK from {{from, node}}, which promises not to elect a different master during the lease.',
   'quiet.word.WRITE_ACK':
-    '{{node}} receives WRITE_ACK from {{from}}, which has stored the session and lock state.',
+    '{{node, Node}} receives WRITE_ACK from {{from, node}}, which has stored the session and lock state.',
   'quiet.word.CONTENTS_SET.yes':
-    '{{node}} learns from {{from}} that its name was written to the lock file, which identifies the primary.',
-  'quiet.word.LOCK.no': '{{node}} learns from {{from}} that the lock is not available yet.',
-  'quiet.word.VOTE.yes': '{{node}} no longer needs the vote from {{from}}.',
+    '{{node, Node}} learns from {{from, node}} that its name was written to the lock file, which identifies the primary.',
+  'quiet.word.LOCK.no':
+    '{{node, Node}} learns from {{from, node}} that the lock is not available yet.',
+  'quiet.word.VOTE.yes': '{{node, Node}} no longer needs the vote from {{from, node}}.',
 
   'column.generation': 'Lock generation',
   'column.session': 'Session',

@@ -44,8 +44,8 @@ const serverRules = {
     do: 'load the log from disk; start Raft',
     caption: {
       by: 'call',
-      start: '{{node}} starts with an empty log.',
-      restart: '{{node}} restarts and will rebuild its state from the log on its disk.',
+      start: '{{node, Node}} starts with an empty log.',
+      restart: '{{node, Node}} restarts and will rebuild its state from the log on its disk.',
     },
   },
   SV2: {
@@ -54,14 +54,14 @@ const serverRules = {
     if: 'the first entry of the current term has been applied',
     do: ['for each session: timer := now + 2 x ttlMs'],
     caption:
-      '{{node}} is now the Raft leader and resets every session timer to {{wholeMs, duration}}.',
+      '{{node, Node}} is now the Raft leader and resets every session timer to {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
   },
   SV3: {
     group: 'On losing Raft leadership',
     source: SERVER,
     do: 'cancel the session timers; reply NotLeader to all blocking queries',
-    caption: '{{node}} is no longer the Raft leader.',
+    caption: '{{node, Node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onAny,
@@ -69,15 +69,16 @@ const serverRules = {
     do: 'reply NotLeader{leader}',
     caption: {
       by: 'knows',
-      true: '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
-      false: '{{node}} rejects {{from}}’s request because it knows of no active Raft leader.',
+      true: '{{node, Node}} is not the Raft leader, so it redirects {{from, node}} to {{leader, node}}.',
+      false:
+        '{{node, Node}} rejects {{from, node}}’s request because it knows of no active Raft leader.',
     },
     getValues: ({ values }) => ({ knows: typeof values['leader'] === 'string' }),
   },
   SV5: {
     ...onAny,
     do: 'else, if the request is a write: append it to the log',
-    caption: '{{node}} receives {{what}} from {{from}} and appends it to the Raft log.',
+    caption: '{{node, Node}} receives {{what}} from {{from, node}} and appends it to the Raft log.',
     getValues: ({ step }) => ({ what: step.message?.type ?? 'a request' }),
   },
   AP1: {
@@ -86,9 +87,9 @@ const serverRules = {
     do: 'apply the entry to the database',
     caption: {
       by: 'turn',
-      stored: '{{node}} records that {{holder}} holds the lock.',
-      freed: '{{node}} records that {{holder}} has released the lock.',
-      lost: '{{node}} records that {{holder}}’s session has ended, which frees the lock.',
+      stored: '{{node, Node}} records that {{holder, node}} holds the lock.',
+      freed: '{{node, Node}} records that {{holder, node}} has released the lock.',
+      lost: '{{node, Node}} records that {{holder, node}}’s session has ended, which frees the lock.',
     },
     getValues: getLockChangeValues,
   },
@@ -97,7 +98,8 @@ const serverRules = {
     source: KVS,
     if: 'now < freeAt',
     do: 'reply AcquireReply{false} without writing to the log',
-    caption: '{{node}} denies {{from}} the lock because the lock-delay is still in effect.',
+    caption:
+      '{{node, Node}} denies {{from, node}} the lock because the lock-delay is still in effect.',
   },
   LD2: {
     ...onApplied,
@@ -105,20 +107,21 @@ const serverRules = {
     if: 'the lock holder’s session was invalidated',
     do: ['release the lock or delete the key', 'freeAt := now + lockDelayMs'],
     caption:
-      'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs, duration}}.',
+      'The lock holder’s session has ended, so {{node, node}} starts a lock-delay of {{delayMs, duration}}.',
     getValues: ({ params }) => ({ delayMs: toMs(params.lockDelayUs) }),
   },
   SE1: {
     ...onRenew,
     if: 'the session exists',
     do: 'timer := now + 2 x ttlMs',
-    caption: '{{node}} renews {{from}}’s session for another {{wholeMs, duration}}.',
+    caption: '{{node, Node}} renews {{from, node}}’s session for another {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
   },
   SE2: {
     ...onRenew,
     do: 'else: reply that the session does not exist',
-    caption: '{{node}} cannot renew {{from}}’s session because the session has already ended.',
+    caption:
+      '{{node, Node}} cannot renew {{from, node}}’s session because the session has already ended.',
   },
   SE3: {
     ...onApplied,
@@ -133,19 +136,20 @@ const serverRules = {
     do: 'append the session’s invalidation to the log',
     priority: 1,
     caption:
-      'A session has not been renewed for at least {{wholeMs, duration}}, so {{node}} invalidates it.',
+      'A session has not been renewed for at least {{wholeMs, duration}}, so {{node, node}} invalidates it.',
     getValues: getSessionLifetimeValue,
   },
   BQ1: {
     ...onQuery,
     if: 'the query is non-blocking or the key has changed since the given index',
     do: 'reply immediately',
-    caption: '{{node}} replies to {{from}} with its view of the lock.',
+    caption: '{{node, Node}} replies to {{from, node}} with its view of the lock.',
   },
   BQ2: {
     ...onQuery,
     do: 'else: block until the key changes or the wait time expires',
-    caption: '{{node}} holds {{from}}’s blocking query and will reply when the lock changes.',
+    caption:
+      '{{node, Node}} holds {{from, node}}’s blocking query and will reply when the lock changes.',
   },
   BQ3: {
     ...onApplied,
@@ -158,7 +162,7 @@ const serverRules = {
     source: QUERY,
     if: 'the query is still pending',
     do: 'reply with the unchanged key',
-    caption: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
+    caption: 'A blocking query times out, so {{node, node}} replies that the lock has not changed.',
   },
 } satisfies TypedRuleTable<ServerState, Params>;
 
@@ -179,28 +183,28 @@ const clientRules = {
     group: 'On client start',
     source: SESSION,
     do: 'send SessionCreate',
-    caption: '{{node}} starts and sends SessionCreate to open a session.',
+    caption: '{{node, Node}} starts and sends SessionCreate to open a session.',
   },
   CL2: {
     group: 'On SessionCreateReply',
     source: SESSION,
     if: [MATCHES_LATEST_REQUEST, 'now < tSend + ttlMs'],
     do: ['sessionEnd := tSend + ttlMs', 'send Acquire'],
-    caption: '{{node}} now has a session and sends Acquire to request the lock.',
+    caption: '{{node, Node}} now has a session and sends Acquire to request the lock.',
   },
   CL3: {
     group: 'Every ttlMs / 2',
     source: SESSION,
     if: 'no renewal is pending',
     do: 'send SessionRenew',
-    caption: '{{node}} sends SessionRenew to keep its session alive.',
+    caption: '{{node, Node}} sends SessionRenew to keep its session alive.',
   },
   CL4: {
     ...onRenewed,
     if: ['the reply matches my pending renewal', 'the renewal succeeded'],
     do: 'sessionEnd := tSend + ttlMs',
     caption:
-      '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs, duration}} from when it sent the request.',
+      '{{node, Node}}’s renewal succeeded, so its session is valid for {{ttlMs, duration}} from when it sent the request.',
     getValues: getTtlValue,
   },
   CL5: {
@@ -210,7 +214,7 @@ const clientRules = {
       'else, if I am not the leader or “careful” is on:',
       '  discard the session and the lock; send SessionCreate',
     ],
-    caption: '{{node}} learns that its session was invalidated and requests a new one.',
+    caption: '{{node, Node}} learns that its session was invalidated and requests a new one.',
   },
   CL6: {
     group: 'Before every step',
@@ -225,7 +229,7 @@ const clientRules = {
       '  discard the session and the lock; send SessionCreate',
     ],
     caption:
-      '{{node}} sent its last confirmed session request at least {{ttlMs, duration}} ago by its own clock, so it abandons the session.',
+      '{{node, Node}} sent its last confirmed session request at least {{ttlMs, duration}} ago by its own clock, so it abandons the session.',
     getValues: getTtlValue,
   },
   CL7: {
@@ -234,9 +238,9 @@ const clientRules = {
     do: 'else, if the session is expired or unknown: stop renewing it, but keep acting as leader',
     caption: {
       by: 'why',
-      over: 'After at least {{ttlMs, duration}} without a renewal, the client library silently gives up. {{node}} keeps acting as leader.',
+      over: 'After at least {{ttlMs, duration}} without a renewal, the client library silently gives up. {{node, Node}} keeps acting as leader.',
       unknown:
-        '{{node}}’s session was invalidated, but the client library does not report this. {{node}} keeps acting as leader.',
+        '{{node, Node}}’s session was invalidated, but the client library does not report this. {{node, Node}} keeps acting as leader.',
     },
     getValues: getTtlValue,
   },
@@ -244,7 +248,8 @@ const clientRules = {
     group: 'On request timeout',
     source: SESSION,
     do: 'resend the request to the next server',
-    caption: '{{node}}’s request has not succeeded in time, so it retries with {{store}}.',
+    caption:
+      '{{node, Node}}’s request has not succeeded in time, so it retries with {{store, node}}.',
     getValues: getStoreValue,
   },
   CN2: {
@@ -252,7 +257,8 @@ const clientRules = {
     source: SESSION,
     if: 'my server names another server as the Raft leader',
     do: 'resend the request to that server',
-    caption: '{{node}} is told that {{store}} is the Raft leader and resends its request there.',
+    caption:
+      '{{node, Node}} is told that {{store, node}} is the Raft leader and resends its request there.',
     getValues: getStoreValue,
   },
   CN3: {
@@ -260,25 +266,25 @@ const clientRules = {
     source: 'TCP: the operating system closes a crashed process’s connections',
     if: 'a request to that server is pending',
     do: 'resend the request to the next server',
-    caption: '{{from}} has crashed, so {{node}} retries with {{store}}.',
+    caption: '{{from, Node}} has crashed, so {{node, node}} retries with {{store, node}}.',
     getValues: getStoreValue,
   },
   LK1: {
     ...onAcquired,
     if: [MATCHES_LATEST_REQUEST, 'the lock was granted'],
     do: ['become the leader with this LockIndex', 'send Query{modifyIndex}'],
-    caption: '{{node}} acquires the lock and becomes the leader.',
+    caption: '{{node, Node}} acquires the lock and becomes the leader.',
   },
   LK2: {
     ...onAcquired,
     do: 'else: send Query{0} to find the current holder',
-    caption: '{{node}} is denied the lock and sends Query to find out who holds it.',
+    caption: '{{node, Node}} is denied the lock and sends Query to find out who holds it.',
   },
   LK3: {
     ...onRead,
     if: [MATCHES_LATEST_REQUEST, 'my session holds the lock'],
     do: 'become or remain the leader; send Query{modifyIndex}',
-    caption: '{{node}} confirms that its session holds the lock, so it is the leader.',
+    caption: '{{node, Node}} confirms that its session holds the lock, so it is the leader.',
   },
   LK4: {
     ...onRead,
@@ -286,9 +292,9 @@ const clientRules = {
     do: 'send Query{modifyIndex}',
     caption: {
       by: 'own',
-      true: '{{node}} learns that its previous session still holds the lock, so it waits for that session to expire.',
+      true: '{{node, Node}} learns that its previous session still holds the lock, so it waits for that session to expire.',
       false:
-        '{{node}} learns that {{holder}} holds the lock and sends a blocking query to wait for a change.',
+        '{{node, Node}} learns that {{holder, node}} holds the lock and sends a blocking query to wait for a change.',
     },
     getValues: ({ values, step }) => ({ own: values['holder'] === step.node }),
   },
@@ -296,18 +302,19 @@ const clientRules = {
     ...onRead,
     if: 'the lock is free and I was not just denied it',
     do: 'send Acquire',
-    caption: '{{node}} learns that the lock is free and sends Acquire.',
+    caption: '{{node, Node}} learns that the lock is free and sends Acquire.',
   },
   LK6: {
     ...onRead,
     if: 'I was the leader',
     do: 'step down, because my session no longer holds the lock',
-    caption: '{{node}} learns that it has lost the lock and steps down.',
+    caption: '{{node, Node}} learns that it has lost the lock and steps down.',
   },
   LK7: {
     ...onRead,
     do: 'else (I was just denied the free lock or have released it): check again after retryMs',
-    caption: 'The lock is free, but {{node}} waits {{retryMs, duration}} before trying again.',
+    caption:
+      'The lock is free, but {{node, node}} waits {{retryMs, duration}} before trying again.',
     getValues: ({ params }) => ({ retryMs: toMs(params.retryUs) }),
   },
   LK8: {
@@ -320,9 +327,9 @@ const clientRules = {
     caption: {
       by: 'why',
       closed:
-        '{{from}} has crashed, so {{node}}’s blocking query fails. {{node}} steps down because it may have lost the lock.',
+        '{{from, Node}} has crashed, so {{node, node}}’s blocking query fails. {{node, Node}} steps down because it may have lost the lock.',
       silent:
-        'The result of {{node}}’s blocking query is {{tcpMs, duration}} overdue. The query fails, and {{node}} finally steps down.',
+        'The result of {{node, node}}’s blocking query is {{tcpMs, duration}} overdue. The query fails, and {{node, node}} finally steps down.',
     },
     getValues: ({ params }) => ({ tcpMs: toMs(params.tcpUs) }),
   },
@@ -330,35 +337,36 @@ const clientRules = {
     group: 'When the retry timer fires',
     source: LOCK,
     do: 'send Query{0}',
-    caption: '{{node}} checks again whether the lock is free.',
+    caption: '{{node, Node}} checks again whether the lock is free.',
   },
   RL1: {
     group: 'To release the lock',
     source: LOCK,
     if: 'I hold the lock',
     do: 'step down; send Release',
-    caption: '{{node}} steps down and sends Release to give up the lock.',
+    caption: '{{node, Node}} steps down and sends Release to give up the lock.',
   },
   RL2: {
     group: 'To destroy the session',
     source: SESSION,
     if: 'I have a session',
     do: 'step down; send SessionDestroy',
-    caption: '{{node}} sends SessionDestroy to end its session.',
+    caption: '{{node, Node}} sends SessionDestroy to end its session.',
   },
   RL3: {
     group: 'On ReleaseReply',
     source: LOCK,
     if: MATCHES_LATEST_REQUEST,
     do: 'send Query{0}',
-    caption: '{{node}} receives ReleaseReply, which confirms that it no longer holds the lock.',
+    caption:
+      '{{node, Node}} receives ReleaseReply, which confirms that it no longer holds the lock.',
   },
   RL4: {
     group: 'On SessionDestroyReply',
     source: SESSION,
     if: MATCHES_LATEST_REQUEST,
     do: 'send SessionCreate',
-    caption: '{{node}} learns that its session has been destroyed and requests a new one.',
+    caption: '{{node, Node}} learns that its session has been destroyed and requests a new one.',
   },
 } satisfies TypedRuleTable<ClientState, Params>;
 

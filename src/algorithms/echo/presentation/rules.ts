@@ -12,7 +12,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the node is in no wave',
     do: ['wave := own ID', 'send WAVE(wave) to all neighbors'],
-    caption: '{{node}} starts wave {{wave}} by sending its ID to all its neighbors.',
+    caption: '{{node, Node}} starts wave {{wave}} by sending its ID to all its neighbors.',
     getValues: ({ after }) => ({ wave: after.wave }),
   },
   EE2: {
@@ -27,13 +27,14 @@ export const rules: TypedRuleTable<State, Params> = {
     priority: 1,
     caption: {
       by: 'how',
-      joins: '{{node}} joins wave {{wave}} with {{from}} as its parent, and passes the wave on.',
+      joins:
+        '{{node, Node}} joins wave {{wave}} with {{from, node}} as its parent, and passes the wave on.',
       switches:
-        '{{node}} abandons wave {{current}} for the higher wave {{wave}}. It takes {{from}} as its parent and passes the wave on.',
+        '{{node, Node}} abandons wave {{current}} for the higher wave {{wave}}. It takes {{from, node}} as its parent and passes the wave on.',
       joinsAndEchoes:
-        '{{node}} joins wave {{wave}}. It has no neighbor besides its parent, {{from}}, so it sends its ECHO at once.',
+        '{{node, Node}} joins wave {{wave}}. It has no neighbor besides its parent, {{from, node}}, so it sends its ECHO at once.',
       switchesAndEchoes:
-        '{{node}} abandons wave {{current}} for the higher wave {{wave}}. It has no neighbor besides its parent, {{from}}, so it sends its ECHO at once.',
+        '{{node, Node}} abandons wave {{current}} for the higher wave {{wave}}. It has no neighbor besides its parent, {{from, node}}, so it sends its ECHO at once.',
     },
     getValues: ({ before, after }) => ({
       how: `${before.wave === null ? 'joins' : 'switches'}${after.waitingFor.length === 0 ? 'AndEchoes' : ''}`,
@@ -45,7 +46,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'id < wave',
     do: 'discard the message',
     caption:
-      '{{node}} is in the higher wave {{current}}, so it discards the message from {{from}}. Wave {{wave}} can never complete.',
+      '{{node, Node}} is in the higher wave {{current}}, so it discards the message from {{from, node}}. Wave {{wave}} can never complete.',
   },
   EE4: {
     group,
@@ -58,8 +59,8 @@ export const rules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'type',
-      WAVE: '{{node}} is already in wave {{wave}}, so the WAVE from {{from}} counts as an answer. It still waits for {{missing}}.',
-      ECHO: '{{node}} receives the ECHO of wave {{wave}} from its child {{from}}. It still waits for {{missing}}.',
+      WAVE: '{{node, Node}} is already in wave {{wave}}, so the WAVE from {{from, node}} counts as an answer. It still waits for {{missing, node}}.',
+      ECHO: '{{node, Node}} receives the ECHO of wave {{wave}} from its child {{from, node}}. It still waits for {{missing, node}}.',
     },
     getValues: ({ step, after }) => ({
       type: step.message?.type ?? '',
@@ -72,7 +73,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'no other neighbor’s answer is missing',
     do: 'send ECHO(wave) to the parent',
     caption:
-      'All other neighbors of {{node}} have answered in wave {{wave}}, so it sends an ECHO to its parent, {{parent}}.',
+      'All other neighbors of {{node, node}} have answered in wave {{wave}}, so it sends an ECHO to its parent, {{parent, node}}.',
     getValues: ({ after }) => ({ parent: after.parent }),
   },
   EE6: {
@@ -81,7 +82,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'no neighbor’s answer is missing',
     do: ['become the leader', 'send LEADER to the children'],
     caption:
-      'All neighbors of {{node}} have answered, so every node has joined its wave. It becomes the leader.',
+      'All neighbors of {{node, node}} have answered, so every node has joined its wave. It becomes the leader.',
   },
   EE7: {
     group: 'On LEADER',
@@ -90,8 +91,9 @@ export const rules: TypedRuleTable<State, Params> = {
     do: ['follow the leader', 'send LEADER to the children'],
     caption: {
       by: 'position',
-      inner: '{{node}} learns that {{leader}} is the leader, and passes the result down the tree.',
-      leaf: '{{node}} learns that {{leader}} is the leader. It has no children to tell.',
+      inner:
+        '{{node, Node}} learns that {{leader, node}} is the leader, and passes the result down the tree.',
+      leaf: '{{node, Node}} learns that {{leader, node}} is the leader. It has no children to tell.',
     },
     getValues: ({ after: { leader, children } }) => ({
       leader,

@@ -24,8 +24,8 @@ const clientRules = {
     do: 'send LeaseGrant{ttl} to a server',
     caption: {
       by: 'event',
-      restart: '{{node}} restarts without a session and sends LeaseGrant to request a lease.',
-      other: '{{node}} starts and sends LeaseGrant to request a lease.',
+      restart: '{{node, Node}} restarts without a session and sends LeaseGrant to request a lease.',
+      other: '{{node, Node}} starts and sends LeaseGrant to request a lease.',
     },
     getValues: ({ step }) => ({ event: step.event.kind }),
   },
@@ -34,7 +34,7 @@ const clientRules = {
     source: LEASE,
     do: ['lease := the granted ID; leaseEnd := now + 5 s', 'send LeaseKeepAlive{lease}; campaign'],
     caption:
-      '{{node}} is granted a lease with a TTL of {{ttlMs, duration}} and sends Campaign to join the queue.',
+      '{{node, Node}} is granted a lease with a TTL of {{ttlMs, duration}} and sends Campaign to join the queue.',
     getValues: ({ message }) => ({ ttlMs: toMs(Number(message['ttl'])) }),
   },
   SE3: {
@@ -42,7 +42,7 @@ const clientRules = {
     source: LEASE,
     if: 'the previous keep-alive was answered',
     do: 'send LeaseKeepAlive{lease}',
-    caption: '{{node}} sends LeaseKeepAlive to {{store}} to renew its lease.',
+    caption: '{{node, Node}} sends LeaseKeepAlive to {{store, node}} to renew its lease.',
     getValues: ({ after }) => ({ store: after.store }),
   },
   SE4: {
@@ -53,7 +53,7 @@ const clientRules = {
   SE5: {
     ...onRenewed,
     do: 'else: leaseEnd := now + ttl',
-    caption: '{{node}} receives confirmation that its lease was renewed.',
+    caption: '{{node, Node}} receives confirmation that its lease was renewed.',
   },
   SE6: {
     group: 'Every second',
@@ -69,8 +69,8 @@ const clientRules = {
     caption: {
       by: 'role',
       leader:
-        '{{node}} notices that its session has ended. It steps down and requests a new lease.',
-      other: '{{node}} notices that its session has ended and requests a new lease.',
+        '{{node, Node}} notices that its session has ended. It steps down and requests a new lease.',
+      other: '{{node, Node}} notices that its session has ended and requests a new lease.',
     },
     getValues: ({ before }) => ({ role: before.role }),
   },
@@ -81,8 +81,9 @@ const clientRules = {
     caption: {
       by: 'role',
       leader:
-        '{{node}}’s session has ended, but the application does not check. It still believes it is the leader.',
-      other: '{{node}}’s session has ended, but the application does not check and keeps running.',
+        '{{node, Node}}’s session has ended, but the application does not check. It still believes it is the leader.',
+      other:
+        '{{node, Node}}’s session has ended, but the application does not check and keeps running.',
     },
     getValues: ({ before }) => ({ role: before.role }),
   },
@@ -90,7 +91,7 @@ const clientRules = {
     group: 'When a reply shows that the session has ended',
     source: SESSION,
     do: 'if Campaign found no lease or the session was closed: start a new session',
-    caption: '{{node}} no longer has a session, so it requests a new lease.',
+    caption: '{{node, Node}} no longer has a session, so it requests a new lease.',
   },
   CN1: {
     group: 'On request timeout',
@@ -98,8 +99,8 @@ const clientRules = {
     do: 'connect to the next server; resend the request',
     caption: {
       by: 'moved',
-      true: '{{node}} gets no result from {{old}}, so it switches to {{store}}.',
-      false: '{{node}} gets no result from {{store}}, so it retries.',
+      true: '{{node, Node}} gets no result from {{old, node}}, so it switches to {{store, node}}.',
+      false: '{{node, Node}} gets no result from {{store, node}}, so it retries.',
     },
     getValues: ({ before, after }) => ({
       moved: before.store !== after.store,
@@ -112,7 +113,8 @@ const clientRules = {
     source: 'client/v3',
     if: 'my server names another server as the Raft leader',
     do: 'connect to that server; resend the request',
-    caption: '{{from}} is not the Raft leader, so {{node}} switches to {{store}}.',
+    caption:
+      '{{from, Node}} is not the Raft leader, so {{node, node}} switches to {{store, node}}.',
     getValues: ({ after }) => ({ store: after.store }),
   },
   CN3: {
@@ -125,8 +127,9 @@ const clientRules = {
     ],
     caption: {
       by: 'moved',
-      true: '{{node}} loses its connection to {{from}} and switches to {{store}}.',
-      false: '{{node}} loses its connection to {{from}} and has no other server to try.',
+      true: '{{node, Node}} loses its connection to {{from, node}} and switches to {{store, node}}.',
+      false:
+        '{{node, Node}} loses its connection to {{from, node}} and has no other server to try.',
     },
     getValues: ({ before, after }) => ({ moved: before.store !== after.store, store: after.store }),
   },
@@ -140,7 +143,7 @@ const clientRules = {
     source: ELECTION,
     if: 'my lease still exists',
     do: 'myRev := rev',
-    caption: '{{node}} now has a key in the queue.',
+    caption: '{{node, Node}} now has a key in the queue.',
   },
   EL3: {
     group: 'To campaign',
@@ -151,7 +154,8 @@ const clientRules = {
     ...onRanged,
     if: 'another key precedes mine',
     do: 'watch that key; when it is deleted, send Range again',
-    caption: '{{node}} is behind {{owner}} in the queue, so it watches {{owner}}’s key.',
+    caption:
+      '{{node, Node}} is behind {{owner, node}} in the queue, so it watches {{owner, node}}’s key.',
     getValues: ({ message }) => ({ owner: String(message['owner']) }),
   },
   EL5: {
@@ -160,16 +164,16 @@ const clientRules = {
     if: ['checkKey is on', 'my key has been deleted'],
     do: 'start a new session',
     caption:
-      '{{node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
+      '{{node, Node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
   },
   EL6: {
     ...onRanged,
     do: 'else: become the leader',
     caption: {
       by: 'mine',
-      true: '{{node}}’s key has the lowest create revision, so {{node}} becomes the leader.',
+      true: '{{node, Node}}’s key has the lowest create revision, so {{node, node}} becomes the leader.',
       false:
-        '{{node}} finds no older key and believes it is the leader. It has not noticed that its own key was deleted.',
+        '{{node, Node}} finds no older key and believes it is the leader. It has not noticed that its own key was deleted.',
     },
     getValues: ({ message }) => ({ mine: message['mine'] === true }),
   },
@@ -177,19 +181,19 @@ const clientRules = {
     group: 'To proclaim a value v',
     source: ELECTION,
     do: 'if createRev(my key) = myRev: write v to my key',
-    caption: '{{node}} sends Proclaim to set the value of its key to "{{value}}".',
+    caption: '{{node, Node}} sends Proclaim to set the value of its key to "{{value}}".',
   },
   PR2: {
     ...onProclaimed,
     if: 'the write succeeded',
     do: 'value := v',
-    caption: '{{node}}’s key now has the value "{{value}}".',
+    caption: '{{node, Node}}’s key now has the value "{{value}}".',
     getValues: ({ after }) => ({ value: after.value }),
   },
   PR3: {
     ...onProclaimed,
     do: 'else: step down; start a new session',
-    caption: '{{node}}’s Proclaim is rejected because its key no longer exists.',
+    caption: '{{node, Node}}’s Proclaim is rejected because its key no longer exists.',
   },
   RE1: {
     group: 'To resign or close the session',
@@ -197,8 +201,8 @@ const clientRules = {
     do: 'step down; then send Resign or LeaseRevoke',
     caption: {
       by: 'was',
-      leader: '{{node}} steps down as leader and asks etcd to remove it from the queue.',
-      queued: '{{node}} stops waiting and asks etcd to remove it from the queue.',
+      leader: '{{node, Node}} steps down as leader and asks etcd to remove it from the queue.',
+      queued: '{{node, Node}} stops waiting and asks etcd to remove it from the queue.',
     },
     getValues: ({ before: { role, rev } }) => ({
       was: rev === null ? 'outside' : role === 'leader' ? 'leader' : 'queued',
@@ -213,7 +217,10 @@ const clientRules = {
     group: 'On Leader{rev}',
     source: ELECTION,
     do: 'follow the owner of the key with the lowest createRev',
-    caption: { by: 'told', true: '{{node}} learns that {{owner}} is first in the queue.' },
+    caption: {
+      by: 'told',
+      true: '{{node, Node}} learns that {{owner, node}} is first in the queue.',
+    },
     getValues: ({ before, after: { observed } }) => ({
       told: observed !== null && before.role !== 'leader',
       owner: observed?.owner ?? null,
@@ -234,13 +241,13 @@ const serverRules = {
     group: 'On becoming the Raft leader',
     source: LESSOR,
     do: 'become the primary lessor; reset every lease to its full TTL',
-    caption: '{{node}} is now the Raft leader and resets every lease to its full TTL.',
+    caption: '{{node, Node}} is now the Raft leader and resets every lease to its full TTL.',
   },
   SV3: {
     group: 'On losing Raft leadership',
     source: LESSOR,
     do: 'stop tracking lease expiry',
-    caption: '{{node}} is no longer the Raft leader.',
+    caption: '{{node, Node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onRequest,
@@ -248,15 +255,16 @@ const serverRules = {
     do: 'reply NotLeader{leader}',
     caption: {
       by: 'leader',
-      null: '{{node}} is not the Raft leader and does not know which server is.',
-      other: '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
+      null: '{{node, Node}} is not the Raft leader and does not know which server is.',
+      other:
+        '{{node, Node}} is not the Raft leader, so it redirects {{from, node}} to {{leader, node}}.',
     },
     getValues: ({ before }) => ({ leader: before.leader }),
   },
   SV5: {
     ...onRequest,
     do: 'else: propose the request to Raft; reply once it is applied',
-    caption: '{{node}} appends {{from}}’s request to its Raft log.',
+    caption: '{{node, Node}} appends {{from, node}}’s request to its Raft log.',
   },
   AP1: {
     group: 'When a log entry is committed',
@@ -267,19 +275,19 @@ const serverRules = {
     ...onKeepAlive,
     if: ['the log has been replayed', 'the lease does not exist'],
     do: 'reply with ttl = 0',
-    caption: '{{node}} cannot renew {{from}}’s lease because it has no record of it.',
+    caption: '{{node, Node}} cannot renew {{from, node}}’s lease because it has no record of it.',
   },
   LK2: {
     ...onKeepAlive,
     if: 'the lease has expired',
     do: 'reply once it has been revoked',
     caption:
-      '{{from}}’s lease has already expired, so {{node}} will not reply until the lease is revoked.',
+      '{{from, Node}}’s lease has already expired, so {{node, node}} will not reply until the lease is revoked.',
   },
   LK3: {
     ...onKeepAlive,
     do: 'else: leaseEnd := now + ttl',
-    caption: '{{node}} renews {{from}}’s lease.',
+    caption: '{{node, Node}} renews {{from, node}}’s lease.',
   },
   LE1: {
     group: 'Every 500 ms',
@@ -289,8 +297,8 @@ const serverRules = {
     priority: 1,
     caption: {
       by: 'what',
-      leases_one: '{{node}} finds an expired lease and starts revoking it.',
-      leases_other: '{{node}} finds {{count}} expired leases and starts revoking them.',
+      leases_one: '{{node, Node}} finds an expired lease and starts revoking it.',
+      leases_other: '{{node, Node}} finds {{count}} expired leases and starts revoking them.',
     },
     getValues: () => ({ what: 'leases' }),
   },
@@ -305,14 +313,14 @@ const serverRules = {
     source: ELECTION,
     if: 'no key has this createRev',
     do: 'reply Deleted immediately',
-    caption: 'The key that {{from}} wants to watch is not in {{node}}’s database.',
+    caption: 'The key that {{from, node}} wants to watch is not in {{node, node}}’s database.',
   },
   WA2: {
     group: 'When a key is deleted',
     source: ELECTION,
     if: 'any client is watching the key',
     do: 'send Deleted to each watcher',
-    caption: 'A watched key has been deleted, so {{node}} notifies {{woken}}.',
+    caption: 'A watched key has been deleted, so {{node, node}} notifies {{woken, node}}.',
     // One simulation step can apply several log entries, and each entry can notify a client that
     // watches a key.
     getValues: ({ step }) => {
@@ -329,8 +337,8 @@ const serverRules = {
     do: 'send Leader{rev} to each observer',
     caption: {
       by: 'rev',
-      null: 'The queue is empty, so {{node}} notifies its subscribers that there is no leader.',
-      other: '{{node}} notifies its subscribers that {{owner}} is first in the queue.',
+      null: 'The queue is empty, so {{node, node}} notifies its subscribers that there is no leader.',
+      other: '{{node, Node}} notifies its subscribers that {{owner, node}} is first in the queue.',
     },
     getValues: ({ after }) => {
       const first = getQueueHead(after.database);

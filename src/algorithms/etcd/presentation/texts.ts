@@ -19,8 +19,8 @@ export const texts: Texts = {
   'word.Leader': 'Leader is',
   'word.Leader.none': 'No leader',
   'quiet.word.Watch':
-    '{{node}} will notify {{from}} when the key ahead of it in the queue is deleted.',
-  'quiet.wait.expiry': '{{node}} checks for newly expired leases and finds none.',
+    '{{node, Node}} will notify {{from, node}} when the key ahead of it in the queue is deleted.',
+  'quiet.wait.expiry': '{{node, Node}} checks for newly expired leases and finds none.',
 
   'why.behind': 'another candidate is ahead of it in the queue',
   'why.first': 'it is first in the queue',
@@ -38,10 +38,11 @@ export const texts: Texts = {
   'mark.spent': 'does not know its key was deleted',
   'held.lease': 'lease',
   'under.dropped':
-    '{{leader}} is the leader. {{node}} has not noticed that its lease has expired and its key is gone.',
-  'awaits.first': 'There is no leader because {{next}}, which is first in the queue, is paused.',
+    '{{leader, Node}} is the leader. {{node, Node}} has not noticed that its lease has expired and its key is gone.',
+  'awaits.first':
+    'There is no leader because {{next, node}}, which is first in the queue, is paused.',
   'awaits.next':
-    'There is no leader because {{of}}’s lease lasts about {{left, duration}} more, and the next candidate, {{next}}, is paused.',
+    'There is no leader because {{of, node}}’s lease lasts about {{left, duration}} more, and the next candidate, {{next, node}}, is paused.',
   'mark.held': 'time until the blocking lease expires',
   'mark.lease': 'lease time left (outer ring: server, inner ring: client)',
   'mark.key': 'fencing token (higher is newer)',

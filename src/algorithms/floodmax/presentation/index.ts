@@ -41,7 +41,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'column.rounds': 'Rounds completed',
     'elected.default': 'it saw no higher ID in any round',
     toWin: 'After the last round, a node that has seen no ID above its own becomes the leader.',
-    'quiet.wait.round': '{{node}} has no round timer running, so nothing happens.',
+    'quiet.wait.round': '{{node, Node}} has no round timer running, so nothing happens.',
     'round.starts_one': 'sends its ID to its neighbors',
     'round.starts_other': 'send their IDs to their neighbors',
     'round.receives_one': 'hears from {{peers}}',
@@ -54,7 +54,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'round.silent_other': 'stay silent',
     'round.leads_one': 'becomes the leader',
     'round.leads_other': 'each become the leader',
-    'round.follows_one': 'follows {{leader}}',
-    'round.follows_other': 'follow {{leader}}',
+    'round.follows_one': 'follows {{leader, node}}',
+    'round.follows_other': 'follow {{leader, node}}',
   },
 };

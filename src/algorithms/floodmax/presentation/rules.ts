@@ -20,8 +20,8 @@ export const rules: TypedRuleTable<State, Params> = {
     do: ['maxId := own ID; rounds := 0', 'start a round'],
     caption: {
       by: 'sends',
-      true: '{{node}} knows only its own ID, {{maxId}}, and sends it to its neighbors in round 1.',
-      false: '{{node}} knows only its own ID, {{maxId}}, and has no neighbors.',
+      true: '{{node, Node}} knows only its own ID, {{maxId}}, and sends it to its neighbors in round 1.',
+      false: '{{node, Node}} knows only its own ID, {{maxId}}, and has no neighbors.',
     },
     getValues: ({ step, after }) => ({ maxId: after.maxId, sends: hasSent(step) }),
   },
@@ -38,8 +38,8 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'ignore it',
     caption: {
       by: 'reason',
-      late: '{{node}} ignores ID {{id}} from {{from}}, because it has already completed round {{round}}.',
-      duplicate: '{{node}} ignores a second message from {{from}} for round {{round}}.',
+      late: '{{node, Node}} ignores ID {{id}} from {{from, node}}, because it has already completed round {{round}}.',
+      duplicate: '{{node, Node}} ignores a second message from {{from, node}} for round {{round}}.',
     },
     getValues: ({ before, message: { id, round } }) => ({
       reason: Number(round) <= before.rounds ? 'late' : 'duplicate',
@@ -57,11 +57,11 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'wait',
       early:
-        '{{node}} is still in round {{current}}, so it saves ID {{id}} from {{from}} for round {{round}}.',
+        '{{node, Node}} is still in round {{current}}, so it saves ID {{id}} from {{from, node}} for round {{round}}.',
       neighbors:
-        '{{node}} receives ID {{id}} from {{from}}. It stays in round {{round}} until it has heard from every neighbor.',
+        '{{node, Node}} receives ID {{id}} from {{from, node}}. It stays in round {{round}} until it has heard from every neighbor.',
       timer:
-        '{{node}} receives ID {{id}}, which {{from}} sent in round {{round}}, and stores it to compare with its maximum.',
+        '{{node, Node}} receives ID {{id}}, which {{from, node}} sent in round {{round}}, and stores it to compare with its maximum.',
     },
     getValues: ({ before: { rounds }, params, message: { id, round } }) => ({
       wait: Number(round) > rounds + 1 ? 'early' : params.optimized ? 'timer' : 'neighbors',
@@ -74,7 +74,7 @@ export const rules: TypedRuleTable<State, Params> = {
     group: 'On the round timer (OptFloodMax)',
     source: ROUNDS_SOURCE,
     do: 'handle the messages that arrive by the deadline, then end the round',
-    caption: '{{node}} accepts messages for round {{round}} until the deadline.',
+    caption: '{{node, Node}} accepts messages for round {{round}} until the deadline.',
     getValues: ({ after }) => ({ round: after.rounds + 1 }),
   },
   FM6: {
@@ -89,11 +89,11 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'outcome',
       learns:
-        '{{node}} completes round {{round}} with a new maximum, ID {{maxId}}, and sends it to its neighbors.',
+        '{{node, Node}} completes round {{round}} with a new maximum, ID {{maxId}}, and sends it to its neighbors.',
       repeats:
-        '{{node}} completes round {{round}} without seeing a higher ID, and sends ID {{maxId}} again.',
+        '{{node, Node}} completes round {{round}} without seeing a higher ID, and sends ID {{maxId}} again.',
       silent:
-        '{{node}} completes round {{round}} without seeing a higher ID, so it has nothing new to send.',
+        '{{node, Node}} completes round {{round}} without seeing a higher ID, so it has nothing new to send.',
     },
     getValues: describeRoundEnd,
   },
@@ -104,7 +104,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'become the leader',
     priority: 2,
     caption:
-      '{{node}} completes its last round and has seen no ID above its own. It becomes the leader.',
+      '{{node, Node}} completes its last round and has seen no ID above its own. It becomes the leader.',
   },
   FM8: {
     group: 'To decide, after the last round',
@@ -113,7 +113,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'otherwise, follow the node with ID maxId',
     priority: 2,
     caption:
-      '{{node}} completes its last round, and the highest ID that it has seen is {{maxId}}. It follows {{leader}}.',
+      '{{node, Node}} completes its last round, and the highest ID that it has seen is {{maxId}}. It follows {{leader, node}}.',
     getValues: ({ after }) => ({ leader: after.leader }),
   },
 };

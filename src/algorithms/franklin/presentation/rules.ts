@@ -16,19 +16,19 @@ export const rules: TypedRuleTable<State, Params> = {
     ...START,
     if: 'this node is an initiator',
     do: 'become active; send ELECTION(own ID, 1) both ways',
-    caption: '{{node}} is active, and sends its ID in both directions.',
+    caption: '{{node, Node}} is active, and sends its ID in both directions.',
   },
   FR2: {
     ...START,
     else: { of: 'FR1', if: 'this node is not an initiator' },
     do: 'else: become passive',
-    caption: '{{node}} is not an initiator, so it only forwards messages.',
+    caption: '{{node, Node}} is not an initiator, so it only forwards messages.',
   },
   FR3: {
     ...ELECTION,
     if: 'this node is passive',
     do: 'forward the message',
-    caption: '{{node}} is passive, so it forwards ID {{id}} toward the next active node.',
+    caption: '{{node, Node}} is passive, so it forwards ID {{id}} toward the next active node.',
     getValues: ({ message }) => ({ id: Number(message['id']) }),
   },
   FR4: {
@@ -37,9 +37,10 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'keep the ID until its phase is complete',
     caption: {
       by: 'timing',
-      early: '{{node}} keeps ID {{id}} for later, because it is still in phase {{phase}}.',
-      late: '{{node}} has no use for ID {{id}}, which belongs to an earlier phase.',
-      other: '{{node}} receives ID {{id}} from one side, and waits for an ID from the other side.',
+      early: '{{node, Node}} keeps ID {{id}} for later, because it is still in phase {{phase}}.',
+      late: '{{node, Node}} has no use for ID {{id}}, which belongs to an earlier phase.',
+      other:
+        '{{node, Node}} receives ID {{id}} from one side, and waits for an ID from the other side.',
     },
     getValues: ({ message, before: { phase } }) => ({
       id: Number(message['id']),
@@ -53,7 +54,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'highest < own ID',
     do: 'start the next phase: send ELECTION(own ID, phase) both ways',
     caption:
-      '{{node}} has a higher ID than its nearest active neighbors ({{left}} and {{right}}), so it stays active and starts phase {{next}}.',
+      '{{node, Node}} has a higher ID than its nearest active neighbors ({{left}} and {{right}}), so it stays active and starts phase {{next}}.',
     getValues: ({ values }) => ({ next: Number(values['phase']) + 1 }),
   },
   FR7: {
@@ -61,26 +62,27 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'highest > own ID',
     do: 'become passive; forward any IDs of the next phase',
     caption:
-      '{{node}} becomes passive in phase {{phase}}, because an active neighbor has a higher ID ({{highest}}).',
+      '{{node, Node}} becomes passive in phase {{phase}}, because an active neighbor has a higher ID ({{highest}}).',
   },
   FR8: {
     ...COMPARE,
     if: 'highest = own ID',
     do: 'become the leader; send ELECTED clockwise',
     caption:
-      '{{node}} receives its own ID from both sides, so it is the last active node and becomes the leader.',
+      '{{node, Node}} receives its own ID from both sides, so it is the last active node and becomes the leader.',
   },
   FR9: {
     ...ELECTED,
     if: 'the leader is another node',
     do: 'record the leader; forward the message',
-    caption: '{{node}} learns that {{leader}} is the leader, and forwards the announcement.',
+    caption:
+      '{{node, Node}} learns that {{leader, node}} is the leader, and forwards the announcement.',
     getValues: ({ message }) => ({ leader: String(message['leader']) }),
   },
   FR10: {
     ...ELECTED,
     else: { of: 'FR9', if: 'the leader is this node' },
     do: 'else: the election is over',
-    caption: '{{node}} gets its announcement back, so the election is over.',
+    caption: '{{node, Node}} gets its announcement back, so the election is over.',
   },
 };

@@ -19,19 +19,19 @@ export const rules: TypedRuleTable<State, Params> = {
     getValues,
     do: 'become active; draw a number; send ELECTION(1, number, 1, false)',
     caption:
-      '{{node}} has no ID: its name is only a label for you. It draws a number ({{own}}) and sends it clockwise.',
+      '{{node, Node}} has no ID: its name is only a label for you. It draws a number ({{own}}) and sends it clockwise.',
   },
   IR2: {
     ...ELECTION,
     if: ['this node is passive', 'hops < n'],
     do: 'forward it with hops + 1',
-    caption: '{{node}} is passive, so it forwards number {{number}}.',
+    caption: '{{node, Node}} is passive, so it forwards number {{number}}.',
   },
   IR3: {
     ...ELECTION,
     if: 'this node is not active',
     lines: ['else if this node is not active: discard it'],
-    caption: '{{node}} no longer competes, and discards number {{number}}.',
+    caption: '{{node, Node}} no longer competes, and discards number {{number}}.',
   },
   IR4: {
     ...ELECTION,
@@ -42,9 +42,9 @@ export const rules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'samePhase',
-      true: '{{node}} drew {{own}} and receives {{number}}, which is higher. It becomes passive and forwards the message.',
+      true: '{{node, Node}} drew {{own}} and receives {{number}}, which is higher. It becomes passive and forwards the message.',
       false:
-        '{{node}} receives a message from a later phase. It becomes passive and forwards the message.',
+        '{{node, Node}} receives a message from a later phase. It becomes passive and forwards the message.',
     },
   },
   IR5: {
@@ -53,8 +53,8 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['else if (phase, number) < own (phase, number): discard it'],
     caption: {
       by: 'samePhase',
-      true: '{{node}} discards number {{number}}, because it drew a higher one ({{own}}).',
-      false: '{{node}} discards number {{number}}, which belongs to an earlier phase.',
+      true: '{{node, Node}} discards number {{number}}, because it drew a higher one ({{own}}).',
+      false: '{{node, Node}} discards number {{number}}, which belongs to an earlier phase.',
     },
   },
   IR6: {
@@ -62,32 +62,33 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'hops < n',
     lines: ['else if hops < n: set dirty; forward it with hops + 1'],
     caption:
-      '{{node}} receives its own number ({{number}}) after only {{hops}} of {{n}} hops, so it assumes a tie with another node and sets the dirty bit.',
+      '{{node, Node}} receives its own number ({{number}}) after only {{hops}} of {{n}} hops, so it assumes a tie with another node and sets the dirty bit.',
   },
   IR7: {
     ...ELECTION,
     if: 'the message is dirty',
     lines: ['else if the message is dirty:', '  start the next phase: draw again; send ELECTION'],
     caption:
-      '{{node}} receives its own number with the dirty bit set, which means a tie. It draws {{own}} for phase {{next}}.',
+      '{{node, Node}} receives its own number with the dirty bit set, which means a tie. It draws {{own}} for phase {{next}}.',
   },
   IR8: {
     ...ELECTION,
     else: { of: 'IR7', if: 'the message is not dirty' },
     do: 'else: become the leader; send ELECTED',
     caption:
-      '{{node}} receives its own number after {{hops}} hops, and no node has marked a tie. It becomes the leader.',
+      '{{node, Node}} receives its own number after {{hops}} hops, and no node has marked a tie. It becomes the leader.',
   },
   IR9: {
     ...ELECTED,
     if: 'this node does not know the result',
     do: 'become a follower; forward it',
-    caption: '{{node}} learns that another node has won, and forwards the announcement.',
+    caption: '{{node, Node}} learns that another node has won, and forwards the announcement.',
   },
   IR10: {
     ...ELECTED,
     else: { of: 'IR9', if: 'this node knows the result' },
     do: 'else: discard it',
-    caption: '{{node}} already knows that the election is over, and discards the announcement.',
+    caption:
+      '{{node, Node}} already knows that the election is over, and discards the announcement.',
   },
 };

@@ -40,26 +40,27 @@ const candidateRules = {
     group: 'On candidate start',
     source: RENEW_LOOP_SOURCE,
     do: 'generate a new identity; call tryAcquireOrRenew',
-    caption: '{{node}} starts and sends Get to read the Lease object.',
+    caption: '{{node, Node}} starts and sends Get to read the Lease object.',
   },
   TR1: {
     group: 'tryAcquireOrRenew',
     source: TRY_ACQUIRE_SOURCE,
     if: ['observedRecord names me as holder', 'now < observedTime + leaseDurationMs'],
     do: ['send Update{renewTime := now} without reading first'],
-    caption: '{{node}} last saw itself as the holder, so it sends Update to renew the lease.',
+    caption: '{{node, Node}} last saw itself as the holder, so it sends Update to renew the lease.',
   },
   TR2: {
     group: 'tryAcquireOrRenew',
     source: TRY_ACQUIRE_SOURCE,
     do: 'else, or if that Update failed: send Get',
-    caption: '{{node}} sends Get to check who holds the lease.',
+    caption: '{{node, Node}} sends Get to check who holds the lease.',
   },
   TR3: {
     ...onGetReply,
     if: 'the Lease does not exist',
     do: 'send Create{holder := me}',
-    caption: 'The Lease object does not exist yet, so {{node}} sends Create to acquire the lease.',
+    caption:
+      'The Lease object does not exist yet, so {{node, node}} sends Create to acquire the lease.',
   },
   TR4: {
     ...onGetReply,
@@ -72,9 +73,9 @@ const candidateRules = {
     caption: {
       by: 'leading',
       false:
-        '{{node}} learns from {{from}} that {{holder}} holds the lease, so it remains on standby.',
-      true: '{{node}} learns that {{holder}} now holds the lease, but keeps acting as leader until its own renew deadline.',
-      own: '{{node}} finds that the lease is still held under the identity it had before restarting. It must wait for that lease to expire.',
+        '{{node, Node}} learns from {{from, node}} that {{holder, node}} holds the lease, so it remains on standby.',
+      true: '{{node, Node}} learns that {{holder, node}} now holds the lease, but keeps acting as leader until its own renew deadline.',
+      own: '{{node, Node}} finds that the lease is still held under the identity it had before restarting. It must wait for that lease to expire.',
     },
     getValues: (ruleStep) => {
       const { leading } = ruleStep.after;
@@ -86,7 +87,7 @@ const candidateRules = {
     ...onGetReply,
     if: 'this process is the holder',
     do: 'send Update{renewTime := now}',
-    caption: '{{node}} learns that it still holds the lease and sends Update to renew it.',
+    caption: '{{node, Node}} learns that it still holds the lease and sends Update to renew it.',
   },
   TR6: {
     ...onGetReply,
@@ -96,9 +97,9 @@ const candidateRules = {
     ],
     caption: {
       by: 'holder',
-      null: 'The lease has no holder, so {{node}} sends Update to acquire it.',
+      null: 'The lease has no holder, so {{node, node}} sends Update to acquire it.',
       other:
-        '{{node}} has seen no renewal from {{holder}} for at least {{leaseMs, duration}}, so it sends Update to take over the lease.',
+        '{{node, Node}} has seen no renewal from {{holder, node}} for at least {{leaseMs, duration}}, so it sends Update to take over the lease.',
     },
     getValues: (ruleStep) => ({
       ...getHolderValues(ruleStep),
@@ -111,13 +112,13 @@ const candidateRules = {
     if: 'the write was rejected with a conflict',
     do: 'the write fails',
     caption:
-      '{{node}}’s write fails with a conflict, because the Lease object has changed since {{node}} last read it.',
+      '{{node, Node}}’s write fails with a conflict, because the Lease object has changed since {{node, node}} last read it.',
   },
   TR8: {
     group: 'On request timeout',
     source: TRY_ACQUIRE_SOURCE,
     do: 'if half of renewDeadlineMs has passed: the request fails',
-    caption: '{{node}}’s request times out after {{callMs, duration}} without a reply.',
+    caption: '{{node, Node}}’s request times out after {{callMs, duration}} without a reply.',
     getValues: ({ params }) => ({ callMs: toMs(params.callUs) }),
   },
   TR9: {
@@ -126,7 +127,7 @@ const candidateRules = {
     if: 'the reset applies to the pending request',
     do: 'the request fails',
     caption:
-      '{{node}}’s request fails immediately, because the API server process on {{from}} has crashed.',
+      '{{node, Node}}’s request fails immediately, because the API server process on {{from, node}} has crashed.',
   },
   LE1: {
     ...onWriteReply,
@@ -136,14 +137,14 @@ const candidateRules = {
       '  deadline := tSend + retryPeriodMs + renewDeadlineMs',
     ],
     caption:
-      '{{node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left, duration}} by its clock.',
+      '{{node, Node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left, duration}} by its clock.',
     getValues: getTimeLeftValues,
   },
   LE2: {
     ...onWriteReply,
     do: 'if the write succeeded and already the leader: deadline := tSend + retryPeriodMs + renewDeadlineMs',
     caption:
-      '{{node}} has renewed its lease. Unless it renews again, it will step down in {{left, duration}} by its clock.',
+      '{{node, Node}} has renewed its lease. Unless it renews again, it will step down in {{left, duration}} by its clock.',
     getValues: getTimeLeftValues,
   },
   RD1: {
@@ -152,7 +153,7 @@ const candidateRules = {
     if: ['leading', 'now >= deadline'],
     lines: ['if leading and now >= deadline: step down'],
     caption:
-      '{{node}} sent its last confirmed write at least {{actMs, duration}} ago by its own clock, so it steps down.',
+      '{{node, Node}} sent its last confirmed write at least {{actMs, duration}} ago by its own clock, so it steps down.',
     getValues: ({ params }) => ({ actMs: toMs(params.actUs) }),
   },
   RC1: {
@@ -162,25 +163,26 @@ const candidateRules = {
       'if leading and this process is the holder:',
       '  if careful: step down; send Update{holder := none}',
     ],
-    caption: '{{node}} steps down and then releases the lease.',
+    caption: '{{node, Node}} steps down and then releases the lease.',
   },
   RC2: {
     ...onRelease,
     do: '  else: send Update{holder := none}; remain the leader until the reply arrives',
-    caption: '{{node}} releases the lease but keeps acting as leader while it waits for the reply.',
+    caption:
+      '{{node, Node}} releases the lease but keeps acting as leader while it waits for the reply.',
   },
   RC3: {
     ...onWriteReply,
     source: RELEASE_SOURCE,
     if: 'the write was a release',
     do: 'step down',
-    caption: '{{node}} receives the reply to its release request and only now steps down.',
+    caption: '{{node, Node}} receives the reply to its release request and only now steps down.',
   },
 } satisfies TypedRuleTable<CandidateState, Params>;
 
 const onUpdate = { group: 'On Update', source: API_SERVER_SOURCE };
 const onCreate = { group: 'On Create', source: API_SERVER_SOURCE };
-const STORED_CAPTION = '{{node}} records {{holder}} as the lease holder.';
+const STORED_CAPTION = '{{node, Node}} records {{holder, node}} as the lease holder.';
 
 const serverRules = {
   AS0: {
@@ -200,9 +202,9 @@ const serverRules = {
     do: 'reply GetReply{record, resourceVersion}',
     caption: {
       by: 'record',
-      held: '{{node}} replies to {{from}} that {{holder}} holds the lease.',
-      free: '{{node}} replies to {{from}} that the lease has no holder.',
-      none: '{{node}} replies to {{from}} that the Lease object does not exist yet.',
+      held: '{{node, Node}} replies to {{from, node}} that {{holder, node}} holds the lease.',
+      free: '{{node, Node}} replies to {{from, node}} that the lease has no holder.',
+      none: '{{node, Node}} replies to {{from, node}} that the Lease object does not exist yet.',
     },
     getValues: ({ after }) => {
       const { record } = after.stable;
@@ -223,7 +225,8 @@ const serverRules = {
   AS3: {
     ...onCreate,
     do: 'else: reject with a conflict',
-    caption: '{{node}} rejects {{from}}’s Create, because the Lease object already exists.',
+    caption:
+      '{{node, Node}} rejects {{from, node}}’s Create, because the Lease object already exists.',
   },
   AS4: {
     ...onUpdate,
@@ -231,7 +234,7 @@ const serverRules = {
     do: 'store the record; increment resourceVersion',
     caption: {
       by: 'holder',
-      null: '{{node}} records that the lease has been released.',
+      null: '{{node, Node}} records that the lease has been released.',
       other: STORED_CAPTION,
     },
     getValues: getHolderValues,
@@ -239,7 +242,8 @@ const serverRules = {
   AS5: {
     ...onUpdate,
     do: 'else: reject with a conflict',
-    caption: '{{node}} rejects {{from}}’s Update, because its resourceVersion is out of date.',
+    caption:
+      '{{node, Node}} rejects {{from, node}}’s Update, because its resourceVersion is out of date.',
   },
 } satisfies TypedRuleTable<ServerState, Params>;
 

@@ -14,7 +14,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'alive := all nodes; suspected := none; timeout := initial timeout',
       'trust the highest ID',
     ],
-    caption: '{{node}} suspects no node yet, so it trusts the highest ID, {{leader}}.',
+    caption: '{{node, Node}} suspects no node yet, so it trusts the highest ID, {{leader, node}}.',
   },
   OM2: {
     group: ON_TIMEOUT,
@@ -23,7 +23,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'timeout := timeout + Δ',
     priority: 2,
     caption:
-      '{{node}} no longer suspects {{nodes}}, so it increases its timeout to {{timeoutMs, duration}}.',
+      '{{node, Node}} no longer suspects {{nodes, node}}, so it increases its timeout to {{timeoutMs, duration}}.',
     getValues: ({ after }) => ({ timeoutMs: after.timeoutUs / 1000 }),
   },
   OM3: {
@@ -32,7 +32,8 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'an unsuspected node has not replied',
     do: 'suspect it',
     priority: 1,
-    caption: '{{node}} suspects {{nodes}}, because no reply arrived before the timeout.',
+    caption:
+      '{{node, Node}} suspects {{nodes, node}}, because no reply arrived before the timeout.',
   },
   OM4: {
     group: ON_TIMEOUT,
@@ -40,7 +41,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'a suspected node has replied',
     do: 'stop suspecting it',
     priority: 1,
-    caption: '{{node}} has heard from {{nodes}} again and withdraws its suspicion.',
+    caption: '{{node, Node}} has heard from {{nodes, node}} again and withdraws its suspicion.',
   },
   OM5: {
     group: ON_TIMEOUT,
@@ -50,12 +51,13 @@ export const rules: TypedRuleTable<State, Params> = {
     priority: 3,
     caption: {
       by: 'change',
-      self: '{{node}} suspects every node with a higher ID, so it trusts itself as the leader.',
+      self: '{{node, Node}} suspects every node with a higher ID, so it trusts itself as the leader.',
       lower:
-        '{{node}} suspects {{leader}}, which did not reply in time. It now trusts {{highest}}, the highest ID that it does not suspect.',
+        '{{node, Node}} suspects {{leader, node}}, which did not reply in time. It now trusts {{highest, node}}, the highest ID that it does not suspect.',
       longer:
-        '{{node}} has heard from {{highest}}, which it suspected, and now trusts it. It also increases its timeout to {{timeoutMs, duration}}.',
-      higher: '{{node}} has heard from {{highest}}, which it suspected, and now trusts it.',
+        '{{node, Node}} has heard from {{highest, node}}, which it suspected, and now trusts it. It also increases its timeout to {{timeoutMs, duration}}.',
+      higher:
+        '{{node, Node}} has heard from {{highest, node}}, which it suspected, and now trusts it.',
     },
     getValues: ({ step, before, after }) => {
       const lower = after.leader === step.node ? 'self' : 'lower';
@@ -68,18 +70,18 @@ export const rules: TypedRuleTable<State, Params> = {
     group: ON_TIMEOUT,
     source: DETECTOR,
     do: 'alive := none; send REQUEST to all other nodes; restart the timer',
-    caption: '{{node}} starts a new heartbeat period and asks every other node for a reply.',
+    caption: '{{node, Node}} starts a new heartbeat period and asks every other node for a reply.',
   },
   OM7: {
     group: 'On REQUEST',
     source: DETECTOR,
     do: 'send REPLY',
-    caption: '{{node}} tells {{from}} that it is alive.',
+    caption: '{{node, Node}} tells {{from, node}} that it is alive.',
   },
   OM8: {
     group: 'On REPLY',
     source: DETECTOR,
     do: 'add the sender to alive',
-    caption: '{{node}} notes that {{from}} is alive.',
+    caption: '{{node, Node}} notes that {{from, node}} is alive.',
   },
 };

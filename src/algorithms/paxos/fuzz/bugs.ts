@@ -62,9 +62,9 @@ export const neverPersists = defineBug({
       caption: {
         by: 'reply',
         empty:
-          '{{node}} sends Promise({{b}}) to {{from}} without writing it to disk. It reports no accepted value.',
+          '{{node, Node}} sends Promise({{b}}) to {{from, node}} without writing it to disk. It reports no accepted value.',
         value:
-          '{{node}} sends Promise({{b}}) to {{from}} without writing it to disk. It reports that it accepted {{vVal}} in ballot {{vBal}}.',
+          '{{node, Node}} sends Promise({{b}}) to {{from, node}} without writing it to disk. It reports that it accepted {{vVal, node}} in ballot {{vBal}}.',
       },
     },
     AC1: {
@@ -74,7 +74,7 @@ export const neverPersists = defineBug({
         '  send Accepted(b, v) to the proposer, or to all learners',
       ],
       caption:
-        '{{node}} accepts the value {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
+        '{{node, Node}} accepts the value {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
     },
   },
   texts: {
@@ -107,7 +107,7 @@ export const ignoresAcceptedValues = defineBug({
         by: 'vVal',
         null: rules.PM1.caption,
         other:
-          '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far. It ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}.',
+          '{{node, Node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far. It ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}.',
       },
     },
     PM2: {
@@ -117,9 +117,10 @@ export const ignoresAcceptedValues = defineBug({
       ],
       caption: {
         by: 'how',
-        unaffected: 'A majority has promised ballot {{b}}. {{node}} proposes itself as the value.',
+        unaffected:
+          'A majority has promised ballot {{b}}. {{node, Node}} proposes itself as the value.',
         ignored:
-          'A majority has promised ballot {{b}}. {{node}} ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}, and proposes itself.',
+          'A majority has promised ballot {{b}}. {{node, Node}} ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}, and proposes itself.',
       },
       getValues: ({ message }) => ({ how: message['vVal'] === null ? 'unaffected' : 'ignored' }),
     },
@@ -145,7 +146,8 @@ export const acceptsLowerBallot = defineBug({
     PP1: {
       caption: {
         ...rules.PP1.caption,
-        empty: '{{node}} sends Promise({{b}}) to {{from}}. It has not accepted a value yet.',
+        empty:
+          '{{node, Node}} sends Promise({{b}}) to {{from, node}}. It has not accepted a value yet.',
       },
     },
     AC1: {
@@ -153,7 +155,7 @@ export const acceptsLowerBallot = defineBug({
       caption: {
         ...AC1.caption,
         broken:
-          '{{node}} accepts the value {{v}} in ballot {{b}}, although it has promised ballot {{promised}}.',
+          '{{node, Node}} accepts the value {{v}} in ballot {{b}}, although it has promised ballot {{promised}}.',
       },
       getValues: (context) => {
         const promised = context.before.stable.maxBal;
@@ -198,7 +200,7 @@ export const majorityOffByOne = defineBug({
         ...rules.PM2.lines.slice(1),
       ],
       caption:
-        '{{node}} has the {{needed}} promises it needs for ballot {{b}}, and none reported a value. It sends Accept with itself as the value.',
+        '{{node, Node}} has the {{needed}} promises it needs for ballot {{b}}, and none reported a value. It sends Accept with itself as the value.',
     },
     PM3: {
       if: ['promises >= half', 'a value is reported'],
@@ -207,7 +209,7 @@ export const majorityOffByOne = defineBug({
         ...rules.PM3.lines.slice(1),
       ],
       caption:
-        '{{node}} has the {{needed}} promises it needs for ballot {{b}}. The latest value reported is {{v}}, so it must propose {{v}}.',
+        '{{node, Node}} has the {{needed}} promises it needs for ballot {{b}}. The latest value reported is {{v, node}}, so it must propose {{v, node}}.',
     },
     AD1: {
       getValues: (context) => ({
@@ -219,7 +221,7 @@ export const majorityOffByOne = defineBug({
       if: 'acceptances in b >= half',
       lines: ['  if at least half have accepted ballot b: v is chosen; leader := v'],
       caption:
-        '{{node}} counts {{votes}} of {{acceptors}} acceptances in ballot {{b}} and concludes that {{v}} is chosen.',
+        '{{node, Node}} counts {{votes}} of {{acceptors}} acceptances in ballot {{b}} and concludes that {{v, node}} is chosen.',
       getValues: ({ step }) => ({ acceptors: step.world.candidates.length }),
     },
   },

@@ -28,7 +28,7 @@ import type {
 const annotations: BugAnnotations = {
   texts: {
     'note.newerLog':
-      "The log check allows this vote: {{candidate}}'s last entry is from term {{theirs}}, which is later than {{node}}'s, from term {{own}}.",
+      "The log check allows this vote: {{candidate, node}}'s last entry is from term {{theirs}}, which is later than {{node, node}}'s, from term {{own}}.",
   },
   createAnnotator:
     () =>
@@ -82,13 +82,14 @@ export const voteNotDurable = defineBug({
       ],
       caption: {
         ...RV4.caption,
-        first: '{{node}} votes for {{from}} in term {{term}}, but does not save the vote.',
+        first:
+          '{{node, Node}} votes for {{from, node}} in term {{term}}, but does not save the vote.',
       },
     },
     RS1: {
       caption: {
         ...rules.RS1.caption,
-        nothing: '{{node}} restarts in term {{term}} and remembers no vote.',
+        nothing: '{{node, Node}} restarts in term {{term}} and remembers no vote.',
       },
     },
   },
@@ -125,7 +126,7 @@ export const votesTwice = defineBug({
       caption: {
         ...RV4.caption,
         twice:
-          '{{node}} has already voted for {{earlier}} in term {{term}}, but votes for {{from}} too.',
+          '{{node, Node}} has already voted for {{earlier, node}} in term {{term}}, but votes for {{from, node}} too.',
       },
       getValues: (context) => {
         const { currentTerm, votedFor } = context.before.stable;
@@ -157,7 +158,7 @@ export const noUpToDateCheck = defineBug({
       caption: {
         ...RV4.caption,
         stale:
-          "{{node}} votes for {{from}} in term {{term}} without noticing that {{from}}'s log is less up-to-date than its own.",
+          "{{node, Node}} votes for {{from, node}} in term {{term}} without noticing that {{from, node}}'s log is less up-to-date than its own.",
       },
       getValues: (context) => {
         const { lastLogIndex, lastLogTerm } = context.message as unknown as RequestVote;
@@ -198,21 +199,21 @@ export const majorityOffByOne = defineBug({
         ...RVR2.getValues(context),
         majority: getSmallerQuorum(Number(context.values['majority'])),
       }),
-      caption: { ...RVR2.caption, joint: "{{node}} counts {{from}}'s reply." },
+      caption: { ...RVR2.caption, joint: "{{node, Node}} counts {{from, node}}'s reply." },
     },
     RVR3: {
       if: 'votes granted >= max(2, majority - 1)',
       lines: ['if votes granted >= max(2, majority - 1): become leader'],
       caption: {
         by: 'isShort',
-        true: '{{node}} becomes the leader of term {{term}} with only {{yes}} of {{voters}} votes, which is not a majority.',
+        true: '{{node, Node}} becomes the leader of term {{term}} with only {{yes}} of {{voters}} votes, which is not a majority.',
         other: RVR3.caption.other,
       },
       getValues: ({ values }) => ({ isShort: Number(values['yes']) < Number(values['majority']) }),
     },
     RVR4: {
       caption:
-        '{{no}} of {{voters}} voters have rejected {{node}}, so it gives up on term {{term}} and reverts to follower.',
+        '{{no}} of {{voters}} voters have rejected {{node, node}}, so it gives up on term {{term}} and reverts to follower.',
     },
   },
   texts: NO_MAJORITY_TEXTS,
@@ -262,7 +263,7 @@ export const duplicateVoteCounted = defineBug({
       caption: {
         ...RVR2.caption,
         repeat:
-          "{{node}} counts {{from}}'s vote again, but it needs {{majority}} votes and has only {{yes}} so far.",
+          "{{node, Node}} counts {{from, node}}'s vote again, but it needs {{majority}} votes and has only {{yes}} so far.",
       },
       getValues: (context) =>
         countRepeatedVotes(context.after) > countRepeatedVotes(context.before)
@@ -274,7 +275,7 @@ export const duplicateVoteCounted = defineBug({
       lines: ['if votes counted >= majority: become leader'],
       caption: {
         by: 'isInflated',
-        true: '{{node}} counts {{yes}} votes and becomes the leader of term {{term}}, although only {{distinct}} of {{voters}} servers voted for it.',
+        true: '{{node, Node}} counts {{yes}} votes and becomes the leader of term {{term}}, although only {{distinct}} of {{voters}} servers voted for it.',
         other: RVR3.caption.other,
       },
       getValues: ({ values }) => ({ isInflated: values['yes'] !== values['distinct'] }),
@@ -307,7 +308,7 @@ export const commitsOldTermEntry = defineBug({
       ],
       caption: {
         ...C1.caption,
-        old: 'Entry {{index}} is stored on a majority, so {{node}} commits it, although it is from term {{entryTerm}} and not from term {{term}}.',
+        old: 'Entry {{index}} is stored on a majority, so {{node, node}} commits it, although it is from term {{entryTerm}} and not from term {{term}}.',
       },
       getValues: (context) => {
         const { log, currentTerm } = context.after.stable;
@@ -349,7 +350,7 @@ export const noStepDown = defineBug({
       caption: {
         ...T1.caption,
         stays:
-          '{{node}} learns of term {{term}} from {{from}} and adopts it, but does not step down as leader.',
+          '{{node, Node}} learns of term {{term}} from {{from, node}} and adopts it, but does not step down as leader.',
       },
       getValues: (context) =>
         context.after.role === 'leader' ? { news: 'stays' } : T1.getValues(context),

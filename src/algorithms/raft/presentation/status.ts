@@ -17,22 +17,23 @@ const LAG_THRESHOLD = 5;
 
 export const statusTexts = {
   'under.lost':
-    '{{leader}} is the leader. Its log is missing an entry that {{node}} has committed, so committed data has been lost.',
+    '{{leader, Node}} is the leader. Its log is missing an entry that {{node, node}} has committed, so committed data has been lost.',
   'under.joint':
-    '{{leader}} is the leader. The membership is changing, so it needs majorities of both the old and the new voters.',
+    '{{leader, Node}} is the leader. The membership is changing, so it needs majorities of both the old and the new voters.',
   'under.leaving':
-    '{{leader}} is the leader but no longer a voter. It will step down once the remaining voters have committed that change.',
+    '{{leader, Node}} is the leader but no longer a voter. It will step down once the remaining voters have committed that change.',
   'under.wiped':
-    '{{leader}} is the leader and will not resend the acknowledged entries that {{node}} has lost. Remove {{node}} and add it again.',
+    '{{leader, Node}} is the leader and will not resend the acknowledged entries that {{node, node}} has lost. Remove {{node, node}} and add it again.',
   'under.reading':
-    '{{leader}} is the leader but cannot serve reads until it commits an entry from its own term. It is waiting for a write.',
-  'under.behind': "{{leader}} is the leader. {{node}}'s log is {{count}} entries behind.",
+    '{{leader, Node}} is the leader but cannot serve reads until it commits an entry from its own term. It is waiting for a write.',
+  'under.behind':
+    "{{leader, Node}} is the leader. {{node, Node}}'s log is {{count}} entries behind.",
   'under.snapshot':
-    "{{leader}} is the leader. {{node}}'s log is {{count}} entries behind and needs a snapshot to catch up.",
+    "{{leader, Node}} is the leader. {{node, Node}}'s log is {{count}} entries behind and needs a snapshot to catch up.",
   'under.learner':
-    '{{leader}} is the leader. {{node}} is a learner, so it receives log entries but does not vote.',
+    '{{leader, Node}} is the leader. {{node, Node}} is a learner, so it receives log entries but does not vote.',
   'under.outside':
-    '{{leader}} is the leader. {{node}} is not a member of the cluster, so it does not vote.',
+    '{{leader, Node}} is the leader. {{node, Node}} is not a member of the cluster, so it does not vote.',
 };
 
 export function describeUnusualStatus(world: WorldView, leader: NodeId): TranslatablePhrase | null {

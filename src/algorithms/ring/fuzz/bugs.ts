@@ -43,8 +43,8 @@ export const forwardsEveryId = defineBug({
       caption: {
         by: 'how',
         outranked:
-          '{{node}} forwards ELECTION({{id}}) to {{next}} without comparing ID {{id}} with its own ID, {{own}}.',
-        unaffected: '{{node}} forwards ELECTION({{id}}) to {{next}}.',
+          '{{node, Node}} forwards ELECTION({{id}}) to {{next, node}} without comparing ID {{id}} with its own ID, {{own}}.',
+        unaffected: '{{node, Node}} forwards ELECTION({{id}}) to {{next, node}}.',
       },
       getValues: ({ values: { id, own }, params }) => ({
         how: Number(id) < Number(own) === (params.winner === 'max') ? 'outranked' : 'unaffected',
@@ -77,9 +77,9 @@ export const winsOnAnyId = defineBug({
       caption: {
         by: 'how',
         foreign:
-          '{{node}} receives ELECTION({{id}}) and declares itself coordinator without checking the ID. It sends ELECTED({{own}}) to {{next}}.',
+          '{{node, Node}} receives ELECTION({{id}}) and declares itself coordinator without checking the ID. It sends ELECTED({{own}}) to {{next, node}}.',
         unaffected:
-          '{{node}} receives its own ID and declares itself coordinator. It sends ELECTED({{own}}) to {{next}}.',
+          '{{node, Node}} receives its own ID and declares itself coordinator. It sends ELECTED({{own}}) to {{next, node}}.',
       },
       getValues: ({ values: { id, own } }) => ({ how: id === own ? 'unaffected' : 'foreign' }),
     },
@@ -111,7 +111,7 @@ export const electedNotForwarded = defineBug({
     CR7: {
       lines: ['on ELECTED(x), x ≠ id: leader := x; do not forward the message'],
       caption:
-        '{{node}} learns that {{holder}} is the coordinator, but does not forward ELECTED({{id}}).',
+        '{{node, Node}} learns that {{holder, node}} is the coordinator, but does not forward ELECTED({{id}}).',
     },
   },
   // The correct explanation blames a fault and suggests a new election, which would not help.

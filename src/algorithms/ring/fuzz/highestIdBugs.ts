@@ -40,8 +40,9 @@ export const alwaysReplacesId = defineBug({
       lines: ['else: forward ELECTION(id)'],
       caption: {
         by: 'how',
-        outranked: '{{node}} replaces ID {{id}} with its own ID, {{own}}, without comparing them.',
-        unaffected: '{{node}} replaces ID {{id}} with its own ID, {{own}}.',
+        outranked:
+          '{{node, Node}} replaces ID {{id}} with its own ID, {{own}}, without comparing them.',
+        unaffected: '{{node, Node}} replaces ID {{id}} with its own ID, {{own}}.',
       },
       getValues: ({ values: { id, own }, params }) => ({
         how: Number(own) < Number(id) === (params.winner === 'max') ? 'outranked' : 'unaffected',
@@ -72,7 +73,7 @@ export const deadNodeNotSkipped = defineBug({
     PA3: {
       lines: ['when ackWait expires: drop the message'],
       caption:
-        '{{node}} gets no ACK from {{silent}}, and drops the message instead of skipping that node.',
+        '{{node, Node}} gets no ACK from {{silent, node}}, and drops the message instead of skipping that node.',
     },
     PA5: NEVER_REACHED,
   },
@@ -101,7 +102,7 @@ export const noElectionRetry = defineBug({
   changes: {
     HI7: {
       lines: ['when the restart timer expires with no leader: keep waiting'],
-      caption: '{{node}} gets no announcement in time, but does not start an election.',
+      caption: '{{node, Node}} gets no announcement in time, but does not start an election.',
     },
   },
 });
@@ -128,7 +129,7 @@ export const noDuplicateCheck = defineBug({
       priority: 1,
       lines: ['on a message that i has already seen: handle it again'],
       caption:
-        '{{node}} has already seen this {{type}} message, started by {{origin}}, but handles it again.',
+        '{{node, Node}} has already seen this {{type}} message, started by {{origin, node}}, but handles it again.',
     },
   },
 });

@@ -22,21 +22,23 @@ export const texts: Texts = {
   'round.replaces_other': 'replace ID {{id}} with their own',
   'round.discards_one': 'discards ID {{id}}',
   'round.discards_other': 'discard ID {{id}}',
-  'round.adds_one': 'adds itself to the list started by {{initiator}} and sends it to {{next}}',
-  'round.adds_other': 'add themselves to the list started by {{initiator}} and send it to {{next}}',
-  'round.announces_one': 'gets its list back and announces {{leader}} as the coordinator',
-  'round.announces_other': 'get their lists back and announce {{leader}} as the coordinator',
-  'round.passesOn_one': 'forwards COORDINATOR({{leader}}) to {{next}}',
-  'round.passesOn_other': 'forward COORDINATOR({{leader}}) to {{next}}',
-  'round.announcesId_one': 'gets its ELECTION back and announces {{holder}} as the leader',
+  'round.adds_one':
+    'adds itself to the list started by {{initiator, node}} and sends it to {{next, node}}',
+  'round.adds_other':
+    'add themselves to the list started by {{initiator, node}} and send it to {{next, node}}',
+  'round.announces_one': 'gets its list back and announces {{leader, node}} as the coordinator',
+  'round.announces_other': 'get their lists back and announce {{leader, node}} as the coordinator',
+  'round.passesOn_one': 'forwards COORDINATOR({{leader}}) to {{next, node}}',
+  'round.passesOn_other': 'forward COORDINATOR({{leader}}) to {{next, node}}',
+  'round.announcesId_one': 'gets its ELECTION back and announces {{holder, node}} as the leader',
   'round.announcesId_other':
-    'get their ELECTION messages back and announce {{holder}} as the leader',
+    'get their ELECTION messages back and announce {{holder, node}} as the leader',
   'round.learns_one': 'forwards ELECTED({{id}})',
   'round.learns_other': 'forward ELECTED({{id}})',
   'round.completes_one': 'gets its announcement back',
   'round.completes_other': 'get their announcements back',
-  'round.skips_one': 'gets no ACK from {{silent}} and tries {{next}} instead',
-  'round.skips_other': 'get no ACK from {{silent}} and try {{next}} instead',
+  'round.skips_one': 'gets no ACK from {{silent, node}} and tries {{next, node}} instead',
+  'round.skips_other': 'get no ACK from {{silent, node}} and try {{next, node}} instead',
   'round.acknowledged_one': 'receives an ACK from {{peers}}',
   'round.acknowledged_other': 'receive an ACK from {{peers}}',
 
@@ -66,13 +68,13 @@ export const texts: Texts = {
   'why.seated': 'the scenario starts with a coordinator in place',
 
   'stranded.gap':
-    '{{leader}} believes it is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
+    '{{leader, Node}} believes it is the leader, but the ring is broken at {{gap, node}}. Until that node restarts, {{others, node}} cannot complete an election.',
   'stranded.partitioned':
-    '{{leader}} believes it is the leader, but the ring is partitioned. Until it heals, {{others}} cannot complete an election.',
+    '{{leader, Node}} believes it is the leader, but the ring is partitioned. Until it heals, {{others, node}} cannot complete an election.',
   'stranded.one':
-    '{{leader}} believes it is the leader, but {{others}} does not follow it. Its election has stalled, and it has no timer to retry.',
+    '{{leader, Node}} believes it is the leader, but {{others, node}} does not follow it. Its election has stalled, and it has no timer to retry.',
   'stranded.many':
-    '{{leader}} believes it is the leader, but {{others}} do not follow it. Their election has stalled, and they have no timer to retry.',
+    '{{leader, Node}} believes it is the leader, but {{others, node}} do not follow it. Their election has stalled, and they have no timer to retry.',
 
   'variant.chang-roberts': 'Chang-Roberts',
   'variant.passive': 'Chang-Roberts (passive)',
@@ -103,8 +105,8 @@ export const texts: Texts = {
 
 export const highestIdTexts: Texts = {
   'awaits.initiators':
-    'There is no leader yet, but an election is in progress, started by {{nodes}}.',
-  'awaits.winner': '{{node}} has been announced, but is still waiting for the result itself.',
+    'There is no leader yet, but an election is in progress, started by {{nodes, node}}.',
+  'awaits.winner': '{{node, Node}} has been announced, but is still waiting for the result itself.',
   'why.lapCompleted': 'its ELECTION message returned with the winning ID',
   'why.won.max': 'it had the highest ID in its election',
   'why.won.min': 'it had the lowest ID in its election',

@@ -32,9 +32,9 @@ export function listNodeVariables(
 
 export const storeTexts: Texts = {
   'quiet.word.NotLeader':
-    '{{node}}’s request was rejected because {{from}} was not the Raft leader.',
+    '{{node, Node}}’s request was rejected because {{from, node}} was not the Raft leader.',
   'quiet.word.NotLeader.alone':
-    '{{node}}’s request was rejected because {{from}} was not ready yet.',
+    '{{node, Node}}’s request was rejected because {{from, node}} was not ready yet.',
   'why.start': 'it started',
   'why.restart': 'it restarted',
   'why.raft': 'its Raft role changed',

@@ -34,13 +34,13 @@ export const takesOverFromAnyone = defineBug({
     handle(state, overrideConditions(ctx, 'when', { TO1: applyUnconditionally(ctx, 'TO1') }), key);
   }),
   changes: {
-    CK4: { caption: '{{node}} has no reply from {{target}} yet.' },
+    CK4: { caption: '{{node, Node}} has no reply from {{target, node}} yet.' },
     TO1: { lines: ['take over, whoever the successor was'] },
     LD1: {
       caption: {
         ...(rules['LD1']?.caption as CaptionVariants),
         leaderSilent:
-          '{{node}} times out on {{target}}, and takes over without asking whether that was the leader.',
+          '{{node, Node}} times out on {{target, node}}, and takes over without asking whether that was the leader.',
       },
     },
   },
@@ -84,7 +84,7 @@ export const ignoresPromise = defineMajorityBug({
     AK3: { lines: ['ignore any promise to another node'] },
     AK4: {
       caption:
-        '{{node}} gives {{from}} its ACK for epoch {{epoch}}, without checking for a promise to another node.',
+        '{{node, Node}} gives {{from, node}} its ACK for epoch {{epoch}}, without checking for a promise to another node.',
     },
   },
 });
@@ -107,7 +107,10 @@ export const forgetsEpoch = defineMajorityBug({
   }),
   changes: {
     ST1: { lines: ['epoch := 0, whatever is on disk', 'if no ID is higher than i: take over'] },
-    AK4: { caption: '{{node}} remembers no ACK for epoch {{epoch}}, so it gives one to {{from}}.' },
+    AK4: {
+      caption:
+        '{{node, Node}} remembers no ACK for epoch {{epoch}}, so it gives one to {{from, node}}.',
+    },
   },
   present: (correct) => withVolatileVariables(correct, ['epoch', 'supports']),
 });

@@ -19,7 +19,8 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'i has promised another node',
     do: 'wait until the promise ends',
-    caption: '{{node}} waits to propose itself, because its promise to {{other}} has not ended.',
+    caption:
+      '{{node, Node}} waits to propose itself, because its promise to {{other, node}} has not ended.',
     getValues: ({ after }) => ({ other: after.stable.supports }),
   },
   NL2: {
@@ -33,13 +34,13 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     ],
     caption: {
       by: 'why',
-      highest: `{{node}} has the highest ID. ${ASKS}`,
-      leaderSilent: `{{node}} times out on its successor, {{target}}, which was the leader. ${ASKS}`,
-      noneLeft: `{{node}} times out on {{target}}, and no higher ID is left. ${ASKS}`,
-      promiseOver: `{{node}} is no longer bound by its promise. ${ASKS}`,
-      retry: '{{node}} has no majority, so it tries again with epoch {{epoch}}.',
-      unconfirmed: `{{node}} stops leading, because no majority renewed its lease. ${ASKS}`,
-      laterEpoch: `{{node}} stops leading, because {{from}} is in a later epoch. ${ASKS}`,
+      highest: `{{node, Node}} has the highest ID. ${ASKS}`,
+      leaderSilent: `{{node, Node}} times out on its successor, {{target, node}}, which was the leader. ${ASKS}`,
+      noneLeft: `{{node, Node}} times out on {{target, node}}, and no higher ID is left. ${ASKS}`,
+      promiseOver: `{{node, Node}} is no longer bound by its promise. ${ASKS}`,
+      retry: '{{node, Node}} has no majority, so it tries again with epoch {{epoch}}.',
+      unconfirmed: `{{node, Node}} stops leading, because no majority renewed its lease. ${ASKS}`,
+      laterEpoch: `{{node, Node}} stops leading, because {{from, node}} is in a later epoch. ${ASKS}`,
     },
   },
   AK1: {
@@ -47,7 +48,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'j < i',
     do: 'reply NACK; stop',
-    caption: '{{node}} refuses {{from}}, which has a lower ID.',
+    caption: '{{node, Node}} refuses {{from, node}}, which has a lower ID.',
   },
   NL3: {
     group: ON_CLAIM,
@@ -55,7 +56,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     if: 'i is a candidate or the leader',
     do: ['become a follower (a candidate also does so on ALIVE)'],
     priority: 1,
-    caption: '{{node}} yields to {{from}}, which has a higher ID.',
+    caption: '{{node, Node}} yields to {{from, node}}, which has a higher ID.',
   },
   AK2: {
     group: ON_NEW_LEADER,
@@ -63,14 +64,15 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     if: 'e <= epoch',
     do: 'reply NACK; stop',
     caption:
-      '{{node}} sends {{from}} no ACK for epoch {{epoch}}, because it has already supported a node in epoch {{latest}}.',
+      '{{node, Node}} sends {{from, node}} no ACK for epoch {{epoch}}, because it has already supported a node in epoch {{latest}}.',
   },
   AK3: {
     group: ON_NEW_LEADER,
     source: OURS,
     if: 'i has promised another node',
     do: 'reply NACK; stop',
-    caption: '{{node}} refuses {{from}}, because its promise to {{other}} has not ended.',
+    caption:
+      '{{node, Node}} refuses {{from, node}}, because its promise to {{other, node}} has not ended.',
     getValues: ({ after }) => ({ other: after.stable.supports }),
   },
   AK4: {
@@ -78,7 +80,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: COURSE,
     do: ['epoch := e; write it to disk', 'promise j for one lease; reply ACK(e)'],
     caption:
-      '{{node}} gives {{from}} its only ACK for epoch {{epoch}}, and writes that to disk first.',
+      '{{node, Node}} gives {{from, node}} its only ACK for epoch {{epoch}}, and writes that to disk first.',
   },
   CM3: {
     group: ON_COMMIT,
@@ -86,7 +88,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     if: 'e < epoch',
     do: 'reply NACK',
     caption:
-      '{{node}} refuses {{from}} as the leader of epoch {{epoch}}, because it is already in epoch {{latest}}.',
+      '{{node, Node}} refuses {{from, node}} as the leader of epoch {{epoch}}, because it is already in epoch {{latest}}.',
   },
   CM4: {
     group: ON_COMMIT,
@@ -98,8 +100,8 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     ],
     caption: {
       by: 'type',
-      COMMIT: '{{node}} receives COMMIT, and follows {{from}} in epoch {{epoch}}.',
-      CONFIRM: '{{node}} confirms {{from}} as the leader of epoch {{epoch}}.',
+      COMMIT: '{{node, Node}} receives COMMIT, and follows {{from, node}} in epoch {{epoch}}.',
+      CONFIRM: '{{node, Node}} confirms {{from, node}} as the leader of epoch {{epoch}}.',
     },
     getValues: ({ step }) => ({ type: step.message?.type ?? null }),
   },
@@ -108,7 +110,8 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: COURSE,
     if: 'i is a candidate that proposed e less than a lease ago',
     do: ['count the ACK'],
-    caption: '{{node}} counts the ACK from {{from}} for epoch {{epoch}}, but has no majority yet.',
+    caption:
+      '{{node, Node}} counts the ACK from {{from, node}} for epoch {{epoch}}, but has no majority yet.',
   },
   CM2: {
     group: ON_REPLY,
@@ -120,9 +123,9 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     ],
     caption: {
       by: 'total',
-      1: '{{node}} is the only node, so it becomes the leader of epoch {{epoch}}.',
+      1: '{{node, Node}} is the only node, so it becomes the leader of epoch {{epoch}}.',
       other:
-        '{{node}} has ACKs from {{acks}} of {{total}} nodes, a majority. It becomes the leader of epoch {{epoch}} and sends COMMIT.',
+        '{{node, Node}} has ACKs from {{acks}} of {{total}} nodes, a majority. It becomes the leader of epoch {{epoch}} and sends COMMIT.',
     },
     getValues: ({ step, after }) => ({
       total: step.world.candidates.length,
@@ -135,27 +138,27 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     else: { of: 'CM1', if: 'i no longer collects ACKs for e' },
     do: 'else: ignore the ACK',
     caption:
-      '{{node}} no longer collects ACKs for epoch {{epoch}}, and ignores the one from {{from}}.',
+      '{{node, Node}} no longer collects ACKs for epoch {{epoch}}, and ignores the one from {{from, node}}.',
   },
   NK1: {
     group: ON_REPLY,
     source: OURS,
     do: 'on NACK: note the epoch of j',
-    caption: '{{node}} learns that {{from}} has refused it for epoch {{epoch}}.',
+    caption: '{{node, Node}} learns that {{from, node}} has refused it for epoch {{epoch}}.',
   },
   NK2: {
     group: ON_REPLY,
     source: OURS,
     if: ['i is the leader', 'the epoch of j > epoch'],
     do: 'step down',
-    caption: '{{node}} stops leading, because {{from}} is in a later epoch.',
+    caption: '{{node, Node}} stops leading, because {{from, node}} is in a later epoch.',
   },
   LS1: {
     group: LEASE,
     source: OURS,
     if: 'i is the leader',
     lines: ['every confirmation interval: send CONFIRM(epoch) to all'],
-    caption: '{{node}} asks everyone to confirm that it still leads epoch {{epoch}}.',
+    caption: '{{node, Node}} asks everyone to confirm that it still leads epoch {{epoch}}.',
     getValues: ({ after }) => ({ epoch: after.stable.epoch }),
   },
   LS2: {
@@ -166,7 +169,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       'on CONFIRMED(e): count the lease from the latest',
       '  request that a majority has granted',
     ],
-    caption: '{{node}} notes that {{from}} has confirmed epoch {{epoch}}.',
+    caption: '{{node, Node}} notes that {{from, node}} has confirmed epoch {{epoch}}.',
   },
   LS3: {
     group: LEASE,
@@ -176,6 +179,6 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       'when the lease ends: step down',
       'after stepping down without a successor: take over again',
     ],
-    caption: '{{node}} stops leading, because no majority renewed its lease.',
+    caption: '{{node, Node}} stops leading, because no majority renewed its lease.',
   },
 };

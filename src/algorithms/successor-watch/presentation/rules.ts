@@ -26,7 +26,8 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: COURSE,
     else: { of: 'ST1', if: 'an ID is higher than i' },
     do: 'else: successor := the next higher ID; send it PING',
-    caption: '{{node}} watches {{next}}, the next higher ID, and checks that it is alive.',
+    caption:
+      '{{node, Node}} watches {{next, node}}, the next higher ID, and checks that it is alive.',
   },
   ST3: {
     group: START,
@@ -34,9 +35,11 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     do: 'with an initial leader: adopt it; successor := the next higher ID',
     caption: {
       by: 'role',
-      leader: '{{node}} starts as the leader.',
-      checks: '{{node}} watches {{next}}, the next higher ID, and checks that it is alive.',
-      follower: '{{node}} starts as a follower of {{leader}}, and watches {{next}}.',
+      leader: '{{node, Node}} starts as the leader.',
+      checks:
+        '{{node, Node}} watches {{next, node}}, the next higher ID, and checks that it is alive.',
+      follower:
+        '{{node, Node}} starts as a follower of {{leader, node}}, and watches {{next, node}}.',
     },
     getValues: ({ after }) => ({
       role: after.reply === 'none' ? after.role : 'checks',
@@ -48,7 +51,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: COURSE,
     if: 'i has a successor',
     lines: ['every check interval:', '  send PING to the successor, and await its reply'],
-    caption: '{{node}} checks that its successor, {{target}}, is still alive.',
+    caption: '{{node, Node}} checks that its successor, {{target, node}}, is still alive.',
   },
   CK2: {
     group: CHECKING,
@@ -57,8 +60,8 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     lines: ['  send PING to every ID that i has skipped or replaced'],
     caption: {
       by: 'skips',
-      1: '{{node}} checks whether {{other}}, which went silent, is back.',
-      other: '{{node}} checks whether the {{skips}} nodes that went silent are back.',
+      1: '{{node, Node}} checks whether {{other, node}}, which went silent, is back.',
+      other: '{{node, Node}} checks whether the {{skips}} nodes that went silent are back.',
     },
     getValues({ values }) {
       const skipped = values['skipped'] as readonly NodeId[];
@@ -69,7 +72,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     group: CHECKING,
     source: COURSE,
     do: 'on PING: reply ALIVE',
-    caption: '{{node}} tells {{from}} that it is alive.',
+    caption: '{{node, Node}} tells {{from, node}} that it is alive.',
   },
   CK4: {
     group: CHECKING,
@@ -77,7 +80,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     if: 'the successor has not replied',
     lines: ['after a quarter of the reply timeout: show the reply as overdue'],
     caption:
-      '{{node}} has no reply from {{target}} yet. A watcher replaces a silent leader, but skips any other silent node.',
+      '{{node, Node}} has no reply from {{target, node}} yet. A watcher replaces a silent leader, but skips any other silent node.',
   },
   AL1: {
     group: ALIVE,
@@ -85,7 +88,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     if: 'j is the successor',
     do: 'wait until the next check',
     priority: -1,
-    caption: '{{node}} hears from its successor, {{from}}, and keeps watching it.',
+    caption: '{{node, Node}} hears from its successor, {{from, node}}, and keeps watching it.',
   },
   AL2: {
     group: ALIVE,
@@ -93,7 +96,8 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     if: 'i has skipped or replaced j',
     do: 'successor := j',
     priority: -1,
-    caption: '{{node}} hears from {{from}}, which had gone silent, and watches it again.',
+    caption:
+      '{{node, Node}} hears from {{from, node}}, which had gone silent, and watches it again.',
   },
   TO1: { group: TIMEOUT, source: COURSE, if: 'the successor was the leader', do: 'take over' },
   TO2: {
@@ -101,7 +105,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'no ID is above the successor',
     lines: ['else if no ID is above the successor: take over'],
-    caption: '{{node}} gives up on {{target}}, and has no higher ID left to watch.',
+    caption: '{{node, Node}} gives up on {{target, node}}, and has no higher ID left to watch.',
   },
   TO3: {
     group: TIMEOUT,
@@ -109,7 +113,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     else: { of: 'TO2', if: 'an ID is above the successor' },
     do: 'else: successor := the next ID up; send it PING',
     caption:
-      '{{node}} times out on {{target}}, which was not its leader. It now watches {{next}}, the next ID up.',
+      '{{node, Node}} times out on {{target, node}}, which was not its leader. It now watches {{next, node}}, the next ID up.',
   },
 };
 
@@ -121,12 +125,13 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     do: 'take over: leader := i; send LEADER to all',
     caption: {
       by: 'why',
-      highest: '{{node}} has the highest ID, so it becomes the leader and tells everyone.',
+      highest: '{{node, Node}} has the highest ID, so it becomes the leader and tells everyone.',
       leaderSilent:
-        '{{node}} times out on its successor, {{target}}, which was the leader. It takes over without a vote and tells everyone.',
+        '{{node, Node}} times out on its successor, {{target, node}}, which was the leader. It takes over without a vote and tells everyone.',
       noneLeft:
-        '{{node}} times out on {{target}}, and no higher ID is left. It takes over without a vote and tells everyone.',
-      stays: '{{node}} times out on {{target}}, and tells everyone that it is still the leader.',
+        '{{node, Node}} times out on {{target, node}}, and no higher ID is left. It takes over without a vote and tells everyone.',
+      stays:
+        '{{node, Node}} times out on {{target, node}}, and tells everyone that it is still the leader.',
     },
   },
   LD2: {
@@ -136,8 +141,8 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     lines: ['on LEADER from j:', '  if j > i: leader := j'],
     caption: {
       by: 'was',
-      leader: '{{node}} yields to {{from}}, a leader with a higher ID.',
-      follower: '{{node}} accepts {{from}} as the leader.',
+      leader: '{{node, Node}} yields to {{from, node}}, a leader with a higher ID.',
+      follower: '{{node, Node}} accepts {{from, node}} as the leader.',
     },
   },
   LD3: {
@@ -145,14 +150,15 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     else: { of: 'LD2', if: 'j < i' },
     do: '  else: do not follow j',
-    caption: '{{node}} does not follow {{from}}, which has a lower ID.',
+    caption: '{{node, Node}} does not follow {{from, node}}, which has a lower ID.',
   },
   LD4: {
     group: ANNOUNCE,
     source: OURS,
     if: 'i is the leader',
     lines: ['on LEADER or PING from a lower leader:', '  if i is the leader: send LEADER to all'],
-    caption: '{{node}} hears from {{from}}, a leader with a lower ID, and announces itself again.',
+    caption:
+      '{{node, Node}} hears from {{from, node}}, a leader with a lower ID, and announces itself again.',
   },
   LD5: {
     group: ANNOUNCE,
@@ -162,6 +168,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
       'on ALIVE in which the successor names another leader:',
       '  if i accepted no LEADER within the reply timeout: follow that leader',
     ],
-    caption: '{{node}} now follows {{leader}}, the leader that its successor’s reply names.',
+    caption:
+      '{{node, Node}} now follows {{leader, node}}, the leader that its successor’s reply names.',
   },
 };

@@ -13,16 +13,18 @@ const watchTexts: Texts = {
   countingNote:
     'The first check of each new successor and its reply count. Periodic checks do not.',
 
-  'awaits.check': '{{who}} watches {{target}}, and has not yet noticed that it is down.',
-  'awaits.leader': '{{who}} watches the leader, {{target}}, and has had no reply to its check.',
+  'awaits.check':
+    '{{who, Node}} watches {{target, node}}, and has not yet noticed that it is down.',
+  'awaits.leader':
+    '{{who, Node}} watches the leader, {{target, node}}, and has had no reply to its check.',
   'awaits.successor':
-    '{{who}} watches {{target}}, which is not its leader, and has had no reply to its check.',
+    '{{who, Node}} watches {{target, node}}, which is not its leader, and has had no reply to its check.',
   'awaits.next':
-    '{{who}} has skipped the silent IDs below {{target}}, and now waits for a reply from {{target}}.',
+    '{{who, Node}} has skipped the silent IDs below {{target, node}}, and now waits for a reply from {{target, node}}.',
   'under.checksAbove':
-    '{{leader}} is the leader. It keeps checking every higher ID, in case one returns.',
+    '{{leader, Node}} is the leader. It keeps checking every higher ID, in case one returns.',
   'under.skipped':
-    '{{leader}} is the leader. After skipping {{other}}, {{who}} watches {{target}}, but keeps checking {{other}}.',
+    '{{leader, Node}} is the leader. After skipping {{other, node}}, {{who, node}} watches {{target, node}}, but keeps checking {{other, node}}.',
 
   'why.started': 'it has just started',
   'why.seated': 'the scenario starts with a leader in place',

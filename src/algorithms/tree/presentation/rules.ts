@@ -16,7 +16,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the node is asleep',
     do: 'wake up, and send WAKEUP to all neighbors',
-    caption: '{{node}} starts the election by sending WAKEUP to all its neighbors.',
+    caption: '{{node, Node}} starts the election by sending WAKEUP to all its neighbors.',
   },
   TE2: {
     group: 'On WAKEUP',
@@ -24,7 +24,8 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node is asleep',
     do: 'wake up, and send WAKEUP to all neighbors',
     priority: 1,
-    caption: '{{node}} wakes up and sends WAKEUP to all its neighbors, including {{from}}.',
+    caption:
+      '{{node, Node}} wakes up and sends WAKEUP to all its neighbors, including {{from, node}}.',
   },
   TE3: {
     group: 'On WAKEUP',
@@ -33,9 +34,10 @@ export const rules: TypedRuleTable<State, Params> = {
     do: ['count it', 'if it was the last one: handle the queued tokens'],
     caption: {
       by: 'phase',
-      wakeup: '{{node}} receives the WAKEUP from {{from}}. It still needs one from {{wakeups}}.',
+      wakeup:
+        '{{node, Node}} receives the WAKEUP from {{from, node}}. It still needs one from {{wakeups, node}}.',
       tokens:
-        '{{node}} now has a WAKEUP from every neighbor. It lacks tokens from {{tokens}}, and waits until only one is missing.',
+        '{{node, Node}} now has a WAKEUP from every neighbor. It lacks tokens from {{tokens, node}}, and waits until only one is missing.',
     },
     getValues: ({ after }) => ({
       phase: after.missingWakeups.length > 0 ? 'wakeup' : 'tokens',
@@ -49,7 +51,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'a WAKEUP is missing',
     do: 'queue the token',
     caption:
-      '{{node}} queues the token from {{from}}, because it still needs a WAKEUP from {{wakeups}}.',
+      '{{node, Node}} queues the token from {{from, node}}, because it still needs a WAKEUP from {{wakeups, node}}.',
     getValues: ({ after }) => ({ wakeups: formatNameList(after.missingWakeups) }),
   },
   TE5: {
@@ -60,9 +62,9 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'type',
       TOKEN:
-        '{{node}} counts the token from {{from}}, and the highest ID that it knows is {{highest}}. It lacks tokens from {{tokens}}, and waits until only one is missing.',
+        '{{node, Node}} counts the token from {{from, node}}, and the highest ID that it knows is {{highest}}. It lacks tokens from {{tokens, node}}, and waits until only one is missing.',
       WAKEUP:
-        '{{node}} now has a WAKEUP from every neighbor, and counts its queued tokens. It lacks tokens from {{tokens}}, and waits until only one is missing.',
+        '{{node, Node}} now has a WAKEUP from every neighbor, and counts its queued tokens. It lacks tokens from {{tokens, node}}, and waits until only one is missing.',
     },
     getValues: ({ step, after }) => ({
       type: step.message?.type ?? '',
@@ -79,10 +81,10 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'position',
       wokenLeaf:
-        '{{node}} wakes up, returns the WAKEUP and, as a leaf, sends a token with its own ID to its only neighbor, {{parent}}.',
-      leaf: '{{node}} is a leaf and has learned that its only neighbor, {{parent}}, is awake, so it sends a token with its own ID.',
+        '{{node, Node}} wakes up, returns the WAKEUP and, as a leaf, sends a token with its own ID to its only neighbor, {{parent, node}}.',
+      leaf: '{{node, Node}} is a leaf and has learned that its only neighbor, {{parent, node}}, is awake, so it sends a token with its own ID.',
       inner:
-        '{{node}} has tokens from all neighbors but {{parent}}, which becomes its parent. It sends {{parent}} a token with ID {{highest}}, the highest on its side of the tree.',
+        '{{node, Node}} has tokens from all neighbors but {{parent, node}}, which becomes its parent. It sends {{parent, node}} a token with ID {{highest}}, the highest on its side of the tree.',
     },
     getValues: ({ before, after: { parent, highest }, step }) => {
       const leaf = before.role === 'asleep' ? 'wokenLeaf' : 'leaf';
@@ -101,10 +103,10 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'position',
       leader:
-        '{{node}} has a token from every neighbor, and none had a higher ID than its own. It becomes the leader.',
+        '{{node, Node}} has a token from every neighbor, and none had a higher ID than its own. It becomes the leader.',
       inner:
-        '{{node}} has a token from every neighbor, so {{highest}} is the highest ID in the whole tree. It follows {{leader}} and passes the result outward.',
-      leaf: '{{node}} learns from its parent’s token that {{highest}} is the highest ID in the whole tree. It follows {{leader}}.',
+        '{{node, Node}} has a token from every neighbor, so {{highest}} is the highest ID in the whole tree. It follows {{leader, node}} and passes the result outward.',
+      leaf: '{{node, Node}} learns from its parent’s token that {{highest}} is the highest ID in the whole tree. It follows {{leader, node}}.',
     },
     getValues: ({ after: { role, highest, leader }, step }) => ({
       highest,

@@ -14,7 +14,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node is in no election',
     do: ['election := own ID; best := this node', 'send ELECTION(election) to all neighbors'],
     caption:
-      '{{node}} is the source of election {{election}}, and sends ELECTION to all its neighbors.',
+      '{{node, Node}} is the source of election {{election}}, and sends ELECTION to all its neighbors.',
     getValues: ({ after }) => ({ election: after.election }),
   },
   WE2: {
@@ -30,13 +30,13 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'how',
       joins:
-        '{{node}} joins election {{election}} with {{from}} as its parent, and passes the ELECTION on. It delays its ACK until its other neighbors have answered.',
+        '{{node, Node}} joins election {{election}} with {{from, node}} as its parent, and passes the ELECTION on. It delays its ACK until its other neighbors have answered.',
       switches:
-        '{{node}} leaves election {{current}} for the higher election {{election}}. It takes {{from}} as its parent and passes the ELECTION on.',
+        '{{node, Node}} leaves election {{current}} for the higher election {{election}}. It takes {{from, node}} as its parent and passes the ELECTION on.',
       joinsAsLeaf:
-        '{{node}} joins election {{election}} with {{from}} as its parent. It has no other neighbor, so it reports its own capacity, {{capacity}}, at once.',
+        '{{node, Node}} joins election {{election}} with {{from, node}} as its parent. It has no other neighbor, so it reports its own capacity, {{capacity}}, at once.',
       switchesAsLeaf:
-        '{{node}} leaves election {{current}} for the higher election {{election}}. It has no neighbor besides its parent, {{from}}, so it reports its own capacity, {{capacity}}, at once.',
+        '{{node, Node}} leaves election {{current}} for the higher election {{election}}. It has no neighbor besides its parent, {{from, node}}, so it reports its own capacity, {{capacity}}, at once.',
     },
     getValues: ({ before, after }) => ({
       how: `${before.election === null ? 'joins' : 'switches'}${after.waitingFor.length === 0 ? 'AsLeaf' : ''}`,
@@ -49,7 +49,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'id < election',
     do: 'discard the message',
     caption:
-      '{{node}} is in the higher election {{current}}, so it does not answer {{from}}. Election {{election}} can never finish.',
+      '{{node, Node}} is in the higher election {{current}}, so it does not answer {{from, node}}. Election {{election}} can never finish.',
   },
   WE4: {
     group: onElection,
@@ -57,7 +57,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the sender is not the parent',
     lines: ['if id = election and the sender is not the parent:', '  reply with an empty ACK'],
     caption:
-      '{{node}} is already in election {{election}}, so it answers {{from}} at once with an empty ACK. Their edge is not in this election’s tree.',
+      '{{node, Node}} is already in election {{election}}, so it answers {{from, node}} at once with an empty ACK. Their edge is not in this election’s tree.',
     getValues: ({ after }) => ({ election: after.election }),
   },
   WE5: {
@@ -66,7 +66,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'id ≠ election',
     do: 'discard the message',
     caption:
-      '{{node}} is no longer in election {{election}}, so it discards the ACK from {{from}}.',
+      '{{node, Node}} is no longer in election {{election}}, so it discards the ACK from {{from, node}}.',
   },
   WE6: {
     group: onAck,
@@ -79,9 +79,10 @@ export const rules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'content',
-      empty: '{{node}} receives an empty ACK from {{from}}. It still waits for {{missing}}.',
+      empty:
+        '{{node, Node}} receives an empty ACK from {{from, node}}. It still waits for {{missing, node}}.',
       report:
-        'After the report from its child {{from}}, the best node that {{node}} knows is {{best}}, with capacity {{capacity}}. It still waits for {{missing}}.',
+        'After the report from its child {{from, node}}, the best node that {{node, node}} knows is {{best, node}}, with capacity {{capacity}}. It still waits for {{missing, node}}.',
     },
     getValues: ({ message, after }) => ({
       content: message['best'] === undefined ? 'empty' : 'report',
@@ -96,7 +97,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'no ACK is missing',
     do: 'send ACK(election, best) to the parent',
     caption:
-      '{{node}} has all its ACKs. It tells its parent, {{parent}}, that the best node in its subtree is {{best}}, with capacity {{capacity}}.',
+      '{{node, Node}} has all its ACKs. It tells its parent, {{parent, node}}, that the best node in its subtree is {{best, node}}, with capacity {{capacity}}.',
     getValues: ({ after: { parent, best, bestCapacity } }) => ({
       parent,
       best,
@@ -109,7 +110,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'no ACK is missing',
     do: ['leader := best', 'send LEADER(best) to the children'],
     caption:
-      '{{node}} has all its ACKs, so it knows that the best node in the network is {{best}}, with capacity {{capacity}}. It announces {{best}} as the leader.',
+      '{{node, Node}} has all its ACKs, so it knows that the best node in the network is {{best, node}}, with capacity {{capacity}}. It announces {{best, node}} as the leader.',
     getValues: ({ after: { best, bestCapacity } }) => ({ best, capacity: bestCapacity }),
   },
   WE9: {
@@ -119,9 +120,10 @@ export const rules: TypedRuleTable<State, Params> = {
     do: ['leader := the announced node', 'send LEADER to the children'],
     caption: {
       by: 'position',
-      winner: '{{node}} learns that it has won, and becomes the leader.',
-      inner: '{{node}} learns that {{leader}} is the leader, and passes the result down the tree.',
-      leaf: '{{node}} learns that {{leader}} is the leader. It has no children to tell.',
+      winner: '{{node, Node}} learns that it has won, and becomes the leader.',
+      inner:
+        '{{node, Node}} learns that {{leader, node}} is the leader, and passes the result down the tree.',
+      leaf: '{{node, Node}} learns that {{leader, node}} is the leader. It has no children to tell.',
     },
     getValues: ({ after: { leader, role, children } }) => ({
       leader,

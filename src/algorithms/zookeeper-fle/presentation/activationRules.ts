@@ -22,7 +22,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     if: 'not LEADING',
     do: 'refuse the connection with CLOSE',
     caption:
-      '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
+      '{{from, Node}} sends FOLLOWERINFO, but {{node, node}} has not been elected and closes the connection.',
   },
   FI2: {
     ...onInfo,
@@ -32,9 +32,9 @@ export const activationRules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'who',
-      itself: '{{node}} counts itself toward the quorum it needs.',
-      early: '{{from}} has connected to {{node}}, which is still waiting for a quorum.',
-      late: '{{from}} has connected to {{node}}, which replies with LEADERINFO for epoch {{epoch}}.',
+      itself: '{{node, Node}} counts itself toward the quorum it needs.',
+      early: '{{from, Node}} has connected to {{node, node}}, which is still waiting for a quorum.',
+      late: '{{from, Node}} has connected to {{node, node}}, which replies with LEADERINFO for epoch {{epoch}}.',
     },
     getValues: ({ after, step }) => ({
       who: step.from === step.node ? 'itself' : after.epoch > 0 ? 'late' : 'early',
@@ -50,7 +50,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       '    restart the initLimit timer',
     ],
     caption:
-      'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
+      'With {{majority}} of {{voters}} servers connected, {{node, node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
   },
   LI2: {
     ...onLeaderInfo,
@@ -58,7 +58,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     if: 'epoch = acceptedEpoch',
     do: 'reply with an ACKEPOCH that does not count toward the quorum',
     caption:
-      '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
+      '{{node, Node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from, node}} does not count toward the quorum.',
   },
   LI1: {
     ...onLeaderInfo,
@@ -68,7 +68,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
     ],
     caption:
-      '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
+      '{{node, Node}} accepts epoch {{epoch}} from {{from, node}} and will not accept that epoch from any other server.',
   },
   AE2: {
     ...onAckEpoch,
@@ -80,16 +80,16 @@ export const activationRules: TypedRuleTable<State, Params> = {
     ],
     do: 'reply CLOSE',
     caption:
-      '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
+      '{{from, Node}}’s log is ahead of {{node, node}}’s, so {{node, node}} should not have been elected. It closes the connection.',
   },
   AE1: {
     ...onAckEpoch,
     do: 'else: record the sender’s last zxid; count the ACKEPOCH unless it is a repeat',
     caption: {
       by: 'counts',
-      true: '{{from}} has accepted epoch {{epoch}} from {{node}}.',
+      true: '{{from, Node}} has accepted epoch {{epoch}} from {{node, node}}.',
       false:
-        '{{from}} had already accepted epoch {{epoch}}, so {{node}} does not count its ACKEPOCH.',
+        '{{from, Node}} had already accepted epoch {{epoch}}, so {{node, node}} does not count its ACKEPOCH.',
     },
     getValues: ({ message }) => ({ counts: message['currentEpoch'] !== null }),
   },
@@ -97,7 +97,8 @@ export const activationRules: TypedRuleTable<State, Params> = {
     ...onAckEpoch,
     if: 'NEWLEADER has already been sent',
     do: 'send NEWLEADER to this follower too',
-    caption: '{{node}} sends NEWLEADER to {{from}} to synchronize its log for epoch {{epoch}}.',
+    caption:
+      '{{node, Node}} sends NEWLEADER to {{from, node}} to synchronize its log for epoch {{epoch}}.',
   },
   AE3: {
     ...onAckEpoch,
@@ -107,7 +108,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       'send each follower NEWLEADER with its missing transactions; restart the initLimit timer',
     ],
     caption:
-      '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
+      '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node, node}} sends NEWLEADER to synchronize their logs.',
   },
   NL1: {
     group: 'On NEWLEADER for the accepted epoch',
@@ -119,9 +120,9 @@ export const activationRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'what',
       entries_one:
-        '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transaction, and enters epoch {{epoch}}.',
+        '{{node, Node}} synchronizes with {{from, node}}’s log, receiving {{count}} transaction, and enters epoch {{epoch}}.',
       entries_other:
-        '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transactions, and enters epoch {{epoch}}.',
+        '{{node, Node}} synchronizes with {{from, node}}’s log, receiving {{count}} transactions, and enters epoch {{epoch}}.',
     },
     getValues: ({ message }) => ({
       what: 'entries',
@@ -133,9 +134,9 @@ export const activationRules: TypedRuleTable<State, Params> = {
     do: 'record the last zxid that the sender has stored',
     caption: {
       by: 'whose',
-      own: '{{node}} has written its own log to disk in epoch {{epoch}} (last zxid: {{stored}}).',
+      own: '{{node, Node}} has written its own log to disk in epoch {{epoch}} (last zxid: {{stored}}).',
       other:
-        '{{from}} acknowledges that it has stored {{node}}’s log in epoch {{epoch}} (last zxid: {{stored}}).',
+        '{{from, Node}} acknowledges that it has stored {{node, node}}’s log in epoch {{epoch}} (last zxid: {{stored}}).',
     },
     getValues: ({ step, message }) => ({
       whose: step.from === step.node ? 'own' : 'other',
@@ -148,19 +149,19 @@ export const activationRules: TypedRuleTable<State, Params> = {
     if: 'ACKs for NEWLEADER >= quorum',
     do: 'start serving; send UPTODATE to those followers',
     caption:
-      '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
+      '{{majority}} of {{voters}} servers have synchronized, so {{node, node}} becomes the leader in epoch {{epoch}} and starts serving.',
   },
   AK3: {
     ...onAck,
     if: 'this is a follower’s first ACK while serving',
     do: 'reply UPTODATE',
     priority: 1,
-    caption: '{{from}} has joined {{node}} in epoch {{epoch}}.',
+    caption: '{{from, Node}} has joined {{node, node}} in epoch {{epoch}}.',
   },
   UD1: {
     group: 'On UPTODATE from the leader',
     source: INTERNALS,
     do: 'start serving; become LOOKING if the leader is silent for syncLimit',
-    caption: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
+    caption: '{{node, Node}} has caught up with {{from, node}} and follows it in epoch {{epoch}}.',
   },
 };

@@ -37,7 +37,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     group: 'On start',
     source: RUN,
     do: 'acceptedEpoch, currentEpoch := 0; become LOOKING',
-    caption: '{{node}} starts in the LOOKING state and votes for itself in round {{round}}.',
+    caption: '{{node, Node}} starts in the LOOKING state and votes for itself in round {{round}}.',
   },
   ST2: {
     group: 'On start',
@@ -52,10 +52,11 @@ export const electionRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'as',
       looking:
-        '{{node}} starts with its initial log in the LOOKING state and votes for itself in round {{round}}.',
-      leading: '{{node}} starts as the leader in epoch {{epoch}}.',
-      following: '{{node}} starts as a follower of {{leader}} in epoch {{epoch}}.',
-      joining: '{{node}} is connected to {{leader}} and is waiting to synchronize its log.',
+        '{{node, Node}} starts with its initial log in the LOOKING state and votes for itself in round {{round}}.',
+      leading: '{{node, Node}} starts as the leader in epoch {{epoch}}.',
+      following: '{{node, Node}} starts as a follower of {{leader, node}} in epoch {{epoch}}.',
+      joining:
+        '{{node, Node}} is connected to {{leader, node}} and is waiting to synchronize its log.',
     },
     getValues: ({ after }) => {
       if (after.state === 'FOLLOWING') return { as: after.synced ? 'following' : 'joining' };
@@ -67,7 +68,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     source: RUN,
     do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
     caption:
-      '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
+      '{{node, Node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
   LK1: {
     group: 'On becoming LOOKING',
@@ -88,7 +89,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  send NOTIFICATION to all servers, including self',
     ],
     caption:
-      '{{node}} times out waiting for notifications and resends its vote for {{choice}}. The next timeout is {{silenceMs, duration}}.',
+      '{{node, Node}} times out waiting for notifications and resends its vote for {{choice, node}}. The next timeout is {{silenceMs, duration}}.',
   },
   LK3: {
     group: 'On a new connection',
@@ -102,9 +103,10 @@ export const electionRules: TypedRuleTable<State, Params> = {
     do: 'reply with my vote and state',
     caption: {
       by: 'as',
-      LEADING: '{{from}} sent a LOOKING notification, so {{node}} replies that it is the leader.',
+      LEADING:
+        '{{from, Node}} sent a LOOKING notification, so {{node, node}} replies that it is the leader.',
       other:
-        '{{from}} sent a LOOKING notification, so {{node}} replies that it follows {{leader}}.',
+        '{{from, Node}} sent a LOOKING notification, so {{node, node}} replies that it follows {{leader, node}}.',
     },
     getValues: ({ after }) => ({ as: after.state }),
   },
@@ -119,10 +121,10 @@ export const electionRules: TypedRuleTable<State, Params> = {
     do: ['discard the notification', 'restart the finalizeWait timer'],
     caption: {
       by: 'whose',
-      own: '{{node}} receives its own vote for {{senderChoice}} and waits another {{finalizeMs, duration}}.',
-      same: '{{from}} also votes for {{senderChoice}}. That vote already has a quorum, so {{node}} waits another {{finalizeMs, duration}} for a better vote.',
+      own: '{{node, Node}} receives its own vote for {{senderChoice, node}} and waits another {{finalizeMs, duration}}.',
+      same: '{{from, Node}} also votes for {{senderChoice, node}}. That vote already has a quorum, so {{node, node}} waits another {{finalizeMs, duration}} for a better vote.',
       worse:
-        '{{from}} votes for {{senderChoice}}, but {{node}} keeps its vote for {{choice}} and waits another {{finalizeMs, duration}} for a better one.',
+        '{{from, Node}} votes for {{senderChoice, node}}, but {{node, node}} keeps its vote for {{choice, node}} and waits another {{finalizeMs, duration}} for a better one.',
     },
     getValues: (ruleStep) => ({ whose: classifyVote(ruleStep)['vote'] ?? '' }),
   },
@@ -134,9 +136,9 @@ export const electionRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'while',
       looking:
-        '{{from}} is still in round {{its}}, so {{node}} replies with its own vote from round {{round}}.',
+        '{{from, Node}} is still in round {{its}}, so {{node, node}} replies with its own vote from round {{round}}.',
       finalizing:
-        '{{from}} has a better vote but is still in round {{its}}, so {{node}} replies with its own vote from round {{round}} and stops waiting.',
+        '{{from, Node}} has a better vote but is still in round {{its}}, so {{node, node}} replies with its own vote from round {{round}} and stops waiting.',
     },
     getValues: ({ before }) => ({ while: before.finalizing ? 'finalizing' : 'looking' }),
   },
@@ -148,7 +150,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       'vote := the better of n.vote and my initial vote; broadcast vote',
     ],
     caption:
-      '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{choice}}.',
+      '{{from, Node}} is already in round {{round}}, so {{node, node}} discards the votes from its older round and votes for {{choice, node}}.',
   },
   NO2: {
     ...onLooking,
@@ -158,7 +160,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  vote := n.vote; broadcast vote',
     ],
     caption:
-      '{{from}} sends a better vote, so {{node}} now votes for {{choice}}. Votes are ranked by epoch, then zxid, then server ID.',
+      '{{from, Node}} sends a better vote, so {{node, node}} now votes for {{choice, node}}. Votes are ranked by epoch, then zxid, then server ID.',
   },
   NO4: {
     ...onLooking,
@@ -166,10 +168,10 @@ export const electionRules: TypedRuleTable<State, Params> = {
     priority: -1,
     caption: {
       by: 'vote',
-      own: '{{node}} counts its own vote for {{senderChoice}}. Votes are ranked by epoch, then zxid, then server ID.',
-      same: '{{from}} votes for {{senderChoice}}, which matches {{node}}’s vote.',
+      own: '{{node, Node}} counts its own vote for {{senderChoice, node}}. Votes are ranked by epoch, then zxid, then server ID.',
+      same: '{{from, Node}} votes for {{senderChoice, node}}, which matches {{node, node}}’s vote.',
       worse:
-        '{{from}} votes for {{senderChoice}}, but {{node}} keeps its vote for {{choice}}. Votes are ranked by epoch, then zxid, then server ID.',
+        '{{from, Node}} votes for {{senderChoice, node}}, but {{node, node}} keeps its vote for {{choice, node}}. Votes are ranked by epoch, then zxid, then server ID.',
     },
     getValues: classifyVote,
   },
@@ -178,7 +180,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     if: 'matching votes in recvset >= quorum',
     do: 'start the finalizeWait timer',
     caption:
-      '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs, duration}} for a better vote.',
+      '{{count}} of {{voters}} servers vote for {{leader, node}}, forming a quorum. Before deciding, {{node, node}} waits {{finalizeMs, duration}} for a better vote.',
   },
   NO6: {
     ...onFollowingOrLeading,
@@ -193,9 +195,9 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'whom',
-      self: 'A quorum votes for {{leader}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
+      self: 'A quorum votes for {{leader, node}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
       other:
-        'A quorum has elected {{leader}} in this round and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
+        'A quorum has elected {{leader, node}} in this round and {{leader, node}} confirms it, so {{node, node}} sends FOLLOWERINFO to join {{leader, node}}.',
     },
     getValues: classifyDecision,
   },
@@ -205,9 +207,9 @@ export const electionRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'state',
       LEADING:
-        '{{from}} reports that it is the leader, but {{node}} still needs confirmation from a quorum.',
+        '{{from, Node}} reports that it is the leader, but {{node, node}} still needs confirmation from a quorum.',
       other:
-        '{{from}} reports that it follows {{named}}, but {{node}} needs more confirmation before joining.',
+        '{{from, Node}} reports that it follows {{named, node}}, but {{node, node}} needs more confirmation before joining.',
     },
     getValues: ({ message }) => ({ state: message['state'] as string }),
   },
@@ -223,9 +225,9 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'whom',
-      self: 'A quorum already follows {{leader}}. It is elected, but becomes the leader only after a quorum joins it.',
+      self: 'A quorum already follows {{leader, node}}. It is elected, but becomes the leader only after a quorum joins it.',
       other:
-        'A quorum has elected {{leader}} and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
+        'A quorum has elected {{leader, node}} and {{leader, node}} confirms it, so {{node, node}} sends FOLLOWERINFO to join {{leader, node}}.',
     },
     getValues: classifyDecision,
   },
@@ -236,12 +238,12 @@ export const electionRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'how',
       other:
-        'No better vote arrived in time, so {{node}} settles on {{leader}} and sends it FOLLOWERINFO.',
-      self: 'No better vote arrived in time, so {{node}} is elected, but becomes the leader only after a quorum joins it.',
+        'No better vote arrived in time, so {{node, node}} settles on {{leader, node}} and sends it FOLLOWERINFO.',
+      self: 'No better vote arrived in time, so {{node, node}} is elected, but becomes the leader only after a quorum joins it.',
       'other, by hand':
-        '{{node}} stops waiting for better votes early. It settles on {{leader}} and sends it FOLLOWERINFO.',
+        '{{node, Node}} stops waiting for better votes early. It settles on {{leader, node}} and sends it FOLLOWERINFO.',
       'self, by hand':
-        '{{node}} stops waiting for better votes early. It is elected, but becomes the leader only after a quorum joins it.',
+        '{{node, Node}} stops waiting for better votes early. It is elected, but becomes the leader only after a quorum joins it.',
     },
     getValues: (ruleStep) => {
       const { whom = '' } = classifyDecision(ruleStep);

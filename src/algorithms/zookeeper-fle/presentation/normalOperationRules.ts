@@ -18,8 +18,8 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     do: 'reject the request and name the leader, if known',
     caption: {
       by: 'knows',
-      true: '{{node}} is not the leader, so it rejects the request and refers the client to {{leader}}.',
-      false: '{{node}} is not serving yet, so it rejects the request.',
+      true: '{{node, Node}} is not the leader, so it rejects the request and refers the client to {{leader, node}}.',
+      false: '{{node, Node}} is not serving yet, so it rejects the request.',
     },
     getValues: ({ before }) => ({ knows: before.state === 'FOLLOWING' && before.synced }),
   },
@@ -30,13 +30,14 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'else: append the request to the log; persist',
       '  send PROPOSAL to every follower that has been sent NEWLEADER',
     ],
-    caption: '{{node}} logs the request as transaction {{zxid}} and proposes it to its followers.',
+    caption:
+      '{{node, Node}} logs the request as transaction {{zxid}} and proposes it to its followers.',
   },
   PR1: {
     group: 'On PROPOSAL from the leader',
     source: MESSAGING,
     do: 'if its zxid is the next in sequence: append it to the log; persist; reply ACK',
-    caption: '{{node}} appends transaction {{zxid}} from {{from}} to its log.',
+    caption: '{{node, Node}} appends transaction {{zxid}} from {{from, node}} to its log.',
   },
   CO1: {
     group: 'On ACK or a reply to PING',
@@ -44,13 +45,14 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     if: 'zxid stored by a quorum > committed',
     do: 'commit up to that zxid; send COMMIT',
     caption:
-      '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node}} commits it.',
+      '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node, node}} commits it.',
   },
   CM1: {
     group: 'On COMMIT from the leader',
     source: LEARNER,
     do: 'commit the transaction locally',
-    caption: '{{node}} learns from {{from}} that transaction {{committed}} is committed.',
+    caption:
+      '{{node, Node}} learns from {{from, node}} that transaction {{committed}} is committed.',
   },
   PI2: {
     ...onPingDue,
@@ -60,26 +62,26 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'if responsive servers < quorum: become LOOKING',
     ],
     caption:
-      '{{node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
+      '{{node, Node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
   },
   PI1: {
     ...onPingDue,
     do: 'else: send PING to every follower that has acknowledged NEWLEADER',
-    caption: '{{node}} sends PING to its followers so that they do not start a new election.',
+    caption: '{{node, Node}} sends PING to its followers so that they do not start a new election.',
   },
   PG1: {
     group: 'On PING from the leader',
     source: LEARNER,
     do: 'reply PING; restart the syncLimit timer',
     caption:
-      '{{node}} receives PING from {{from}} and replies to confirm that it is still following.',
+      '{{node, Node}} receives PING from {{from, node}} and replies to confirm that it is still following.',
   },
   PO1: {
     group: 'On PING from a follower',
     source: LEADER,
     do: 'mark the follower as responsive; record the last zxid it has stored',
     caption:
-      '{{node}} receives a reply to its PING, which confirms that {{from}} is still following.',
+      '{{node, Node}} receives a reply to its PING, which confirms that {{from, node}} is still following.',
   },
   BR1: {
     group: 'On any message from the leader',
@@ -89,9 +91,9 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'what',
       LEADERINFO:
-        '{{from}} proposes epoch {{proposed}}, but {{node}} has already accepted epoch {{accepted}}, so it returns to LOOKING in round {{round}}.',
+        '{{from, Node}} proposes epoch {{proposed}}, but {{node, node}} has already accepted epoch {{accepted}}, so it returns to LOOKING in round {{round}}.',
       other:
-        'An earlier message from {{from}} never reached {{node}}, so {{node}} drops the connection and returns to LOOKING in round {{round}}.',
+        'An earlier message from {{from, node}} never reached {{node, node}}, so {{node, node}} drops the connection and returns to LOOKING in round {{round}}.',
     },
     getValues: ({ step, message, before }) => ({
       what: step.message?.type ?? '',
@@ -105,8 +107,9 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     do: 'if FOLLOWING: become LOOKING',
     caption: {
       by: 'isSilent',
-      true: '{{node}} times out waiting to hear from {{lost}} and returns to LOOKING in round {{round}}.',
-      false: '{{node}} stops following {{lost}} and returns to LOOKING in round {{round}}.',
+      true: '{{node, Node}} times out waiting to hear from {{lost, node}} and returns to LOOKING in round {{round}}.',
+      false:
+        '{{node, Node}} stops following {{lost, node}} and returns to LOOKING in round {{round}}.',
     },
     getValues: ({ step }) => ({ isSilent: step.event.kind === 'timer' && !step.byHand }),
   },
@@ -117,9 +120,9 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'was',
       LEADING:
-        '{{node}} was elected, but too few servers responded in time, so it returns to LOOKING in round {{round}}.',
+        '{{node, Node}} was elected, but too few servers responded in time, so it returns to LOOKING in round {{round}}.',
       other:
-        '{{node}} times out while trying to join {{lost}} and returns to LOOKING in round {{round}}.',
+        '{{node, Node}} times out while trying to join {{lost, node}} and returns to LOOKING in round {{round}}.',
     },
     getValues: ({ before }) => ({ was: before.state }),
   },
@@ -128,7 +131,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     source: LEADER,
     if: 'LEADING and the sender is in learners',
     do: 'remove the sender from learners',
-    caption: '{{from}} is no longer following {{node}}.',
+    caption: '{{from, Node}} is no longer following {{node, node}}.',
   },
   CL2: {
     ...onClose,
@@ -137,18 +140,19 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'if the leader sent it in reply to FOLLOWERINFO:',
       '  retry after a delay, up to five attempts in total',
     ],
-    caption: '{{from}} refuses the connection, so {{node}} will retry in {{connectMs, duration}}.',
+    caption:
+      '{{from, Node}} refuses the connection, so {{node, node}} will retry in {{connectMs, duration}}.',
   },
   CL3: {
     ...onClose,
     do: 'if the leader sent it at any other time: become LOOKING',
     caption:
-      '{{from}} has closed the connection, so {{node}} returns to LOOKING in round {{round}}.',
+      '{{from, Node}} has closed the connection, so {{node, node}} returns to LOOKING in round {{round}}.',
   },
   CN1: {
     group: 'When the connection retry timer fires',
     source: LEARNER,
     do: 'send FOLLOWERINFO again',
-    caption: '{{node}} tries again to join {{leader}} by resending FOLLOWERINFO.',
+    caption: '{{node, Node}} tries again to join {{leader, node}} by resending FOLLOWERINFO.',
   },
 };

@@ -23,17 +23,17 @@ export const roundClauses: NonNullable<Presentation['roundClauses']> = {
 
 export const roundClauseTexts = {
   'round.switches_one':
-    'compares the votes by epoch, zxid and ID, ends up voting for {{choice}}, and broadcasts each change',
+    'compares the votes by epoch, zxid and ID, ends up voting for {{choice, node}}, and broadcasts each change',
   'round.switches_other':
-    'compare the votes by epoch, zxid and ID, end up voting for {{choices}}, and broadcast each change',
-  'round.keeps_one': 'keeps its vote for {{choice}}',
-  'round.keeps_other': 'keep their votes for {{choices}}',
+    'compare the votes by epoch, zxid and ID, end up voting for {{choices, node}}, and broadcast each change',
+  'round.keeps_one': 'keeps its vote for {{choice, node}}',
+  'round.keeps_other': 'keep their votes for {{choices, node}}',
   'round.seesQuorum_one':
-    'sees a quorum of votes for {{leader}} and waits in case a better vote arrives',
+    'sees a quorum of votes for {{leader, node}} and waits in case a better vote arrives',
   'round.seesQuorum_other':
-    'see a quorum of votes for {{leader}} and wait in case a better vote arrives',
-  'round.joins_one': 'decides on {{leader}} and sends it FOLLOWERINFO',
-  'round.joins_other': 'decide on {{leader}} and send it FOLLOWERINFO',
+    'see a quorum of votes for {{leader, node}} and wait in case a better vote arrives',
+  'round.joins_one': 'decides on {{leader, node}} and sends it FOLLOWERINFO',
+  'round.joins_other': 'decide on {{leader, node}} and send it FOLLOWERINFO',
   'round.isElected_one': 'is elected and waits for a quorum to join it',
   'round.isElected_other': 'are elected and wait for a quorum to join them',
   'round.proposesEpoch_one': 'proposes epoch {{epoch}} to its followers',

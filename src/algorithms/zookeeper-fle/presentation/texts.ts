@@ -12,7 +12,7 @@ export const texts: Texts = {
   'fle.joined': 'followers that have joined',
   'mark.looking': 'looking for a leader',
   'awaits.joined':
-    '{{node}} won the vote, and is not the leader until a quorum joins it. Votes are ranked by epoch, then zxid, then server ID.',
+    '{{node, Node}} won the vote, and is not the leader until a quorum joins it. Votes are ranked by epoch, then zxid, then server ID.',
   'mark.elected': 'elected, waiting for a quorum to join',
   'until.syncLimit': 'leader timeout (syncLimit)',
   'until.finalize': 'quorum reached, waiting for better votes',

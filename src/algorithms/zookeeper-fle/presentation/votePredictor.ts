@@ -15,23 +15,24 @@ import { createSelfVote, isBetterVote } from '../protocol/votes';
 import { formatZxid } from '../protocol/zxid';
 
 const texts = {
-  'fleVote.ifStarted': 'In a new election, each server compares its own vote with {{candidate}}’s:',
+  'fleVote.ifStarted':
+    'In a new election, each server compares its own vote with {{candidate, node}}’s:',
   'fleVote.ifRestarted':
-    'If {{candidate}} restarted for a new election, each server would compare its own vote with {{candidate}}’s:',
+    'If {{candidate, node}} restarted for a new election, each server would compare its own vote with {{candidate, node}}’s:',
   'fleVote.self': 'Votes for itself',
   'fleVote.down': 'Is down',
   'fleVote.paused': 'Is paused',
-  'fleVote.unreachable': 'Is partitioned from {{candidate}}',
+  'fleVote.unreachable': 'Is partitioned from {{candidate, node}}',
   'fleVote.epoch.lower': 'Its currentEpoch is lower ({{own}} < {{asked}})',
   'fleVote.epoch.higher': 'Its currentEpoch is higher ({{own}} > {{asked}})',
   'fleVote.zxid.lower': 'Same epoch, lower zxid ({{own}} < {{asked}})',
   'fleVote.zxid.higher': 'Same epoch, higher zxid ({{own}} > {{asked}})',
   'fleVote.id.lower': 'Same epoch and zxid, lower ID ({{own}} < {{asked}})',
   'fleVote.id.higher': 'Same epoch and zxid, higher ID ({{own}} > {{asked}})',
-  'fleVote.wins': '{{candidate}} would win.',
-  'fleVote.loses': '{{candidate}} cannot win this election.',
+  'fleVote.wins': '{{candidate, Node}} would win.',
+  'fleVote.loses': '{{candidate, Node}} cannot win this election.',
   'fleVote.outranked':
-    'But {{best}} has a better vote, so {{candidate}} wins only if that vote arrives too late.',
+    'But {{best, node}} has a better vote, so {{candidate, node}} wins only if that vote arrives too late.',
 };
 
 type Values = NonNullable<TranslatablePhrase['values']>;

@@ -55,7 +55,7 @@ export const noRecheckAfterWatch = defineBug({
     EL4: {
       lines: ['if it is the watched znode: become the leader'],
       caption:
-        '{{node}}’s watch fires. It becomes the leader without checking that it is first in the queue.',
+        '{{node, Node}}’s watch fires. It becomes the leader without checking that it is first in the queue.',
     },
   },
   texts: {
@@ -85,7 +85,7 @@ export const ignoresDisconnect = defineBug({
     EL5: {
       lines: ['if acting as leader: keep acting as leader'],
       caption:
-        '{{node}} is disconnected and cannot tell whether it is still the leader, but keeps acting as leader.',
+        '{{node, Node}} is disconnected and cannot tell whether it is still the leader, but keeps acting as leader.',
     },
   },
 });

@@ -44,14 +44,14 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: CLIENT,
     do: 'session := none; pick a random server',
     priority: 1,
-    caption: '{{node}} starts and sends Connect to {{server}} to open a session.',
+    caption: '{{node, Node}} starts and sends Connect to {{server, node}} to open a session.',
     getValues: getConnectValues,
   },
   CC1: {
     group: 'Connect',
     source: CLIENT,
     do: 'send Connect{session} to the server',
-    caption: '{{node}} sends Connect to {{server}}.',
+    caption: '{{node, Node}} sends Connect to {{server, node}}.',
     getValues: getConnectValues,
   },
   CC6: {
@@ -60,10 +60,12 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'if refused or timed out: back off briefly, then try the next server',
     caption: {
       by: 'how',
-      refused: '{{from}} is not accepting connections, so {{node}} will try the next server.',
-      silent: '{{node}}’s connection attempt times out, so it will try another server.',
-      'refused, no other': '{{from}} is not accepting connections, so {{node}} will try again.',
-      'silent, no other': '{{node}}’s connection attempt times out, so it will try again.',
+      refused:
+        '{{from, Node}} is not accepting connections, so {{node, node}} will try the next server.',
+      silent: '{{node, Node}}’s connection attempt times out, so it will try another server.',
+      'refused, no other':
+        '{{from, Node}} is not accepting connections, so {{node, node}} will try again.',
+      'silent, no other': '{{node, Node}}’s connection attempt times out, so it will try again.',
     },
     getValues: ({ step: { message, world } }) => {
       const isOnly = listServerNodes(world).length === 1;
@@ -77,13 +79,14 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: ['discard the expired session and its znode', 'connect with a new session'],
     priority: 1,
     caption:
-      '{{node}} learns that its session has expired and its znode is gone. It requests a new session.',
+      '{{node, Node}} learns that its session has expired and its znode is gone. It requests a new session.',
   },
   CC2: { ...onReply, if: 'this is a new session', do: 'store the session ID; volunteer' },
   CC3: {
     ...onReply,
     do: 'else: resume the existing session; read the queue',
-    caption: '{{node}} reconnects with its session intact and sends GetChildren to read the queue.',
+    caption:
+      '{{node, Node}} reconnects with its session intact and sends GetChildren to read the queue.',
   },
   CC9: {
     group: 'After 4/3 of the session timeout without a server',
@@ -95,9 +98,9 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     priority: 1,
     caption: {
       by: 'byHand',
-      true: '{{node}} gives up on its session early and requests a new one.',
+      true: '{{node, Node}} gives up on its session early and requests a new one.',
       false:
-        '{{node}} has not heard from any server for {{expiryMs, duration}}. It treats its session as expired and requests a new one.',
+        '{{node, Node}} has not heard from any server for {{expiryMs, duration}}. It treats its session as expired and requests a new one.',
     },
     getValues: ({ step, params }) => ({ byHand: step.byHand, expiryMs: toMs(params.expiryUs) }),
   },
@@ -111,12 +114,12 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     caption: {
       by: 'how',
       silence:
-        '{{node}} has not heard from its server for {{silentMs, duration}}, so it disconnects.',
-      'by hand': '{{node}} times out early and disconnects from its server.',
-      'no answer': '{{node}}’s request times out, so it disconnects from its server.',
-      closed: '{{from}} has closed its connection to {{node}}.',
-      gone: '{{from}} has crashed, and {{node}} has lost its connection.',
-      gap: 'A message from {{from}} to {{node}} was lost, which breaks the connection.',
+        '{{node, Node}} has not heard from its server for {{silentMs, duration}}, so it disconnects.',
+      'by hand': '{{node, Node}} times out early and disconnects from its server.',
+      'no answer': '{{node, Node}}’s request times out, so it disconnects from its server.',
+      closed: '{{from, Node}} has closed its connection to {{node, node}}.',
+      gone: '{{from, Node}} has crashed, and {{node, node}} has lost its connection.',
+      gap: 'A message from {{from, node}} to {{node, node}} was lost, which breaks the connection.',
     },
     getValues: getDisconnectReason,
   },
@@ -126,7 +129,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: ['acting as leader', 'careful'],
     do: 'stop acting as leader',
     caption:
-      '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
+      '{{node, Node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
   LI2: {
     ...onIdle,
@@ -135,7 +138,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'send GetChildren to poll for the leader',
     priority: -1,
     caption:
-      '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
+      '{{node, Node}} sends GetChildren to {{server, node}} to see who is first in the queue. This also keeps its session alive.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'GetChildren') }),
   },
   CC7: {
@@ -143,7 +146,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: CLIENT,
     do: 'else: send Ping (at least every 10 s)',
     priority: -1,
-    caption: '{{node}} sends Ping to {{server}} to keep its session alive.',
+    caption: '{{node, Node}} sends Ping to {{server, node}} to keep its session alive.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'Ping') }),
   },
   CC8: {
@@ -152,20 +155,21 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'reset the read timer',
     priority: -1,
     caption:
-      '{{node}} receives PingReply from {{from}}, which confirms that it is still connected.',
+      '{{node, Node}} receives PingReply from {{from, node}}, which confirms that it is still connected.',
   },
   VO1: {
     group: 'To volunteer',
     source: RECIPE,
     do: 'send Create(/election/guid-n_, ephemeral, sequential)',
     caption:
-      '{{node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
+      '{{node, Node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
   },
   VO2: {
     group: 'On CreateReply',
     source: RECIPE,
     do: 'record my znode; read the queue',
-    caption: '{{node}} now has a znode and sends GetChildren to see who is first in the queue.',
+    caption:
+      '{{node, Node}} now has a znode and sends GetChildren to see who is first in the queue.',
   },
   LI1: { group: 'To read the queue', source: RECIPE, do: 'send GetChildren(/election)' },
   LI3: {
@@ -176,10 +180,10 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     priority: -1,
     caption: {
       by: 'who',
-      self: '{{node}} learns from {{from}} that it owns the first znode in the queue.',
-      nobody: '{{node}} learns from {{from}} that the queue is empty.',
+      self: '{{node, Node}} learns from {{from, node}} that it owns the first znode in the queue.',
+      nobody: '{{node, Node}} learns from {{from, node}} that the queue is empty.',
       other:
-        '{{node}} learns from {{from}} that {{first}} is first in the queue, so it follows {{first}}.',
+        '{{node, Node}} learns from {{from, node}} that {{first, node}} is first in the queue, so it follows {{first, node}}.',
     },
     getValues: ({ step, message }) => {
       const { children } = message as unknown as GetChildrenReply;
@@ -193,21 +197,23 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'no znode has my GUID',
     do: 'volunteer',
     priority: 1,
-    caption: '{{node}} cannot find its znode in the queue, so it sends Create.',
+    caption: '{{node, Node}} cannot find its znode in the queue, so it sends Create.',
   },
   VO3: {
     ...onQueue,
     if: 'a znode has my GUID but no CreateReply arrived',
     do: 'adopt that znode',
     priority: 1,
-    caption: '{{node}} finds its GUID in the queue, so its earlier Create succeeded after all.',
+    caption:
+      '{{node, Node}} finds its GUID in the queue, so its earlier Create succeeded after all.',
   },
   EL1: {
     ...onQueue,
     if: 'my znode has the lowest sequence number',
     do: 'become the leader',
     priority: 2,
-    caption: '{{node}}’s znode has the lowest sequence number, so {{node}} becomes the leader.',
+    caption:
+      '{{node, Node}}’s znode has the lowest sequence number, so {{node, node}} becomes the leader.',
   },
   EL2: {
     ...onQueue,
@@ -216,7 +222,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       '  herd variant: send Exists(lowest znode, watch)',
     ],
     caption:
-      '{{node}} is not first in the queue, so it sets a watch on {{other}}’s znode, which is ahead of its own.',
+      '{{node, Node}} is not first in the queue, so it sets a watch on {{other, node}}’s znode, which is ahead of its own.',
     getValues: ({ message, after: { target } }) => {
       const { children } = message as unknown as GetChildrenReply;
       return { other: children.find(({ node }) => node === target)?.owner ?? '' };
@@ -226,25 +232,26 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     ...onExists,
     if: 'the znode exists',
     do: 'wait for the watch to fire',
-    caption: '{{node}}’s watch is set. It now waits for the watched znode to be deleted.',
+    caption: '{{node, Node}}’s watch is set. It now waits for the watched znode to be deleted.',
   },
   EL3: {
     ...onExists,
     do: 'else: read the queue again',
     caption:
-      'The znode that {{node}} tried to watch is already gone, so {{node}} reads the queue again.',
+      'The znode that {{node, node}} tried to watch is already gone, so {{node, node}} reads the queue again.',
   },
   EL4: {
     group: 'On NodeDeleted',
     source: RECIPE,
     do: 'if it is the watched znode: read the queue (do not assume leadership)',
-    caption: '{{node}}’s watch fires. It reads the queue again to see whether it is now first.',
+    caption:
+      '{{node, Node}}’s watch fires. It reads the queue again to see whether it is now first.',
   },
   RS1: {
     group: 'To resign',
     source: RECIPE,
     do: 'stop acting as leader; send Delete(my znode)',
-    caption: '{{node}} resigns and sends Delete to remove its znode from the queue.',
+    caption: '{{node, Node}} resigns and sends Delete to remove its znode from the queue.',
   },
   RS2: {
     group: 'On DeleteReply',
@@ -252,6 +259,6 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'forget my znode; volunteer again',
     priority: 1,
     caption:
-      '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
+      '{{node, Node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },
 };

@@ -72,8 +72,9 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     do: ['if standalone: serve clients', 'else: start an ensemble election'],
     caption: {
       by: 'servers',
-      one: '{{node}} starts and accepts client connections.',
-      several: '{{node}} starts. It cannot serve clients until an ensemble leader is elected.',
+      one: '{{node, Node}} starts and accepts client connections.',
+      several:
+        '{{node, Node}} starts. It cannot serve clients until an ensemble leader is elected.',
     },
     getValues: getServerCountValues,
   },
@@ -83,8 +84,8 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     do: 'load the state from disk; start as usual',
     caption: {
       by: 'servers',
-      one: '{{node}} restarts and accepts client connections. Every session timeout is reset.',
-      several: '{{node}} restarts and looks for the ensemble leader.',
+      one: '{{node, Node}} restarts and accepts client connections. Every session timeout is reset.',
+      several: '{{node, Node}} restarts and looks for the ensemble leader.',
     },
     getValues: getServerCountValues,
   },
@@ -93,13 +94,13 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'not serving',
     do: 'reply Closed',
     caption:
-      '{{node}} rejects {{from}}’s connection. It cannot serve clients until it has an active ensemble leader.',
+      '{{node, Node}} rejects {{from, node}}’s connection. It cannot serve clients until it has an active ensemble leader.',
   },
   CN1: {
     ...onConnect,
     if: 'the client has no session',
     do: 'write(open session)',
-    caption: '{{node}} begins to open a session for {{from}}.',
+    caption: '{{node, Node}} begins to open a session for {{from, node}}.',
   },
   CN2: {
     ...onConnect,
@@ -110,9 +111,9 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ],
     caption: {
       by: 'isAsking',
-      true: '{{from}} reconnects with its existing session, so {{node}} asks the ensemble leader to revalidate it.',
+      true: '{{from, Node}} reconnects with its existing session, so {{node, node}} asks the ensemble leader to revalidate it.',
       false:
-        '{{from}} reconnects with its existing session, but {{node}} must first apply its pending transactions.',
+        '{{from, Node}} reconnects with its existing session, but {{node, node}} must first apply its pending transactions.',
     },
     getValues: ({ step }) => ({ isAsking: findMessageRecipient(step, 'Revalidate') !== '' }),
   },
@@ -123,7 +124,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
       'move the session to the sending server',
       'reply RevalidateReply{last proposed transaction}',
     ],
-    caption: '{{node}} {{action}} {{client}}’s session for {{from}}.',
+    caption: '{{node, Node}} {{action}} {{client, node}}’s session for {{from, node}}.',
     getValues: ({ step, message, after }) => {
       const { client, session } = message;
       const isOwned = after.tracked.some((one) => one.session === session && one.via === step.from);
@@ -135,7 +136,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'the session exists once all pending transactions are applied',
     do: 'send ConnectReply{session}',
     caption:
-      '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs, duration}}.',
+      '{{node, Node}} confirms {{client, node}}’s session. The session expires if {{client, node}} is silent for {{timeoutMs, duration}}.',
     getValues: (ruleStep) => ({
       ...getTimeoutValues(ruleStep),
       client: findConnectReplyRecipient(ruleStep.step, true),
@@ -144,7 +145,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
   CN5: {
     ...onAdmit,
     do: 'else: send ConnectReply{none} (session expired)',
-    caption: '{{node}} notifies {{client}} that its session has expired.',
+    caption: '{{node, Node}} notifies {{client, node}} that its session has expired.',
     getValues: ({ step }) => ({ client: findConnectReplyRecipient(step, false) }),
   },
   CX1: {
@@ -153,14 +154,14 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'the connection is unknown or an earlier packet is missing',
     do: 'reply Closed',
     caption:
-      'A message from {{from}} was lost or is out of date, so {{node}} closes the connection.',
+      'A message from {{from, node}} was lost or is out of date, so {{node, node}} closes the connection.',
   },
   CX2: {
     group: 'On Gone',
     source: SERVER,
     do: 'drop the crashed client’s connection, but keep its session',
     caption:
-      '{{from}} has crashed, so {{node}} closes the connection. The session stays open until it times out.',
+      '{{from, Node}} has crashed, so {{node, node}} closes the connection. The session stays open until it times out.',
   },
   PG1: {
     group: 'On Ping',
@@ -169,9 +170,9 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     priority: -1,
     caption: {
       by: 'isHead',
-      true: '{{node}} receives Ping from {{from}} and extends its session.',
+      true: '{{node, Node}} receives Ping from {{from, node}} and extends its session.',
       other:
-        '{{node}} receives Ping from {{from}} and must report it to the ensemble leader, {{leader}}, to keep the session alive.',
+        '{{node, Node}} receives Ping from {{from, node}} and must report it to the ensemble leader, {{leader, node}}, to keep the session alive.',
     },
     getValues: ({ after, step }) => ({
       isHead: after.leader === null || after.leader === step.node,
@@ -184,19 +185,20 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     do: 'send GetChildrenReply{local copy of the queue}',
     priority: -1,
     caption:
-      '{{node}} sends {{from}} the list of znodes in the queue, which shows who the leader is.',
+      '{{node, Node}} sends {{from, node}} the list of znodes in the queue, which shows who the leader is.',
   },
   RD2: {
     ...onExists,
     if: 'the znode exists',
     do: 'register a one-time watch',
     caption:
-      '{{node}} registers {{from}}’s watch and will notify {{from}} when the znode is deleted.',
+      '{{node, Node}} registers {{from, node}}’s watch and will notify {{from, node}} when the znode is deleted.',
   },
   RD3: {
     ...onExists,
     do: 'else: reply that the znode does not exist',
-    caption: '{{node}} replies that the znode {{from}} wants to watch no longer exists.',
+    caption:
+      '{{node, Node}} replies that the znode {{from, node}} wants to watch no longer exists.',
   },
   WR1: {
     ...onWrite,
@@ -205,8 +207,10 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     caption: {
       by: 'asked',
       // Opening a session has no caption here because rule CN1 describes it.
-      Create: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
-      Delete: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
+      Create:
+        '{{node, Node}} forwards {{from, node}}’s write to the ensemble leader, {{server, node}}.',
+      Delete:
+        '{{node, Node}} forwards {{from, node}}’s write to the ensemble leader, {{server, node}}.',
     },
     getValues: ({ step }) => ({
       asked: step.message?.type ?? '',
@@ -219,14 +223,17 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'the session has moved to another connection or expired',
     do: 'drop the request',
     caption:
-      '{{node}} drops a stale request, because its session has moved to another connection or expired.',
+      '{{node, Node}} drops a stale request, because its session has moved to another connection or expired.',
   },
   WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
   TX1: { ...onCommitted, do: 'apply the transaction' },
   TX2: {
     ...onCommitted,
     do: 'if a local client requested the write: reply to that client',
-    caption: { by: 'what', node: '{{node}} creates {{client}}’s znode at the back of the queue.' },
+    caption: {
+      by: 'what',
+      node: '{{node, Node}} creates {{client, node}}’s znode at the back of the queue.',
+    },
     getValues: ({ step }) => {
       const client = findMessageRecipient(step, 'CreateReply');
       return { client, what: client === '' ? 'none' : 'node' };
@@ -236,7 +243,8 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onCommitted,
     if: 'a watched znode was deleted',
     do: 'send NodeDeleted to each watcher',
-    caption: 'A watched znode has been deleted, so {{node}} sends NodeDeleted to {{clients}}.',
+    caption:
+      'A watched znode has been deleted, so {{node, node}} sends NodeDeleted to {{clients, node}}.',
     getValues: ({ step }) => ({ clients: formatNotifiedWatchers(step) }),
   },
   TO1: {
@@ -246,7 +254,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     do: 'send Touch{active sessions}',
     priority: -1,
     caption:
-      '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
+      '{{node, Node}} sends Touch to the ensemble leader, {{server, node}}, to keep its clients’ sessions alive.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'Touch') }),
   },
   TO2: {
@@ -254,7 +262,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: LEARNER,
     do: 'extend the listed sessions',
     priority: -1,
-    caption: '{{node}} receives Touch from {{from}} and extends the sessions it lists.',
+    caption: '{{node, Node}} receives Touch from {{from, node}} and extends the sessions it lists.',
   },
   EX1: {
     group: 'Every tick',
@@ -268,9 +276,9 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     caption: {
       by: 'what',
       sessions_one:
-        '{{node}} has seen no activity in {{clients}}’s session for {{timeoutMs, duration}}. It starts to expire the session and delete any znode it owns.',
+        '{{node, Node}} has seen no activity in {{clients, node}}’s session for {{timeoutMs, duration}}. It starts to expire the session and delete any znode it owns.',
       sessions_other:
-        '{{node}} has seen no activity in sessions of {{clients}} for {{timeoutMs, duration}}. It starts to expire them and delete any znodes they own.',
+        '{{node, Node}} has seen no activity in sessions of {{clients, node}} for {{timeoutMs, duration}}. It starts to expire them and delete any znodes they own.',
     },
     getValues: (ruleStep) => {
       const sessions = getClosedSessions(ruleStep);
@@ -285,7 +293,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'now the ensemble leader',
     do: 'reset every session timeout',
     caption:
-      '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs, duration}}.',
+      '{{node, Node}} is now the ensemble leader and resets every session timeout to {{timeoutMs, duration}}.',
     getValues: getTimeoutValues,
   },
   LE2: {
@@ -293,7 +301,8 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: LEARNER,
     if: 'now a follower',
     do: 'serve clients',
-    caption: '{{node}} follows the ensemble leader, {{leader}}, and starts serving clients.',
+    caption:
+      '{{node, Node}} follows the ensemble leader, {{leader, node}}, and starts serving clients.',
     getValues: ({ after }) => ({ leader: after.leader }),
   },
   LE3: {
@@ -301,6 +310,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: LEARNER,
     if: 'previously serving and now without an ensemble leader',
     do: 'close all client connections',
-    caption: '{{node}} no longer has an ensemble leader, so it closes all client connections.',
+    caption:
+      '{{node, Node}} no longer has an ensemble leader, so it closes all client connections.',
   },
 };

@@ -9,8 +9,8 @@ export const texts: Texts = {
   'word.ExistsReply.yes': 'Watching',
   'word.ExistsReply.no': 'Already gone',
 
-  'quiet.wait.tick': '{{node}} checks for expired sessions and finds none.',
-  'quiet.wait.touch': '{{node}} has no session activity to report to the ensemble leader.',
+  'quiet.wait.tick': '{{node, Node}} checks for expired sessions and finds none.',
+  'quiet.wait.touch': '{{node, Node}} has no session activity to report to the ensemble leader.',
 
   'attempt.transaction': 'transaction',
   'mark.leader': 'leader (first in the queue)',

@@ -2,7 +2,6 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
-import { formatPhrase } from '../../../narration/phraseFormat';
 
 /**
  * Returns the message about the breakpoint that paused playback. Empty during playback, or once the
@@ -16,5 +15,5 @@ export function useBreakpointMessage(): string {
   if (stopped === null || playing) return '';
   const { key, values, event, revision } = stopped;
   const isAtBreakpoint = session.playhead.event === event && session.revision === revision;
-  return isAtBreakpoint ? t('time.stopped', { what: formatPhrase({ key, values }, t) }) : '';
+  return isAtBreakpoint ? t('time.stopped', { what: t(key, values) }) : '';
 }

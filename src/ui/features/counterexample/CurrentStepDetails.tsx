@@ -5,7 +5,6 @@ import type { BugDescription } from '../../../engine/protocol';
 import { logGridTexts } from '../../../i18n/en/logGrid';
 import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
-import { formatPhrase } from '../../../narration/phraseFormat';
 import { readLogGrid } from '../../../session/logGrid';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
@@ -73,7 +72,7 @@ function ClockDrifts({ drifts }: Pick<RunExplanation, 'drifts'>): ReactNode {
     const key = gainedUs < 0 ? 'violation.slowClock' : 'violation.fastClock';
     const time = times.duration(Math.abs(gainedUs));
     const since = times.instant(sinceUs);
-    return <p key={node}>{formatPhrase({ key, values: { node, time, since } }, t)}</p>;
+    return <p key={node}>{t(key, { node, time, since })}</p>;
   });
 }
 

@@ -25,7 +25,6 @@ import {
   findLastHandledEvent,
   diffVariables,
 } from './variableDiff';
-import { formatPhrase } from '../../../narration/phraseFormat';
 import { Select } from '../../components/Select';
 import { Button } from '../../components/Button';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
@@ -81,11 +80,7 @@ function OverridesSection({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
   if (node.paramOverrides === null) return null;
   const values = formatParamAssignments(node.paramOverrides);
-  return (
-    <p className="muted node__aside">
-      {formatPhrase({ key: 'node.overrides', values: { node: node.id, values } }, t)}
-    </p>
-  );
+  return <p className="muted node__aside">{t('node.overrides', { node: node.id, values })}</p>;
 }
 
 /** The node's variables, with the changes from its last event highlighted. */
@@ -163,13 +158,7 @@ function ChangeSummary(props: {
       )}
       <span className="visually-hidden" role="status">
         {!playing && isCurrentEvent && changes.length > 0
-          ? formatPhrase(
-              {
-                key: 'node.announced',
-                values: { node: node.id, changes: announcements.join('; ') },
-              },
-              t,
-            )
+          ? t('node.announced', { node: node.id, changes: announcements.join('; ') })
           : ''}
       </span>
     </p>

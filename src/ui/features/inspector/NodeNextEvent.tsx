@@ -11,7 +11,6 @@ import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';
 import { PseudocodeLines } from './PseudocodeLines';
-import { formatPhrase } from '../../../narration/phraseFormat';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode {
@@ -54,7 +53,7 @@ function useNextEventText(next: PredictedNodeEvent): string {
     }
     case 'message': {
       const values = { message: names.message(next.message), from: next.from, time };
-      return formatPhrase({ key: isDue ? 'node.next.messageDue' : 'node.next.message', values }, t);
+      return t(isDue ? 'node.next.messageDue' : 'node.next.message', values);
     }
   }
 }

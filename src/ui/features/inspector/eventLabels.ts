@@ -8,8 +8,6 @@ import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { EventMatcher } from './filteredEventList';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
-import type { PhrasePlaceholderValues } from '../../../narration/phraseFormat';
-import { formatPhrase } from '../../../narration/phraseFormat';
 
 export class EventLabels implements EventMatcher {
   private readonly cache = new Map<string, string>();
@@ -31,17 +29,16 @@ export class EventLabels implements EventMatcher {
     }
     const { kind, actor, timer, command } = run.trace.event(event);
     const node = actor ?? '';
-    if (kind === 'deliver')
-      return this.memoize(`own ${node}`, () => this.format('event.own', { node }));
+    if (kind === 'deliver') return this.memoize(`own ${node}`, () => this.t('event.own', { node }));
     if (timer !== null) {
       const key = isDeadlineEvent(run, event) ? 'event.deadline' : 'event.timer';
       return this.memoize(`${key} ${timer.name} ${timer.key} ${node}`, () => {
         const name = [this.timerName(timer.name), timer.key].join(' ').trim();
-        return this.format(key, { node, timer: name });
+        return this.t(key, { node, timer: name });
       });
     }
     if (command !== null) return formatCommandEvent(run, command);
-    return this.memoize(`${kind} ${node}`, () => this.format(`event.${kind}`, { node }));
+    return this.memoize(`${kind} ${node}`, () => this.t(`event.${kind}`, { node }));
   }
 
   /** True if all the lowercase words occur in the event's label. */
@@ -70,10 +67,6 @@ export class EventLabels implements EventMatcher {
       this.cache.set(key, known);
     }
     return known;
-  }
-
-  private format(key: string, values: PhrasePlaceholderValues): string {
-    return formatPhrase({ key, values }, this.t);
   }
 
   private timerName(name: string): string {

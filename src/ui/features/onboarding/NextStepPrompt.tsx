@@ -18,7 +18,6 @@ import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/le
 import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { Button } from '../../components/Button';
-import { formatPhrase } from '../../../narration/phraseFormat';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | null }): ReactNode {
@@ -53,13 +52,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   const label =
     invitation.id === 'lesson' && unfinishedLesson !== null
       ? t('invite.lessonOn', { at: unfinishedLesson.at + 1, of: unfinishedLesson.of })
-      : formatPhrase(
-          {
-            key: `invite.${invitation.id}`,
-            values: { node: 'node' in invitation ? invitation.node : '' },
-          },
-          t,
-        );
+      : t(`invite.${invitation.id}`, { node: 'node' in invitation ? invitation.node : '' });
   return (
     <div className="next">
       <span className="invitation">

@@ -14,7 +14,6 @@ import { useApp } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import type { PhrasePlaceholderValues } from '../../../narration/phraseFormat';
-import { formatPhrase } from '../../../narration/phraseFormat';
 import { getTimeFormatter } from '../../../i18n/timeFormatter';
 
 export interface TimelineTextContext {
@@ -29,7 +28,7 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
   const { t, run } = context;
   const { kind, actor, message, timer, command } = run.trace.event(event);
   const format = (key: string, values: PhrasePlaceholderValues): string =>
-    formatPhrase({ key: `timeline.event.${key}`, values }, t);
+    t(`timeline.event.${key}`, values);
   if (message !== null) {
     const { from, to, fate } = run.trace.sent(message);
     const isOwn = kind === 'deliver' && from === to;

@@ -53,7 +53,7 @@ export const rules: RuleTable = {
     source: RESTART_SOURCE,
     if: [isNotSupervisor, HAS_APIS],
     lines: ['if I am not the leader: send Check to my API servers'],
-    caption: '{{node}} sends Check to its API servers.',
+    caption: '{{node, Node}} sends Check to its API servers.',
   },
   'app:OR2': {
     group: CHECK_ROUND_GROUP,
@@ -63,13 +63,13 @@ export const rules: RuleTable = {
       'if I am the leader (or the first worker, if elect is off):',
       '  send Check to my API servers and to all other workers',
     ],
-    caption: 'As the supervisor, {{node}} sends Check to every node that it monitors.',
+    caption: 'As the supervisor, {{node, node}} sends Check to every node that it monitors.',
   },
   'app:OR3': {
     group: 'Worker: on Check',
     source: SUPERVISION_SOURCE,
     do: 'send CheckReply',
-    caption: '{{node}} answers the health check from {{from}} with CheckReply.',
+    caption: '{{node, Node}} answers the health check from {{from, node}} with CheckReply.',
   },
   'app:OR4': {
     group: 'Worker: pingWaitMs after sending Check',
@@ -78,8 +78,9 @@ export const rules: RuleTable = {
     lines: ['restart every node that has not replied', '(only the leader restarts other workers)'],
     caption: {
       by: 'isOne',
-      true: '{{node}} gets no CheckReply from {{silent}} in time and tries to restart it.',
-      false: '{{node}} gets no CheckReply from {{silent}} in time and tries to restart them.',
+      true: '{{node, Node}} gets no CheckReply from {{silent, node}} in time and tries to restart it.',
+      false:
+        '{{node, Node}} gets no CheckReply from {{silent, node}} in time and tries to restart them.',
     },
     getValues: getSilentValues,
   },
@@ -99,8 +100,8 @@ export const rules: RuleTable = {
     ],
     caption: {
       by: 'serve',
-      true: '{{node}} sends an Order to keep all API servers in service.',
-      false: '{{node}} is faulty and sends an Order to stop all API servers.',
+      true: '{{node, Node}} sends an Order to keep all API servers in service.',
+      false: '{{node, Node}} is faulty and sends an Order to stop all API servers.',
     },
     getValues: getSentOrderValues,
   },
@@ -111,8 +112,8 @@ export const rules: RuleTable = {
     lines: ['forward the order to my API servers as Switch'],
     caption: {
       by: 'serve',
-      true: '{{node}} carries out the Order from {{from}} and keeps its API servers in service.',
-      false: '{{node}} carries out the Order from {{from}} and stops its API servers.',
+      true: '{{node, Node}} carries out the Order from {{from, node}} and keeps its API servers in service.',
+      false: '{{node, Node}} carries out the Order from {{from, node}} and stops its API servers.',
     },
     getValues: getReceivedOrderValues,
   },
@@ -126,8 +127,8 @@ export const rules: RuleTable = {
     lines: ['if the order differs from my state: start or stop serving'],
     caption: {
       by: 'serve',
-      true: '{{node}} receives Switch and resumes serving users.',
-      false: '{{node}} receives Switch and stops serving users.',
+      true: '{{node, Node}} receives Switch and resumes serving users.',
+      false: '{{node, Node}} receives Switch and stops serving users.',
     },
     getValues: getReceivedOrderValues,
   },
@@ -135,6 +136,6 @@ export const rules: RuleTable = {
     group: 'API server: on Check',
     source: RESTART_SOURCE,
     do: 'send CheckReply',
-    caption: '{{node}} answers the health check from {{from}} with CheckReply.',
+    caption: '{{node, Node}} answers the health check from {{from, node}} with CheckReply.',
   },
 };

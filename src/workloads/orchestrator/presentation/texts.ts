@@ -8,8 +8,9 @@ export const texts: Texts = {
   'orchestrator.word.Order': 'Command',
   'orchestrator.word.Switch': 'Forwarded command',
 
-  'quiet.orchestrator.word.CheckReply': '{{node}} receives {{from}}’s reply to a health check.',
-  'quiet.orchestrator.wait.checkWait': '{{node}} checks for missing health check replies.',
+  'quiet.orchestrator.word.CheckReply':
+    '{{node, Node}} receives {{from, node}}’s reply to a health check.',
+  'quiet.orchestrator.wait.checkWait': '{{node, Node}} checks for missing health check replies.',
 
   'orchestrator.count.mending': 'restarting',
   'orchestrator.count.stopped': 'stopped',
@@ -28,7 +29,7 @@ export const texts: Texts = {
   'orchestrator.var.checks': 'the number of health checks received since startup',
 
   'orchestrator.under.faulty':
-    '{{leader}} is the leader, but it is faulty. It orders all API servers to stop, and the workers comply.',
+    '{{leader, Node}} is the leader, but it is faulty. It orders all API servers to stop, and the workers comply.',
   'orchestrator.under.stopped':
-    '{{leader}} is the leader. Some API servers are still stopped because of an earlier leader’s order.',
+    '{{leader, Node}} is the leader. Some API servers are still stopped because of an earlier leader’s order.',
 };

@@ -91,21 +91,22 @@ export const rules: RuleTable = {
       '  token := my fencing token; send Lookup to the database',
     ],
     caption:
-      '{{node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
+      '{{node, Node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
   },
   'app:PY2': {
     group: LOOKUP,
     source: RETRY_SOURCE,
     if: [AT_STAGE, 'the invoice is paid'],
     lines: ['if the invoice is paid: send Paid to the customer'],
-    caption: 'Invoice {{invoice}} is already paid, so {{node}} just sends Paid to the customer.',
+    caption:
+      'Invoice {{invoice}} is already paid, so {{node, node}} just sends Paid to the customer.',
   },
   'app:PY3': {
     group: LOOKUP,
     source: PAUSE_SOURCE,
     else: { of: 'app:PY2', if: 'the invoice is unpaid' },
     do: 'else: process the order for workMs',
-    caption: 'Invoice {{invoice}} was not marked as paid, so {{node}} starts processing it.',
+    caption: 'Invoice {{invoice}} was not marked as paid, so {{node, node}} starts processing it.',
   },
   'app:PY4': {
     group: 'Server: when processing is complete',
@@ -113,14 +114,15 @@ export const rules: RuleTable = {
     if: AT_STAGE,
     lines: ['send Charge{token, key} to the bank', '(leadership is not checked again)'],
     caption:
-      '{{node}} sends Charge for invoice {{invoice}} without checking whether it is the leader.',
+      '{{node, Node}} sends Charge for invoice {{invoice}} without checking whether it is the leader.',
   },
   'app:PY5': {
     group: CHARGED,
     source: RETRY_SOURCE,
     if: [AT_STAGE, 'the charge succeeded'],
     lines: ['if the charge succeeded: send Mark{token} to the database'],
-    caption: 'The bank has charged invoice {{invoice}}, so {{node}} sends Mark to the database.',
+    caption:
+      'The bank has charged invoice {{invoice}}, so {{node, node}} sends Mark to the database.',
   },
   'app:PY6': {
     group: CHARGED,
@@ -128,7 +130,7 @@ export const rules: RuleTable = {
     if: [AT_STAGE, isRejected],
     lines: ['if the request was rejected: abandon the job'],
     caption:
-      '{{from}} rejected {{node}}’s request for invoice {{invoice}} because its fencing token is stale.',
+      '{{from, Node}} rejected {{node, node}}’s request for invoice {{invoice}} because its fencing token is stale.',
   },
   'app:PY7': {
     group: CHARGED,
@@ -136,14 +138,14 @@ export const rules: RuleTable = {
     if: [AT_STAGE, 'the invoice was marked'],
     lines: ['if the invoice was marked: send Paid to the customer'],
     caption:
-      'Invoice {{invoice}} is charged and marked as paid, so {{node}} sends Paid to the customer.',
+      'Invoice {{invoice}} is charged and marked as paid, so {{node, node}} sends Paid to the customer.',
   },
   'app:PY8': {
     group: 'Server: on reply timeout',
     source: RETRY_SOURCE,
     lines: ['after 2 × everyMs: abandon the job', '(the outcome is unknown)'],
     caption:
-      '{{node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
+      '{{node, Node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
   },
   PB2: {
     group: BANK,
@@ -151,7 +153,7 @@ export const rules: RuleTable = {
     if: describeKey('the key was seen before'),
     lines: ['if the key was seen before: reply success without charging'],
     caption:
-      '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
+      '{{node, Node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
   },
   PB1: {
     group: BANK,
@@ -160,7 +162,7 @@ export const rules: RuleTable = {
     if: isFenced('bank'),
     lines: ['else if fence = bank and token < maxToken: reject'],
     caption:
-      '{{node}} rejects the Charge from {{from}} because it has already seen a token higher than {{token}}.',
+      '{{node, Node}} rejects the Charge from {{from, node}} because it has already seen a token higher than {{token}}.',
   },
   PB3: {
     group: BANK,
@@ -169,8 +171,8 @@ export const rules: RuleTable = {
     do: 'else: charge; maxToken := max(maxToken, token); persist; reply',
     caption: {
       by: 'hasToken',
-      true: '{{node}} charges invoice {{invoice}} at the request of {{from}} (token {{token}}).',
-      false: '{{node}} charges invoice {{invoice}} at the request of {{from}}.',
+      true: '{{node, Node}} charges invoice {{invoice}} at the request of {{from, node}} (token {{token}}).',
+      false: '{{node, Node}} charges invoice {{invoice}} at the request of {{from, node}}.',
     },
   },
   PD1: {
@@ -184,14 +186,14 @@ export const rules: RuleTable = {
     if: isFenced('database'),
     lines: ['on Mark: if fence = database and token < maxToken: reject'],
     caption:
-      '{{node}} rejects the Mark from {{from}} because it has already seen a token higher than {{token}}.',
+      '{{node, Node}} rejects the Mark from {{from, node}} because it has already seen a token higher than {{token}}.',
   },
   PD3: {
     group: DATABASE,
     source: FENCING_SOURCE,
     else: { of: 'PD2', if: passesFence('database') },
     do: 'else: mark the invoice as paid; persist; reply',
-    caption: '{{node}} marks invoice {{invoice}} as paid.',
+    caption: '{{node, Node}} marks invoice {{invoice}} as paid.',
   },
   PC1: {
     group: CUSTOMER,
@@ -200,7 +202,7 @@ export const rules: RuleTable = {
     lines: ['every everyMs: if no invoice is open, send a new Order to all servers'],
     caption: {
       by: 'isSent',
-      true: '{{node}} sends an Order for invoice {{invoice}} to every server.',
+      true: '{{node, Node}} sends an Order for invoice {{invoice}} to every server.',
     },
     getValues: getOrderValues,
   },
@@ -209,7 +211,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     else: { of: 'PC1', if: 'an invoice is open' },
     do: 'else: resend the Order for the open invoice',
-    caption: '{{node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
+    caption: '{{node, Node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
     getValues: getOrderValues,
   },
   PC3: {
@@ -217,6 +219,6 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     if: 'the message is for the open invoice',
     lines: ['on Paid for the open invoice: close the invoice'],
-    caption: '{{node}} receives confirmation that invoice {{invoice}} is paid.',
+    caption: '{{node, Node}} receives confirmation that invoice {{invoice}} is paid.',
   },
 };

@@ -74,7 +74,7 @@ export const rules: RuleTable = {
     source: QUORUM_SOURCE,
     if: [IS_LEADER, 'I am not ready, or reads = lease'],
     lines: ['if not ready or reads = lease: send Follow to all servers'],
-    caption: '{{node}} sends Follow to ask the other servers to confirm its leadership.',
+    caption: '{{node, Node}} sends Follow to ask the other servers to confirm its leadership.',
   },
   'app:RL2': {
     group: FOLLOW_REPLY_GROUP,
@@ -90,7 +90,7 @@ export const rules: RuleTable = {
       '  write back the latest value among the replies',
     ],
     caption:
-      '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
+      '{{node, Node}} has enough followers. It replicates the latest value before it starts serving requests.',
   },
   'app:RL3': {
     group: 'Leader: on Write',
@@ -99,7 +99,7 @@ export const rules: RuleTable = {
     do: 'if ready: store the value; persist; send Copy to all servers',
     caption: {
       by: 'hasValue',
-      true: '{{node}} accepts the value {{value}} and sends Copy to the other servers.',
+      true: '{{node, Node}} accepts the value {{value}} and sends Copy to the other servers.',
     },
   },
   'app:RL4': {
@@ -124,7 +124,7 @@ export const rules: RuleTable = {
     },
     do: 'if leadership must be confirmed: send Follow to all; wait for a quorum',
     caption:
-      'Before answering the read, {{node}} sends Follow to confirm that it is still the leader.',
+      'Before answering the read, {{node, node}} sends Follow to confirm that it is still the leader.',
   },
   'app:RL6': {
     group: READ,
@@ -142,14 +142,15 @@ export const rules: RuleTable = {
       'if no confirmation is needed, or a quorum has replied:',
       '  send ReadReply{latest value stored by a quorum}',
     ],
-    caption: { by: 'hasValue', true: '{{node}} answers the read with the value {{value}}.' },
+    caption: { by: 'hasValue', true: '{{node, Node}} answers the read with the value {{value}}.' },
   },
   'app:RL7': {
     group: READ,
     source: READS_SOURCE,
     if: 'reads = local',
     do: 'send ReadReply{local value}',
-    caption: '{{node}} returns {{value}} from its local copy without contacting any other server.',
+    caption:
+      '{{node, Node}} returns {{value}} from its local copy without contacting any other server.',
   },
   'app:RL8': {
     group: 'Server: on Write, Read',
@@ -161,9 +162,9 @@ export const rules: RuleTable = {
     lines: ['if I can serve the request and workMs > 0: enqueue it (each takes workMs)'],
     caption: {
       by: 'before',
-      0: '{{node}} starts processing the request from {{from}}.',
-      1: '{{node}} is busy, so it queues the request from {{from}}.',
-      other: '{{node}} queues the request from {{from}} behind {{before}} others.',
+      0: '{{node, Node}} starts processing the request from {{from, node}}.',
+      1: '{{node, Node}} is busy, so it queues the request from {{from, node}}.',
+      other: '{{node, Node}} queues the request from {{from, node}} behind {{before}} others.',
     },
   },
   'app:RC1': {
@@ -171,7 +172,8 @@ export const rules: RuleTable = {
     source: QUORUM_SOURCE,
     if: describeToken('I know of no newer leader or conflicting lease'),
     lines: ['on Follow: if token ≥ promised and no other lease is active: accept'],
-    caption: '{{node}} accepts {{from}} as the leader and replies with its stored value.',
+    caption:
+      '{{node, Node}} accepts {{from, node}} as the leader and replies with its stored value.',
   },
   'app:RC2': {
     group: COPY,
@@ -182,28 +184,29 @@ export const rules: RuleTable = {
     ),
     lines: ['else, or on Copy with token < promised: reject'],
     caption:
-      '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
+      '{{node, Node}} rejects {{from, node}} because it has seen a newer leader or is still bound by a lease.',
   },
   'app:RC3': {
     group: COPY,
     source: QUORUM_SOURCE,
     if: describeToken('the sender’s token is current'),
     lines: ['on any other Copy: keep the newer value; persist; reply'],
-    caption: '{{node}} stores the value from {{from}}, unless it already has a newer one.',
+    caption:
+      '{{node, Node}} stores the value from {{from, node}}, unless it already has a newer one.',
   },
   RU1: {
     group: USER,
     source: USER_SOURCE,
     if: ['no operation is pending', 'the random choice is a write'],
     lines: ['every everyMs, if idle, choose at random: send Write{new value}'],
-    caption: { by: 'hasValue', true: '{{node}} sends a Write with the value {{value}}.' },
+    caption: { by: 'hasValue', true: '{{node, Node}} sends a Write with the value {{value}}.' },
   },
   RU2: {
     group: USER,
     source: USER_SOURCE,
     else: { of: 'RU1', if: 'the random choice is a read' },
     do: 'or: send Read',
-    caption: '{{node}} sends a Read request.',
+    caption: '{{node, Node}} sends a Read request.',
   },
   RU3: {
     group: USER,
@@ -212,8 +215,8 @@ export const rules: RuleTable = {
     lines: ['on a reply to the pending operation: complete the operation'],
     caption: {
       by: 'hasValue',
-      true: '{{node}} reads the value {{value}} from {{from}}.',
-      false: '{{node}} receives WriteReply from {{from}}, so its write is complete.',
+      true: '{{node, Node}} reads the value {{value}} from {{from, node}}.',
+      false: '{{node, Node}} receives WriteReply from {{from, node}}, so its write is complete.',
     },
   },
   RU4: {
@@ -225,7 +228,7 @@ export const rules: RuleTable = {
       `fewer than ${MAX_REDIRECTS} redirects so far`,
     ],
     lines: ['on Redirect: retry at the indicated leader, up to three times'],
-    caption: '{{from}} redirects {{node}} to the server it believes is the leader.',
+    caption: '{{from, Node}} redirects {{node, node}} to the server it believes is the leader.',
   },
   RU5: {
     group: USER,
@@ -233,6 +236,6 @@ export const rules: RuleTable = {
     if: 'an operation is pending',
     lines: ['after 2 × everyMs: time out (the outcome is unknown)'],
     caption:
-      '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
+      '{{node, Node}}’s request times out. The user cannot tell whether the operation took effect.',
   },
 };

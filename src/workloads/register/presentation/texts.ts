@@ -34,5 +34,5 @@ export const texts: Texts = {
   'register.var.vain': 'the total time spent on operations that timed out',
 
   'register.under.line':
-    '{{leader}} is the leader. Requests are queuing because it processes only one at a time.',
+    '{{leader, Node}} is the leader. Requests are queuing because it processes only one at a time.',
 };

@@ -76,14 +76,14 @@ export function getCaptionValues({ before, after }: CaptionContext): RuleConditi
 
 /** The first sentence of the caption for each cause of an election. */
 const CAUSES = {
-  first: '{{node}} starts up.',
-  again: '{{node}} restarts with no saved state.',
-  made: '{{node}} times out early and starts an election.',
-  silentCoordinator: '{{node}} gets no reply from {{c}} and suspects a crash.',
-  doubts: '{{node}} suspects that {{c}} has crashed.',
-  notNormal: '{{node}} learns that {{from}} is not in the NORMAL state.',
-  lostOne: '{{node}} gets no reply from {{down}} and starts over.',
-  standstill: '{{node}} times out waiting for the election to finish.',
+  first: '{{node, Node}} starts up.',
+  again: '{{node, Node}} restarts with no saved state.',
+  made: '{{node, Node}} times out early and starts an election.',
+  silentCoordinator: '{{node, Node}} gets no reply from {{c, node}} and suspects a crash.',
+  doubts: '{{node, Node}} suspects that {{c, node}} has crashed.',
+  notNormal: '{{node, Node}} learns that {{from, node}} is not in the NORMAL state.',
+  lostOne: '{{node, Node}} gets no reply from {{down, node}} and starts over.',
+  standstill: '{{node, Node}} times out waiting for the election to finish.',
 };
 type Cause = keyof typeof CAUSES;
 
@@ -133,8 +133,8 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
     caption: {
       by: 'leads',
-      true: '{{node}} is already the coordinator when the run starts.',
-      false: '{{node}} is already following {{c}} when the run starts.',
+      true: '{{node, Node}} is already the coordinator when the run starts.',
+      false: '{{node, Node}} is already following {{c, node}} when the run starts.',
     },
     getValues: ({ step, after }) => ({ leads: after.c === step.node }),
   },
@@ -149,7 +149,7 @@ export const rules: TypedRuleTable<State, Params> = {
       by: 'cause',
       ...buildCaptionsByCause(
         [...HIGHEST_NODE_CAUSES, 'standstill'],
-        'It sends AreYouThere to each higher node, starting with {{to}}.',
+        'It sends AreYouThere to each higher node, starting with {{to, node}}.',
       ),
     },
     getValues: findCause,
@@ -158,14 +158,15 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: [IS_EXPECTED, expectStage('higher')],
     lines: ['on reply: return (that node takes over)'],
-    caption: '{{from}} replies and has a higher ID, so {{node}} leaves the election to {{from}}.',
+    caption:
+      '{{from, Node}} replies and has a higher ID, so {{node, node}} leaves the election to {{from, node}}.',
   },
   AS3: {
     ...ELECTION,
     if: expectStage('higher'),
     lines: ['on timeout T: assume the node is down; call the next node'],
     caption:
-      '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
+      '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It sends AreYouThere to {{to, node}} next.',
   },
   HA1: {
     ...HALTING,
@@ -180,10 +181,10 @@ export const rules: TypedRuleTable<State, Params> = {
       by: 'cause',
       ...buildCaptionsByCause(
         HIGHEST_NODE_CAUSES,
-        'It has the highest ID, so it sends Halt to each lower node, starting with {{to}}.',
+        'It has the highest ID, so it sends Halt to each lower node, starting with {{to, node}}.',
       ),
       silence:
-        '{{node}} gets no reply from any higher node, so it sends Halt to each lower node, starting with {{to}}.',
+        '{{node, Node}} gets no reply from any higher node, so it sends Halt to each lower node, starting with {{to, node}}.',
     },
     getValues: findCause,
   },
@@ -191,14 +192,15 @@ export const rules: TypedRuleTable<State, Params> = {
     ...HALTING,
     if: IS_EXPECTED,
     lines: ['on reply from j: add j to Up; call the next node'],
-    caption: '{{from}} confirms that it has halted, so {{node}} sends Halt to {{to}} next.',
+    caption:
+      '{{from, Node}} confirms that it has halted, so {{node, node}} sends Halt to {{to, node}} next.',
   },
   HA3: {
     ...HALTING,
     if: expectStage('halting'),
     lines: ['on timeout T: assume the node is down; call the next node'],
     caption:
-      '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
+      '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It sends Halt to {{to, node}} next.',
   },
   NC1: {
     ...APPOINTING,
@@ -210,9 +212,9 @@ export const rules: TypedRuleTable<State, Params> = {
     ],
     caption: {
       by: 'replied',
-      true: '{{from}} is the last node to halt, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
+      true: '{{from, Node}} is the last node to halt, so {{node, node}} wins. It sends NewCoordinator to each halted node, starting with {{to, node}}.',
       false:
-        '{{down}} is the last node and does not reply, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
+        '{{down, Node}} is the last node and does not reply, so {{node, node}} wins. It sends NewCoordinator to each halted node, starting with {{to, node}}.',
     },
     getValues: ({ step }) => ({ replied: didStepApplyRule(step, 'HA2') }),
   },
@@ -221,7 +223,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
     caption:
-      '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
+      '{{from, Node}} acknowledges the announcement, so {{node, node}} sends NewCoordinator to {{to, node}} next.',
   },
   NC3: {
     ...APPOINTING,
@@ -237,13 +239,14 @@ export const rules: TypedRuleTable<State, Params> = {
       '  call Ready(d) on each node in Up',
     ],
     caption:
-      '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
+      '{{from, Node}} is the last node to acknowledge NewCoordinator. Now {{node, node}} sends the task in a Ready message, starting with {{to, node}}.',
   },
   RD2: {
     ...TASK,
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
-    caption: '{{from}} acknowledges the task, so {{node}} sends Ready to {{to}} next.',
+    caption:
+      '{{from, Node}} acknowledges the task, so {{node, node}} sends Ready to {{to, node}} next.',
   },
   NO1: {
     ...TASK,
@@ -256,11 +259,11 @@ export const rules: TypedRuleTable<State, Params> = {
         'It is the only node, so it becomes the coordinator.',
       ),
       silence:
-        '{{node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
+        '{{node, Node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
       lowerSilent:
-        '{{node}} gets no reply from any lower node. It becomes the coordinator with no followers.',
+        '{{node, Node}} gets no reply from any lower node. It becomes the coordinator with no followers.',
       allReady:
-        '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
+        '{{from, Node}} is the last node to acknowledge Ready. Normal operation begins with {{node, node}} as coordinator.',
     },
     getValues: (context) =>
       didStepApplyRule(context.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(context),
@@ -268,7 +271,7 @@ export const rules: TypedRuleTable<State, Params> = {
   AN1: {
     ...CALLED,
     lines: ['on AreYouThere from j: reply'],
-    caption: '{{node}} replies to AreYouThere from {{from}} to show that it is alive.',
+    caption: '{{node, Node}} replies to AreYouThere from {{from, node}} to show that it is alive.',
   },
   AN2: {
     ...CALLED,
@@ -276,9 +279,9 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 's',
       NORMAL:
-        '{{node}} reports to {{from}} that it is in the NORMAL state. Any other state would trigger an election.',
+        '{{node, Node}} reports to {{from, node}} that it is in the NORMAL state. Any other state would trigger an election.',
       other:
-        '{{node}} reports to {{from}} that it is not in the NORMAL state. Its current state is {{s}}.',
+        '{{node, Node}} reports to {{from, node}} that it is not in the NORMAL state. Its current state is {{s}}.',
     },
   },
   HL1: {
@@ -286,9 +289,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['on Halt from j: s := ELECTION; h := j', '  abandon any election in progress; reply'],
     caption: {
       by: 'role',
-      leader: '{{node}} receives Halt from {{from}} and steps down as coordinator.',
-      candidate: '{{node}} receives Halt from {{from}} and abandons its own election.',
-      follower: '{{node}} receives Halt from {{from}} and stops working.',
+      leader: '{{node, Node}} receives Halt from {{from, node}} and steps down as coordinator.',
+      candidate: '{{node, Node}} receives Halt from {{from, node}} and abandons its own election.',
+      follower: '{{node, Node}} receives Halt from {{from, node}} and stops working.',
     },
     getValues: ({ step, before: { c, stage } }) => {
       if (c === step.node) return { role: 'leader' };
@@ -302,7 +305,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'on NewCoordinator from j, if h = j and s = ELECTION:',
       '  c := j; s := REORGANIZATION; reply',
     ],
-    caption: '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',
+    caption: '{{node, Node}} accepts {{from, node}}, the node that halted it, as its coordinator.',
   },
   NC5: {
     ...CALLED,
@@ -310,9 +313,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['on any other NewCoordinator: reply without changing state'],
     caption: {
       by: 'wasHalted',
-      true: '{{node}} does not accept {{from}} as its coordinator, because it is not waiting for NewCoordinator from {{from}}.',
+      true: '{{node, Node}} does not accept {{from, node}} as its coordinator, because it is not waiting for NewCoordinator from {{from, node}}.',
       false:
-        '{{node}} does not accept {{from}} as its coordinator, because it has not been halted since it started up.',
+        '{{node, Node}} does not accept {{from, node}} as its coordinator, because it has not been halted since it started up.',
     },
     getValues: ({ before }) => ({ wasHalted: before.h !== null }),
   },
@@ -320,26 +323,27 @@ export const rules: TypedRuleTable<State, Params> = {
     ...CALLED,
     if: withVariable('c', 'c = j and s = REORGANIZATION'),
     lines: ['on Ready(x) from j, if c = j and s = REORGANIZATION:', '  d := x; s := NORMAL; reply'],
-    caption: '{{node}} receives its task from {{from}} and enters the NORMAL state.',
+    caption: '{{node, Node}} receives its task from {{from, node}} and enters the NORMAL state.',
   },
   RD4: {
     ...CALLED,
     else: { of: 'RD3', if: withVariable('c', 'c is not j, or s is not REORGANIZATION') },
     lines: ['on any other Ready(x): reply without changing state'],
-    caption: '{{node}} ignores an unexpected task from {{from}}.',
+    caption: '{{node, Node}} ignores an unexpected task from {{from, node}}.',
   },
   LA1: {
     ...CALLED,
     source: 'Conclave’s choice (not specified in the paper)',
     if: withCall('i is not waiting for this reply'),
     lines: ['on a late reply: ignore it'],
-    caption: '{{node}} ignores a late reply from {{from}}.',
+    caption: '{{node, Node}} ignores a late reply from {{from, node}}.',
   },
   DL2: {
     group: 'When any timeout is reached',
     source: `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
-    caption: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
+    caption:
+      '{{node, Node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
   CK1: {
     ...CHECK,
@@ -351,7 +355,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ],
     lines: ['every period, if s = NORMAL and c = i:', '  call AreYouNormal on every other node'],
     caption:
-      '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
+      '{{node, Node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to, node}}.',
   },
   CK2: {
     ...CHECK,
@@ -359,8 +363,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['if the reply is yes: call the next node'],
     caption: {
       by: 'isDone',
-      true: '{{from}} reports NORMAL, and {{node}} has now checked every node. No election is needed.',
-      false: '{{from}} reports NORMAL, so {{node}} sends AreYouNormal to {{to}} next.',
+      true: '{{from, Node}} reports NORMAL, and {{node, node}} has now checked every node. No election is needed.',
+      false:
+        '{{from, Node}} reports NORMAL, so {{node, node}} sends AreYouNormal to {{to, node}} next.',
     },
     getValues: ({ after }) => ({ isDone: after.stage === null }),
   },
@@ -375,9 +380,9 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['on timeout T: assume the node is down; call the next node'],
     caption: {
       by: 'isDone',
-      true: '{{node}} gets no reply from {{down}} and assumes it is down. It has now checked every node, and no election is needed.',
+      true: '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It has now checked every node, and no election is needed.',
       false:
-        '{{node}} gets no reply from {{down}} and assumes it is down. No election is needed, so it sends AreYouNormal to {{to}} next.',
+        '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. No election is needed, so it sends AreYouNormal to {{to, node}} next.',
     },
     getValues: ({ after }) => ({ isDone: after.stage === null }),
   },
@@ -389,13 +394,13 @@ export const rules: TypedRuleTable<State, Params> = {
       '  call AreYouThere on c',
     ],
     caption:
-      '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
+      '{{node, Node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c, node}}.',
   },
   TO2: {
     ...TIMEOUT,
     else: { of: 'AS2', if: expectStage('asking') },
     lines: ['on reply: do nothing'],
-    caption: '{{from}} confirms that it is alive, so {{node}} keeps it as coordinator.',
+    caption: '{{from, Node}} confirms that it is alive, so {{node, node}} keeps it as coordinator.',
   },
   TO3: {
     ...TIMEOUT,

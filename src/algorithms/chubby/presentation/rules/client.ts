@@ -25,14 +25,14 @@ export const clientRules: RuleTable = {
     group: 'On client start',
     source: SESSION_SOURCE,
     do: 'session := none',
-    caption: '{{node}} starts without a session.',
+    caption: '{{node, Node}} starts without a session.',
   },
   CS1: {
     group: 'To locate the master',
     source: SESSION_SOURCE,
     if: 'seeking = false',
     lines: ['send WHO_IS_MASTER to the next replica; start the retry timer'],
-    caption: '{{node}} sends WHO_IS_MASTER to {{to}} to locate the master.',
+    caption: '{{node, Node}} sends WHO_IS_MASTER to {{to, node}} to locate the master.',
     getValues: ({ step }) => ({
       to: step.effects.find((effect) => effect.do === 'send')?.to ?? '',
     }),
@@ -49,7 +49,7 @@ export const clientRules: RuleTable = {
       'if there is no session: send OPEN',
       'else: send KEEPALIVE',
     ],
-    caption: '{{node}} is told that {{master}} is the master and asks it to {{call}}.',
+    caption: '{{node, Node}} is told that {{master, node}} is the master and asks it to {{call}}.',
     getValues: ({ after }: ClientStep) => ({
       call: after.session === null ? 'open a session' : 'extend the session',
     }),
@@ -58,7 +58,7 @@ export const clientRules: RuleTable = {
     ...onMaster,
     if: [IS_RELEVANT_REPLY, 'seeking = true', 'master = none'],
     lines: ['if the reply names no master: try the next replica'],
-    caption: '{{from}} knows of no master, so {{node}} will ask {{to}} next.',
+    caption: '{{from, Node}} knows of no master, so {{node, node}} will ask {{to, node}} next.',
     getValues: ({ step: { world }, after }: ClientStep) => ({
       to: world.candidates[after.asked % world.candidates.length] ?? '',
     }),
@@ -71,7 +71,7 @@ export const clientRules: RuleTable = {
       '  back off, then look for the master again',
     ],
     caption:
-      '{{from}} is not the master, so {{node}} waits {{waitMs, duration}} before looking for the master again.',
+      '{{from, Node}} is not the master, so {{node, node}} waits {{waitMs, duration}} before looking for the master again.',
     getValues: ({ before, params }: ClientStep) => ({
       waitMs: toMs(computeRedirectBackoff(before, params)),
     }),
@@ -81,7 +81,7 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: ['session = none', IS_AWAITED, 'now < lease end'],
     lines: ['lease := tSend + leaseLen x (1 - margin)', 'send ACQUIRE; send KEEPALIVE'],
-    caption: '{{node}} has opened a session and sends ACQUIRE to request the lock.',
+    caption: '{{node, Node}} has opened a session and sends ACQUIRE to request the lock.',
   },
   CS5: {
     group: 'On KEEPALIVE_REPLY',
@@ -91,7 +91,7 @@ export const clientRules: RuleTable = {
       'lease := tSend + (held + leaseLen) x (1 - margin)',
       'send the next KEEPALIVE immediately, acknowledging the events',
     ],
-    caption: '{{node}}’s session has been extended. It immediately sends the next KeepAlive.',
+    caption: '{{node, Node}}’s session has been extended. It immediately sends the next KeepAlive.',
   },
   CS6: {
     group: 'When the local lease expires',
@@ -102,14 +102,15 @@ export const clientRules: RuleTable = {
       '  clear the cache; block calls; grace := lease + graceMs',
     ],
     caption:
-      '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs, duration}} for a master.',
+      '{{node, Node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs, duration}} for a master.',
   },
   CS7: {
     group: 'On KEEPALIVE_REPLY',
     source: SESSION_SOURCE,
     if: ['now < lease end', 'status = jeopardy'],
     lines: ['if in jeopardy and the new lease is valid: status := safe'],
-    caption: 'A master has extended {{node}}’s session, so the session is no longer in jeopardy.',
+    caption:
+      'A master has extended {{node, node}}’s session, so the session is no longer in jeopardy.',
   },
   CS8: {
     group: 'When the grace period expires',
@@ -117,21 +118,21 @@ export const clientRules: RuleTable = {
     if: ['status = jeopardy', 'now >= grace'],
     lines: ['if now >= grace: status := expired; drop the session and lock'],
     caption:
-      'No master responded within the {{graceMs, duration}} grace period, so {{node}} treats its session as expired.',
+      'No master responded within the {{graceMs, duration}} grace period, so {{node, node}} treats its session as expired.',
   },
   CS9: {
     group: 'On SESSION_EXPIRED',
     source: SESSION_SOURCE,
     if: 'reported session = session',
     lines: ['if it names the current session: status := expired'],
-    caption: '{{from}} notifies {{node}} that its session has expired.',
+    caption: '{{from, Node}} notifies {{node, node}} that its session has expired.',
   },
   CS10: {
     group: 'On WRONG_EPOCH',
     source: FAILOVER_SOURCE,
     if: [HAS_SESSION, 'epoch > my epoch'],
     lines: ['if the epoch is newer: adopt it; resend KEEPALIVE'],
-    caption: '{{node}} learns that epoch {{epoch}} has started and resends its KeepAlive.',
+    caption: '{{node, Node}} learns that epoch {{epoch}} has started and resends its KeepAlive.',
   },
   CL1: {
     group: 'Primary election',
@@ -144,7 +145,7 @@ export const clientRules: RuleTable = {
     source: LOCK_SOURCE,
     if: 'the lock is granted and not already held',
     lines: ['if granted: become primary; sequencer := generation'],
-    caption: '{{node}} has acquired the lock, so it is the primary.',
+    caption: '{{node, Node}} has acquired the lock, so it is the primary.',
   },
   CL3: {
     group: 'Primary election',
@@ -162,8 +163,8 @@ export const clientRules: RuleTable = {
     ],
     caption: {
       by: 'done',
-      false: '{{node}} has lost the lock and is no longer the primary.',
-      other: '{{node}} releases the lock.',
+      false: '{{node, Node}} has lost the lock and is no longer the primary.',
+      other: '{{node, Node}} releases the lock.',
     },
   },
 };

@@ -53,7 +53,7 @@ export const masterRules: RuleTable = {
       '2. until then, answer only master location requests',
     ],
     caption:
-      '{{node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
+      '{{node, Node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
     getValues: readEpoch,
   },
   TK2: {
@@ -65,7 +65,7 @@ export const masterRules: RuleTable = {
       '5. send a failover event to every session',
     ],
     caption:
-      'Epoch {{epoch}} is committed. {{node}} notifies every client that it is the new master.',
+      'Epoch {{epoch}} is committed. {{node, Node}} notifies every client that it is the new master.',
     getValues: readEpoch,
   },
   TK3: {
@@ -76,14 +76,15 @@ export const masterRules: RuleTable = {
     ],
     lines: ['6. wait until every session has acknowledged it or expired', '7. serve all requests'],
     caption:
-      'No session is left to acknowledge epoch {{epoch}}, so {{node}} now serves all requests.',
+      'No session is left to acknowledge epoch {{epoch}}, so {{node, node}} now serves all requests.',
     getValues: readEpoch,
   },
   SE1: {
     group: 'On WHO_IS_MASTER',
     source: CELL_SOURCE,
     do: 'reply with the known master',
-    caption: '{{node}} receives WHO_IS_MASTER and replies that the master is {{master}}.',
+    caption:
+      '{{node, Node}} receives WHO_IS_MASTER and replies that the master is {{master, node}}.',
     getValues: readMaster,
   },
   SE2: {
@@ -92,21 +93,22 @@ export const masterRules: RuleTable = {
     if: NOT_MASTER,
     lines: ['if not master: reply with the known master'],
     caption:
-      '{{node}} is not the master, so it redirects {{from}} to the master if it knows of one.',
+      '{{node, Node}} is not the master, so it redirects {{from, node}} to the master if it knows of one.',
   },
   SE3: {
     group: 'On KEEPALIVE',
     source: FAILOVER_SOURCE,
     if: [IS_MASTER, 'stage = elected or epoch'],
     lines: ['if the new epoch is not committed yet: hold the call'],
-    caption: '{{node}} holds the KeepAlive from {{from}} until its new epoch is committed.',
+    caption:
+      '{{node, Node}} holds the KeepAlive from {{from, node}} until its new epoch is committed.',
   },
   SE4: {
     group: 'On any call',
     source: SESSION_SOURCE,
     ifNamed: { ...ADMISSION_CONDITIONS, session: 'the session is unknown' },
     do: 'if the session is unknown: reply SESSION_EXPIRED',
-    caption: '{{node}} notifies {{from}} that its session has expired.',
+    caption: '{{node, Node}} notifies {{from, node}} that its session has expired.',
   },
   SE5: {
     group: 'On any call',
@@ -121,7 +123,7 @@ export const masterRules: RuleTable = {
     do: 'if the epoch is not current: reply WRONG_EPOCH{epoch}',
     caption: {
       by: 'isCall',
-      true: '{{from}} is still using epoch {{callerEpoch}}, so {{node}} replies with WRONG_EPOCH({{epoch}}).',
+      true: '{{from, Node}} is still using epoch {{callerEpoch}}, so {{node, node}} replies with WRONG_EPOCH({{epoch}}).',
     },
     // The step may be handling a client's call or another replica's WRITE_ACK. Only client calls
     // carry an epoch.
@@ -133,7 +135,7 @@ export const masterRules: RuleTable = {
     ifNamed: ADMISSION_CONDITIONS,
     do: 'hold the call until the lease is about to expire or an event occurs',
     caption:
-      '{{from}} has sent a KeepAlive. {{node}} holds it until the session lease is about to expire or there is an event to deliver.',
+      '{{from, Node}} has sent a KeepAlive. {{node, Node}} holds it until the session lease is about to expire or there is an event to deliver.',
   },
   SE7: {
     group: 'When a held KeepAlive is due',
@@ -144,21 +146,21 @@ export const masterRules: RuleTable = {
     },
     lines: ['lease := now + sessionLeaseMs', 'reply KEEPALIVE_REPLY{lease, held, events}'],
     caption:
-      '{{node}} answers a KeepAlive and renews the client’s session lease for {{sessionLeaseMs, duration}}.',
+      '{{node, Node}} answers a KeepAlive and renews the client’s session lease for {{sessionLeaseMs, duration}}.',
   },
   SE8: {
     group: 'On OPEN',
     source: SESSION_SOURCE,
     if: [IS_MASTER, 'stage = open'],
     lines: ['create a session; replicate it to a majority'],
-    caption: '{{node}} opens a session for {{from}}.',
+    caption: '{{node, Node}} opens a session for {{from, node}}.',
   },
   SE9: {
     group: 'When a session lease expires',
     source: SESSION_SOURCE,
     if: 'now >= lease end',
     lines: ['end the session; replicate the change to a majority'],
-    caption: 'A client’s session lease has expired, so {{node}} ends the session.',
+    caption: 'A client’s session lease has expired, so {{node, node}} ends the session.',
   },
   LK1: {
     group: 'On ACQUIRE',
@@ -172,7 +174,8 @@ export const masterRules: RuleTable = {
       '  if free: generation := generation + 1',
       '  holder := session; replicate it to a majority',
     ],
-    caption: '{{node}} grants the lock to {{from}} and will reply once the grant is committed.',
+    caption:
+      '{{node, Node}} grants the lock to {{from, node}} and will reply once the grant is committed.',
   },
   LK2: {
     group: 'On ACQUIRE, SET_CONTENTS',
@@ -185,9 +188,10 @@ export const masterRules: RuleTable = {
     do: 'else: reject the call (lock unavailable or sequencer invalid)',
     caption: {
       by: 'valid',
-      false: '{{node}} rejects the write from {{from}} because its sequencer is no longer valid.',
+      false:
+        '{{node, Node}} rejects the write from {{from, node}} because its sequencer is no longer valid.',
       other:
-        '{{from}} cannot acquire the lock from {{node}} because the lock is not available yet.',
+        '{{from, Node}} cannot acquire the lock from {{node, node}} because the lock is not available yet.',
     },
   },
   LK3: {
@@ -195,14 +199,14 @@ export const masterRules: RuleTable = {
     source: LOCK_SOURCE,
     ifNamed: { ...ADMISSION_CONDITIONS, valid: describeSequencer('the sequencer is valid') },
     do: 'if this session holds this generation: write the file',
-    caption: '{{node}} accepts the write from {{from}} because its sequencer is valid.',
+    caption: '{{node, Node}} accepts the write from {{from, node}} because its sequencer is valid.',
   },
   LK5: {
     group: 'On RELEASE',
     source: LOCK_SOURCE,
     ifNamed: { ...ADMISSION_CONDITIONS, valid: describeSequencer('the sequencer is valid') },
     do: 'if this session holds this generation: free the lock; notify other sessions',
-    caption: '{{from}} has released the lock, so the lock is available immediately.',
+    caption: '{{from, Node}} has released the lock, so the lock is available immediately.',
   },
   LK6: {
     group: 'When a session lease expires',
@@ -218,6 +222,6 @@ export const masterRules: RuleTable = {
     if: 'now >= freeAt',
     lines: ['notify all sessions that the lock is free'],
     caption:
-      'The lock-delay has ended, so {{node}} notifies the clients that the lock is available.',
+      'The lock-delay has ended, so {{node, node}} notifies the clients that the lock is available.',
   },
 };

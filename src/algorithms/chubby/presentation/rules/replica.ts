@@ -37,7 +37,7 @@ export const replicaRules: RuleTable = {
     group: 'On replica start',
     source: CELL_SOURCE,
     do: 'no promise yet: start a random backoff',
-    caption: '{{node}} starts and waits for a random backoff before requesting votes.',
+    caption: '{{node, Node}} starts and waits for a random backoff before requesting votes.',
   },
   ST2: {
     group: 'On replica restart',
@@ -47,7 +47,7 @@ export const replicaRules: RuleTable = {
       'until then, a stored vote for another replica is a promise against lower ballots',
     ],
     caption:
-      '{{node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs, duration}}.',
+      '{{node, Node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs, duration}}.',
   },
   ST3: {
     group: 'On replica restart',
@@ -57,13 +57,13 @@ export const replicaRules: RuleTable = {
       'when the wait ends: resume voting',
       '  if no promise is active: start a random backoff',
     ],
-    caption: '{{node}} has waited long enough after its restart and may vote again.',
+    caption: '{{node, Node}} has waited long enough after its restart and may vote again.',
   },
   ST4: {
     group: 'On replica start',
     source: CELL_SOURCE,
     do: 'if the scenario names a master: start with a promise to it',
-    caption: '{{node}} starts with {{master}} as the master.',
+    caption: '{{node, Node}} starts with {{master, node}} as the master.',
     getValues: readMaster,
   },
   EL1: {
@@ -76,7 +76,7 @@ export const replicaRules: RuleTable = {
       '  tSend := now; send VOTE_REQ to all',
     ],
     caption:
-      '{{node}} knows of no master, so it requests votes for ballot {{ballot}}. It needs {{needed}} of {{count}} votes.',
+      '{{node, Node}} knows of no master, so it requests votes for ballot {{ballot}}. It needs {{needed}} of {{count}} votes.',
     getValues: readVotes,
   },
   VR1: {
@@ -88,7 +88,7 @@ export const replicaRules: RuleTable = {
       '  reply VOTE{refused, promisedBallot}',
     ],
     caption:
-      '{{node}} rejects the VOTE_REQ from {{from}} because it cannot vote yet or has made a conflicting promise.',
+      '{{node, Node}} rejects the VOTE_REQ from {{from, node}} because it cannot vote yet or has made a conflicting promise.',
   },
   VR2: {
     group: 'On VOTE_REQ{b, c}',
@@ -100,20 +100,20 @@ export const replicaRules: RuleTable = {
       '  reply VOTE{granted, database}',
     ],
     caption:
-      '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs, duration}}.',
+      '{{node, Node}} votes for {{from, node}} and promises not to elect a different master for {{leaseMs, duration}}.',
   },
   VO1: {
     ...onVote,
     if: ['role = candidate', MY_BALLOT, 'granted = true'],
     lines: ['if granted: count the vote; keep the newest database'],
-    caption: '{{node}} needs {{needed}} votes and has {{votes}} so far.',
+    caption: '{{node, Node}} needs {{needed}} votes and has {{votes}} so far.',
     getValues: readVotes,
   },
   VO2: {
     ...onVote,
     else: { of: 'VO1', if: 'granted = false' },
     do: 'if refused: record the refusal and any higher ballot',
-    caption: '{{from}} refuses to vote for {{node}}.',
+    caption: '{{from, Node}} refuses to vote for {{node, node}}.',
   },
   VO3: {
     ...onVote,
@@ -123,7 +123,7 @@ export const replicaRules: RuleTable = {
       '  leaseEnd := tSend + leaseMs x (1 - margin)',
       '  become master; send RENEW to all',
     ],
-    caption: '{{node}} becomes the master because a majority has voted for it.',
+    caption: '{{node, Node}} becomes the master because a majority has voted for it.',
   },
   PR1: {
     group: 'When the promise expires',
@@ -135,14 +135,14 @@ export const replicaRules: RuleTable = {
       '  after 3 split votes without a master: add leaseMs to the backoff',
     ],
     caption:
-      '{{node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
+      '{{node, Node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
   },
   RN1: {
     group: 'Every renewEveryMs',
     source: LEASE_SOURCE,
     if: IS_MASTER,
     lines: ['if master: tSend := now; send RENEW to all'],
-    caption: '{{node}} sends RENEW to the other replicas to extend its master lease.',
+    caption: '{{node, Node}} sends RENEW to the other replicas to extend its master lease.',
   },
   RN2: {
     group: 'On RENEW{b}',
@@ -154,7 +154,7 @@ export const replicaRules: RuleTable = {
       '  reply RENEW_ACK',
     ],
     caption:
-      '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs, duration}}.',
+      '{{node, Node}} renews {{from, node}}’s master lease and will not elect a different master for {{leaseMs, duration}}.',
   },
   RN3: {
     group: 'On RENEW_ACK',
@@ -162,7 +162,7 @@ export const replicaRules: RuleTable = {
     else: KEEPS_LEADING,
     if: ['a majority acknowledged a round', 'new lease end > leaseEnd'],
     lines: ['if a majority acknowledged a round: leaseEnd := its tSend + leaseMs x (1 - margin)'],
-    caption: 'A majority has renewed {{node}}’s lease, so it remains the master.',
+    caption: 'A majority has renewed {{node, node}}’s lease, so it remains the master.',
   },
   RN4: {
     group: 'On RENEW_ACK',
@@ -173,14 +173,15 @@ export const replicaRules: RuleTable = {
       '  writes cannot commit, so start a new election',
     ],
     caption:
-      '{{node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
+      '{{node, Node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
   },
   LE1: {
     group: 'Before every step',
     source: LEASE_SOURCE,
     if: [IS_MASTER, 'now >= leaseEnd'],
     lines: ['if master and now >= leaseEnd: stop serving; step down'],
-    caption: '{{node}}’s master lease has expired by its own clock, so it steps down immediately.',
+    caption:
+      '{{node, Node}}’s master lease has expired by its own clock, so it steps down immediately.',
   },
   WR1: {
     group: 'To write the database',
@@ -192,7 +193,7 @@ export const replicaRules: RuleTable = {
     source: CELL_SOURCE,
     if: listValues('b = promisedBallot and the version is newer'),
     lines: ['if b = promisedBallot and version is newer: persist; reply WRITE_ACK'],
-    caption: '{{node}} stores the session and lock state from {{from}}’s WRITE.',
+    caption: '{{node, Node}} stores the session and lock state from {{from, node}}’s WRITE.',
   },
   WR3: {
     group: 'On RENEW_ACK',
@@ -206,6 +207,6 @@ export const replicaRules: RuleTable = {
     source: CELL_SOURCE,
     if: [IS_MASTER, MY_BALLOT, 'majority version > committed'],
     lines: ['if a majority has stored a newer version: commit it; send pending replies'],
-    caption: 'A majority has stored {{node}}’s write, so the write is committed.',
+    caption: 'A majority has stored {{node, node}}’s write, so the write is committed.',
   },
 };

@@ -14,7 +14,7 @@ import { votingRules } from './rules';
 import { describeElection, describeLease, stateTexts } from './stateCaptions';
 
 const IGNORES_RENEW =
-  '{{node}} ignores RENEW from {{from}}, because its vote for another candidate still binds it.';
+  '{{node, Node}} ignores RENEW from {{from, node}}, because its vote for another candidate still binds it.';
 
 const texts = {
   leaderWord: 'master',
@@ -34,7 +34,7 @@ const texts = {
   'column.promisedTo': 'Promised to',
   'quiet.word.RENEW': IGNORES_RENEW,
   'quiet.word.RENEW.first': IGNORES_RENEW,
-  'quiet.word.WRITE_ACK': '{{node}} learns that {{from}} has stored its epoch number.',
+  'quiet.word.WRITE_ACK': '{{node, Node}} learns that {{from, node}} has stored its epoch number.',
 };
 
 const VARIABLES = new Set([

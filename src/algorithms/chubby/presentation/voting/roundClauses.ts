@@ -19,8 +19,9 @@ export const roundClauses: NonNullable<Presentation['roundClauses']> = {
 };
 
 export const roundTexts = {
-  'round.refusesPromised_one': 'refuses {{peers}}, because it is promised to {{promisedTo}}',
-  'round.refusesPromised_other': 'refuse {{peers}}, because they are promised to {{promisedTo}}',
+  'round.refusesPromised_one': 'refuses {{peers}}, because it is promised to {{promisedTo, node}}',
+  'round.refusesPromised_other':
+    'refuse {{peers}}, because they are promised to {{promisedTo, node}}',
   'round.refusesSelf_one': 'refuses {{peers}}, because it has voted for itself',
   'round.refusesSelf_other': 'refuse {{peers}}, because each has voted for itself',
   'round.votes_one': 'votes for {{peers}}',

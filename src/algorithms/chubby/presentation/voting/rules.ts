@@ -21,18 +21,18 @@ const changes = {
   ST4: {},
   EL1: {
     caption:
-      '{{node}} votes for itself and asks the others for their votes. It needs a majority: {{needed}} of {{count}}.',
+      '{{node, Node}} votes for itself and asks the others for their votes. It needs a majority: {{needed}} of {{count}}.',
   },
   VR1: {
     caption: {
       by: 'reason',
       promised:
-        '{{node}} refuses to vote for {{from}}, because it is still promised to {{promisedTo}}.',
-      self: '{{node}} refuses to vote for {{from}}, because it has voted for itself.',
+        '{{node, Node}} refuses to vote for {{from, node}}, because it is still promised to {{promisedTo, node}}.',
+      self: '{{node, Node}} refuses to vote for {{from, node}}, because it has voted for itself.',
       waiting:
-        '{{node}} refuses to vote for {{from}}, because it is still waiting after its restart.',
+        '{{node, Node}} refuses to vote for {{from, node}}, because it is still waiting after its restart.',
       stale:
-        '{{node}} refuses to vote for {{from}} in ballot {{ballot}}, because it has already promised ballot {{promisedBallot}}.',
+        '{{node, Node}} refuses to vote for {{from, node}} in ballot {{ballot}}, because it has already promised ballot {{promisedBallot}}.',
     },
     getValues: (context) =>
       context.values['promisedTo'] === context.step.node
@@ -46,31 +46,35 @@ const changes = {
       '  reply VOTE{granted}',
     ],
     caption:
-      '{{node}} votes for {{from}}, and promises to vote for no other candidate for {{leaseMs, duration}}.',
+      '{{node, Node}} votes for {{from, node}}, and promises to vote for no other candidate for {{leaseMs, duration}}.',
   },
   VO1: {
     lines: ['if granted: count the vote; keep the newest epoch'],
-    caption: '{{node}} needs {{needed}} votes and has counted {{votes}} so far.',
+    caption: '{{node, Node}} needs {{needed}} votes and has counted {{votes}} so far.',
   },
   VO2: {},
   VO3: {
     caption:
-      '{{node}} has a majority, {{votes}} of {{total}} votes, so it becomes the master and announces this.',
+      '{{node, Node}} has a majority, {{votes}} of {{total}} votes, so it becomes the master and announces this.',
   },
-  RN1: { caption: '{{node}}’s lease is running down, so it asks for votes again with RENEW.' },
+  RN1: {
+    caption: '{{node, Node}}’s lease is running down, so it asks for votes again with RENEW.',
+  },
   RN2: {
     caption: {
       by: 'isNews',
-      true: '{{node}} learns that {{from}} is the master, and promises to elect no other for {{leaseMs, duration}}.',
-      false: '{{node}} votes for {{from}} again, and renews its promise for {{leaseMs, duration}}.',
+      true: '{{node, Node}} learns that {{from, node}} is the master, and promises to elect no other for {{leaseMs, duration}}.',
+      false:
+        '{{node, Node}} votes for {{from, node}} again, and renews its promise for {{leaseMs, duration}}.',
     },
     getValues: ({ before, step }) => ({ isNews: before.master !== step.from }),
   },
   RN3: {
     caption: {
       by: 'isAnnouncement',
-      true: 'A majority has confirmed {{node}}’s announcement, which extends its lease.',
-      false: '{{node}} has won a majority again, {{needed}} of {{total}}, so its lease is renewed.',
+      true: 'A majority has confirmed {{node, node}}’s announcement, which extends its lease.',
+      false:
+        '{{node, Node}} has won a majority again, {{needed}} of {{total}}, so its lease is renewed.',
     },
     getValues: ({ values, step: { world } }) => ({
       isAnnouncement: values['round'] === ANNOUNCEMENT_ROUND,
@@ -83,8 +87,8 @@ const changes = {
   PR1: {
     caption: {
       by: 'hasBackoff',
-      false: '{{node}}’s promise has expired without a renewal.',
-      true: '{{node}}’s promise has expired. It may vote again, and waits a random time before asking for votes.',
+      false: '{{node, Node}}’s promise has expired without a renewal.',
+      true: '{{node, Node}}’s promise has expired. It may vote again, and waits a random time before asking for votes.',
     },
     getValues: ({ step }) => ({
       hasBackoff: step.effects.some(
@@ -94,24 +98,25 @@ const changes = {
   },
   LE1: {
     lines: ['if master and now >= leaseEnd: step down'],
-    caption: '{{node}} steps down, because its lease has run out without a renewal.',
+    caption: '{{node, Node}} steps down, because its lease has run out without a renewal.',
   },
   ST2: {},
   ST3: {},
   TK1: {
     lines: ['epoch := epoch + 1; store it on a majority'],
-    caption: '{{node}} numbers its time as the master: it sends epoch {{epoch}} to the replicas.',
+    caption:
+      '{{node, Node}} numbers its time as the master: it sends epoch {{epoch}} to the replicas.',
   },
   TK2: { lines: ['wait until a majority has stored the epoch'] },
   TK3: {
     lines: ['the takeover is then complete'],
-    caption: 'A majority has stored {{node}}’s epoch number, {{epoch}}.',
+    caption: 'A majority has stored {{node, node}}’s epoch number, {{epoch}}.',
   },
   WR1: {
     group: 'To store the epoch',
     do: 'version := version + 1; persist; send WRITE{epoch} to all',
   },
-  WR2: { caption: '{{node}} stores {{from}}’s epoch number.' },
+  WR2: { caption: '{{node, Node}} stores {{from, node}}’s epoch number.' },
   WR4: { lines: ['if a majority has stored a newer version: commit it'] },
 } satisfies { readonly [id: string]: Partial<Rule> };
 

@@ -15,27 +15,27 @@ const ONE_VOTE = 'A replica votes for at most one candidate until its promise ex
 
 export const stateTexts = {
   'state.bound':
-    '{{node}} no longer renews its lease. The promises to it rule out another master for about {{left, duration}} more.',
+    '{{node, Node}} no longer renews its lease. The promises to it rule out another master for about {{left, duration}} more.',
   'state.free_one':
-    '{{nodes}} is bound by no promise, and waits a random time before asking for votes.',
+    '{{nodes, Node}} is bound by no promise, and waits a random time before asking for votes.',
   'state.free_other':
-    '{{nodes}} are bound by no promise. Each waits a random time before asking for votes.',
+    '{{nodes, Node}} are bound by no promise. Each waits a random time before asking for votes.',
   'state.asking':
-    '{{node}} has voted for itself and asks the others for their votes. It needs a majority: {{needed}} of {{total}}.',
-  'state.voted': `{{nodes}} voted for {{node}}. ${ONE_VOTE}`,
+    '{{node, Node}} has voted for itself and asks the others for their votes. It needs a majority: {{needed}} of {{total}}.',
+  'state.voted': `{{nodes, Node}} voted for {{node, node}}. ${ONE_VOTE}`,
   'state.votedExcept':
-    '{{nodes}} voted for {{node}}. {{other}} cannot, because it is still promised to {{to}}.',
-  'state.competing': `{{nodes}} compete for votes. ${ONE_VOTE}`,
+    '{{nodes, Node}} voted for {{node, node}}. {{other, Node}} cannot, because it is still promised to {{to, node}}.',
+  'state.competing': `{{nodes, Node}} compete for votes. ${ONE_VOTE}`,
   'state.announced':
-    'A majority knows that {{node}} is the master. Its lease is running down, and only a majority can renew it.',
+    'A majority knows that {{node, node}} is the master. Its lease is running down, and only a majority can renew it.',
   'state.renewing':
-    '{{node}} needs {{needed}} of {{total}} replicas to renew their promises before its lease runs out.',
+    '{{node, Node}} needs {{needed}} of {{total}} replicas to renew their promises before its lease runs out.',
   'state.renewed':
-    '{{node}} is the master. It keeps its lease by winning a majority again for each renewal.',
+    '{{node, Node}} is the master. It keeps its lease by winning a majority again for each renewal.',
   'state.holdout':
-    '{{node}} is the master. {{other}} cannot follow it while its vote for another candidate binds it.',
+    '{{node, Node}} is the master. {{other, Node}} cannot follow it while its vote for another candidate binds it.',
   'state.unrenewed':
-    '{{node}}’s lease is running down, because no majority has answered its last {{rounds}} requests to renew it.',
+    '{{node, Node}}’s lease is running down, because no majority has answered its last {{rounds}} requests to renew it.',
 };
 
 const formatIds = (replicas: readonly LiveReplica[]): string =>

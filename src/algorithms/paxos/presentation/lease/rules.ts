@@ -86,8 +86,8 @@ export const rules = {
     if: 'i is a proposer',
     caption: {
       by: 'startsRound',
-      true: '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
-      false: '{{node}} starts and will request the lease in {{waitMs, duration}}.',
+      true: '{{node, Node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
+      false: '{{node, Node}} starts and will request the lease in {{waitMs, duration}}.',
     },
     getValues: (input) => ({
       ...getStartsRoundValue(input),
@@ -100,9 +100,9 @@ export const rules = {
     do: 'on restart: restarts := restarts + 1; persist; start the retry timer',
     caption: {
       by: 'silentMs',
-      null: '{{node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
+      null: '{{node, Node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
       other:
-        '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs, duration}}.',
+        '{{node, Node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs, duration}}.',
     },
     getValues: ({ step }) => ({ silentMs: findTimerDurationMs(step, 'silence') }),
   },
@@ -118,8 +118,9 @@ export const rules = {
     if: 'the scenario names a holder',
     caption: {
       by: 'isHolder',
-      true: 'The run starts with {{node}} already holding the lease.',
-      false: 'At the start of the run, {{node}} has already accepted {{owner}} as the leaseholder.',
+      true: 'The run starts with {{node, node}} already holding the lease.',
+      false:
+        'At the start of the run, {{node, node}} has already accepted {{owner, node}} as the leaseholder.',
     },
     getValues: ({ after }) => ({
       isHolder: after.held !== null,
@@ -133,8 +134,8 @@ export const rules = {
     if: 'i is a proposer',
     caption: {
       by: 'isHolder',
-      false: '{{node}} tries to acquire the lease and sends Prepare to all acceptors.',
-      true: '{{node}} tries again to extend its lease and sends Prepare to all acceptors.',
+      false: '{{node, Node}} tries to acquire the lease and sends Prepare to all acceptors.',
+      true: '{{node, Node}} tries again to extend its lease and sends Prepare to all acceptors.',
     },
     getValues: ({ after }) => ({ isHolder: after.held !== null }),
   },
@@ -143,7 +144,7 @@ export const rules = {
     source: KEYSPACE,
     lines: ['when the extend timer fires, if i holds the lease: start a round'],
     if: 'i holds the lease',
-    caption: '{{node}} tries to extend its lease and sends Prepare to all acceptors.',
+    caption: '{{node, Node}} tries to extend its lease and sends Prepare to all acceptors.',
   },
   LPR1: {
     group: START_ROUND,
@@ -166,9 +167,9 @@ export const rules = {
     ],
     caption: {
       by: 'isEmpty',
-      true: '{{from}} reports to {{whom}} that the lease is free. The proposer needs {{needed}} replies and has {{open}} so far.',
+      true: '{{from, Node}} reports to {{whom, node}} that the lease is free. The proposer needs {{needed}} replies and has {{open}} so far.',
       false:
-        '{{from}} reports to {{whom}} that there is no competing lease. The proposer needs {{needed}} replies and has {{open}} so far.',
+        '{{from, Node}} reports to {{whom, node}} that there is no competing lease. The proposer needs {{needed}} replies and has {{open}} so far.',
     },
     getValues: ({ after, message }) => ({
       isEmpty: message['owner'] === null,
@@ -186,8 +187,8 @@ export const rules = {
     caption: {
       by: 'isHolder',
       false:
-        'A majority reports that the lease is free. {{node}} starts its {{leaseMs, duration}} lease timer and then sends Propose.',
-      true: 'A majority reports no competing lease. {{node}} starts a new {{leaseMs, duration}} lease timer and then sends Propose to extend its lease.',
+        'A majority reports that the lease is free. {{node, Node}} starts its {{leaseMs, duration}} lease timer and then sends Propose.',
+      true: 'A majority reports no competing lease. {{node, Node}} starts a new {{leaseMs, duration}} lease timer and then sends Propose to extend its lease.',
     },
     getValues: ({ before, params }) => ({
       isHolder: before.held !== null,
@@ -199,7 +200,8 @@ export const rules = {
     source: BASIC,
     lines: ['if the reply names another owner: count it as a rejection'],
     if: 'the reply names another owner',
-    caption: '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}.',
+    caption:
+      '{{from, Node}} reports to {{whom, node}} that it has granted the lease to {{owner, node}}.',
   },
   LPR5: {
     group: PREPARED,
@@ -209,8 +211,8 @@ export const rules = {
     caption: {
       by: 'type',
       PrepareReply:
-        '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}. Unable to win a majority, {{node}} will retry later.',
-      Nack: '{{node}} receives a Nack because {{from}} has promised a higher ballot. Unable to win a majority, {{node}} will retry later.',
+        '{{from, Node}} reports to {{whom, node}} that it has granted the lease to {{owner, node}}. Unable to win a majority, {{node, node}} will retry later.',
+      Nack: '{{node, Node}} receives a Nack because {{from, node}} has promised a higher ballot. Unable to win a majority, {{node, node}} will retry later.',
     },
   },
   LPR6: {
@@ -218,7 +220,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['if the reply is from another round, a duplicate or late: ignore it'],
     if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
-    caption: '{{node}} ignores a late PrepareReply from {{asker}}.',
+    caption: '{{node, Node}} ignores a late PrepareReply from {{asker, node}}.',
   },
   LPP1: {
     group: PROPOSED,
@@ -229,7 +231,7 @@ export const rules = {
       formatAcceptance,
     ),
     caption:
-      '{{from}} has accepted {{whom}} as the leaseholder. The proposer needs {{needed}} acceptances and has {{accepts}} so far.',
+      '{{from, Node}} has accepted {{whom, node}} as the leaseholder. The proposer needs {{needed}} acceptances and has {{accepts}} so far.',
     getValues: ({ after }) => ({ accepts: after.accepts.length }),
   },
   LPP2: {
@@ -243,8 +245,8 @@ export const rules = {
     caption: {
       by: 'wasHolder',
       false:
-        'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs, duration}}.',
-      true: 'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs, duration}}.',
+        'A majority has accepted {{node, node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs, duration}}.',
+      true: 'A majority has accepted {{node, node}}’s extension. By its own timer, it holds the lease for the next {{leftMs, duration}}.',
     },
     getValues: ({ before, values }) => ({
       wasHolder: before.held !== null,
@@ -261,10 +263,12 @@ export const rules = {
     },
     caption: {
       by: 'reply',
-      surplus: '{{node}} receives a ProposeReply from {{asker}} but already holds the lease.',
-      stale: '{{node}} ignores a ProposeReply from {{asker}} because that round has ended.',
-      duplicate: '{{node}} ignores a duplicate ProposeReply from {{asker}}.',
-      late: '{{node}} ignores a ProposeReply from {{asker}} because too little time is left on the lease.',
+      surplus:
+        '{{node, Node}} receives a ProposeReply from {{asker, node}} but already holds the lease.',
+      stale:
+        '{{node, Node}} ignores a ProposeReply from {{asker, node}} because that round has ended.',
+      duplicate: '{{node, Node}} ignores a duplicate ProposeReply from {{asker, node}}.',
+      late: '{{node, Node}} ignores a ProposeReply from {{asker, node}} because too little time is left on the lease.',
     },
     getValues: (input) => ({ reply: classifyIgnoredReply(input) }),
   },
@@ -273,14 +277,15 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on Nack(b, c): record c; count it as a rejection'],
     if: 'the Nack is for the current round and not a duplicate',
-    caption: '{{node}} receives a Nack because {{from}} has promised a higher ballot.',
+    caption: '{{node, Node}} receives a Nack because {{from, node}} has promised a higher ballot.',
   },
   LNK2: {
     group: REFUSED,
     source: DESIGN_CHOICE,
     lines: ['on any other Nack(b, c): only record c'],
     else: { of: 'LNK1', if: 'the Nack is from another round or a duplicate' },
-    caption: '{{node}} receives a Nack from {{asker}} that no longer affects its current round.',
+    caption:
+      '{{node, Node}} receives a Nack from {{asker, node}} that no longer affects its current round.',
   },
   LLE1: {
     group: LEASE_TIMER,
@@ -294,9 +299,9 @@ export const rules = {
     ),
     caption: {
       by: 'holder',
-      true: '{{node}}’s lease timer expires, so it no longer holds the lease.',
+      true: '{{node, Node}}’s lease timer expires, so it no longer holds the lease.',
       false:
-        '{{node}}’s lease timer expires before it has counted a majority, so it abandons the proposal.',
+        '{{node, Node}}’s lease timer expires before it has counted a majority, so it abandons the proposal.',
     },
   },
   LAC7: {
@@ -305,7 +310,7 @@ export const rules = {
     lines: ['during the restart wait: do not reply to any message'],
     if: 'i is in its restart wait',
     caption:
-      '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
+      '{{node, Node}} does not reply to {{asker, node}} because it restarted recently and may have forgotten a promise.',
   },
   LAC1: {
     group: ACCEPT,
@@ -317,8 +322,9 @@ export const rules = {
     if: compareBallots('b >= promised'),
     caption: {
       by: 'isFree',
-      true: '{{node}} replies to {{asker}} that the lease is free.',
-      false: '{{node}} replies to {{asker}} that it has granted the lease to {{owner}}.',
+      true: '{{node, Node}} replies to {{asker, node}} that the lease is free.',
+      false:
+        '{{node, Node}} replies to {{asker, node}} that it has granted the lease to {{owner, node}}.',
     },
     getValues: ({ before: { accepted }, step }) => ({
       isFree: accepted === null,
@@ -332,8 +338,9 @@ export const rules = {
     if: compareBallots('b < promised'),
     caption: {
       by: 'nack',
-      true: '{{node}} sends a Nack to {{asker}} because it has promised a higher ballot.',
-      false: '{{node}} does not reply to {{asker}} because it has promised a higher ballot.',
+      true: '{{node, Node}} sends a Nack to {{asker, node}} because it has promised a higher ballot.',
+      false:
+        '{{node, Node}} does not reply to {{asker, node}} because it has promised a higher ballot.',
     },
     getValues: ({ params }) => ({ nack: params.nack }),
   },
@@ -345,7 +352,8 @@ export const rules = {
       '  accepted := (b, p); start timer T; reply',
     ],
     if: compareBallots('b >= promised'),
-    caption: '{{node}} accepts {{asker}} as the leaseholder for the next {{leaseMs, duration}}.',
+    caption:
+      '{{node, Node}} accepts {{asker, node}} as the leaseholder for the next {{leaseMs, duration}}.',
     getValues: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
   },
   LAC4: {
@@ -354,14 +362,14 @@ export const rules = {
     lines: ['when timer T expires: accepted := empty; keep promised'],
     if: 'a proposal is accepted',
     caption:
-      'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
+      'The lease that {{node, node}} granted to {{owner, node}} expires. This acceptor now considers the lease free.',
   },
   LAC8: {
     group: ACCEPT,
     source: BASIC,
     lines: ['when the restart wait M expires: resume replying'],
     if: 'i is in its restart wait',
-    caption: '{{node}} has finished its restart wait and resumes replying to proposers.',
+    caption: '{{node, Node}} has finished its restart wait and resumes replying to proposers.',
   },
   LLN1: {
     group: LEARN,
@@ -378,7 +386,7 @@ export const rules = {
       ),
     },
     caption:
-      '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
+      '{{node, Node}} learns that {{from, node}} holds the lease, so it follows {{from, node}} and does not request the lease.',
   },
   LLN2: {
     group: LEARN,
@@ -388,7 +396,7 @@ export const rules = {
       'i is the holder or is proposing, or the Learn is stale or late',
       formatLearn,
     ),
-    caption: '{{node}} ignores a Learn message in which {{from}} claims the lease.',
+    caption: '{{node, Node}} ignores a Learn message in which {{from, node}} claims the lease.',
   },
   LLN3: {
     group: LEARN,
@@ -397,9 +405,9 @@ export const rules = {
     if: 'a holder is known',
     caption: {
       by: 'startsRound',
-      true: '{{node}} has not heard from the leaseholder {{owner}} in time, so it sends Prepare to all acceptors.',
+      true: '{{node, Node}} has not heard from the leaseholder {{owner, node}} in time, so it sends Prepare to all acceptors.',
       false:
-        '{{node}} has not heard from the leaseholder {{owner}} in time and no longer knows who holds the lease.',
+        '{{node, Node}} has not heard from the leaseholder {{owner, node}} in time and no longer knows who holds the lease.',
     },
     getValues: getStartsRoundValue,
   },
@@ -408,28 +416,30 @@ export const rules = {
     source: RELEASING,
     lines: ['on a release request: give up the lease,', '  then send Release(b) to all'],
     if: 'i holds the lease',
-    caption: '{{node}} steps down and then sends Release to all acceptors.',
+    caption: '{{node, Node}} steps down and then sends Release to all acceptors.',
   },
   LRE2: {
     group: RELEASE,
     source: RELEASING,
     lines: ['  if i does not hold the lease: do nothing'],
     else: { of: 'LRE1', if: 'i does not hold the lease' },
-    caption: '{{node}} has no lease to release.',
+    caption: '{{node, Node}} has no lease to release.',
   },
   LAC5: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on Release(b), if the accepted ballot is b: accepted := empty'],
     if: defineCondition('the accepted ballot is b', formatRelease),
-    caption: '{{node}} receives Release from {{asker}} and now considers the lease free.',
+    caption:
+      '{{node, Node}} receives Release from {{asker, node}} and now considers the lease free.',
   },
   LAC6: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on any other Release: ignore it'],
     else: { of: 'LAC5', if: defineCondition('the accepted ballot is not b', formatRelease) },
-    caption: '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
+    caption:
+      '{{node, Node}} ignores Release from {{asker, node}} because it has no record of that lease.',
   },
   LLN4: {
     group: RELEASE,
@@ -438,8 +448,9 @@ export const rules = {
     if: 'the sender is the known holder',
     caption: {
       by: 'startsRound',
-      true: '{{from}} has released the lease, so {{node}} sends Prepare to all acceptors.',
-      false: '{{from}} has released the lease, so {{node}} no longer considers it the leader.',
+      true: '{{from, Node}} has released the lease, so {{node, node}} sends Prepare to all acceptors.',
+      false:
+        '{{from, Node}} has released the lease, so {{node, node}} no longer considers it the leader.',
     },
     getValues: getStartsRoundValue,
   },

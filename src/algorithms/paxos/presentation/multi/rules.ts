@@ -64,7 +64,7 @@ export const rules = {
     group: START,
     source: DESIGN_CHOICE,
     do: 'on start: become follower; if i is a proposer, start the retry timer',
-    caption: '{{node}} starts and waits to hear from a leader.',
+    caption: '{{node, Node}} starts and waits to hear from a leader.',
   },
   MST2: {
     group: START,
@@ -72,9 +72,9 @@ export const rules = {
     do: 'on restart: reload the persistent state, then do the same',
     caption: {
       by: 'isEmpty',
-      true: '{{node}} restarts and finds no promise or chosen value on its disk.',
+      true: '{{node, Node}} restarts and finds no promise or chosen value on its disk.',
       other:
-        '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+        '{{node, Node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
     },
     getValues: ({ after }) => ({
       maxBal: after.stable.maxBal,
@@ -88,9 +88,9 @@ export const rules = {
     do: 'if the scenario specifies logs, promises or a leader: start with them',
     caption: {
       by: 'role',
-      none: '{{node}} starts with the log that the scenario specifies.',
-      leader: 'The run starts with {{node}} as the leader in ballot {{b}}.',
-      follower: 'The run starts with {{node}} as a follower of {{leader}}.',
+      none: '{{node, Node}} starts with the log that the scenario specifies.',
+      leader: 'The run starts with {{node, node}} as the leader in ballot {{b}}.',
+      follower: 'The run starts with {{node, node}} as a follower of {{leader, node}}.',
     },
     getValues: ({ after: { leader, leaderBallot, role } }) => ({
       role: leader === null ? 'none' : role,
@@ -111,8 +111,8 @@ export const rules = {
     caption: {
       by: 'writes',
       false:
-        '{{node}} times out waiting for a leader. It starts ballot {{b}} and sends Prepare to all acceptors for slots {{first}} and up.',
-      true: '{{node}} times out waiting for a leader. It starts ballot {{b}} and writes it to disk before sending Prepare.',
+        '{{node, Node}} times out waiting for a leader. It starts ballot {{b}} and sends Prepare to all acceptors for slots {{first}} and up.',
+      true: '{{node, Node}} times out waiting for a leader. It starts ballot {{b}} and writes it to disk before sending Prepare.',
     },
     getValues: ({ after }) => ({ b: after.ballot, first: after.firstSlot }),
   },
@@ -121,7 +121,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['when the retry timer fires, if i is the leader: do nothing'],
     else: { of: 'MRT1', if: defineEquality('role', 'leader') },
-    caption: '{{node}} is already the leader, so it ignores the election timeout.',
+    caption: '{{node, Node}} is already the leader, so it ignores the election timeout.',
   },
   MPP1: {
     group: PHASE_1B,
@@ -135,12 +135,13 @@ export const rules = {
     caption: {
       by: 'reply',
       empty:
-        '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has no accepted values to report.',
+        '{{node, Node}} sends Promise({{b}}) to {{from, node}} and will reject lower ballots. It has no accepted values to report.',
       slots_one:
-        '{{node}} sends Promise({{b}}) to {{from}} and reports the value it has accepted for one slot.',
+        '{{node, Node}} sends Promise({{b}}) to {{from, node}} and reports the value it has accepted for one slot.',
       slots_other:
-        '{{node}} sends Promise({{b}}) to {{from}} and reports the values it has accepted for {{count}} slots.',
-      writes: '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
+        '{{node, Node}} sends Promise({{b}}) to {{from, node}} and reports the values it has accepted for {{count}} slots.',
+      writes:
+        '{{node, Node}} writes ballot {{b}} to disk before sending a Promise to {{from, node}}.',
     },
     getValues: ({ step }) => {
       const promise = step.effects.find((effect) => effect.do === 'send');
@@ -155,7 +156,7 @@ export const rules = {
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     caption:
-      '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} rejects Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
   MPP3: {
     group: PHASE_1B,
@@ -164,14 +165,14 @@ export const rules = {
     else: { of: 'MPP1', if: 'b <= maxBal' },
     if: UNANSWERED,
     caption:
-      '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} ignores Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
   MPM1: {
     group: PHASE_1A,
     source: LOG,
     lines: ['on Promise(b, slots) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
-    caption: '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
+    caption: '{{node, Node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
   MPM2: {
@@ -180,7 +181,7 @@ export const rules = {
     lines: ['  if a majority has promised: become leader; send Heartbeat to all'],
     if: 'promises >= majority',
     caption:
-      'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
+      'A majority has promised ballot {{b}}, so {{node, node}} is the leader. There is nothing to recover from earlier ballots.',
   },
   MPM3: {
     group: PHASE_1A,
@@ -197,8 +198,8 @@ export const rules = {
     caption: {
       by: 'hasGaps',
       false:
-        'A majority has promised ballot {{b}}, so {{node}} is the leader. It re-proposes what the acceptors reported for {{slots}}.',
-      true: 'A majority has promised ballot {{b}}, so {{node}} is the leader. It sends Accept for {{slots}}, with a no-op in {{gaps}}.',
+        'A majority has promised ballot {{b}}, so {{node, node}} is the leader. It re-proposes what the acceptors reported for {{slots}}.',
+      true: 'A majority has promised ballot {{b}}, so {{node, node}} is the leader. It sends Accept for {{slots}}, with a no-op in {{gaps}}.',
     },
     getValues: ({ step, before, message }) => {
       const reported = [...before.reported, ...(message['slots'] as readonly NumberedLogEntry[])];
@@ -216,7 +217,7 @@ export const rules = {
     source: LOG,
     lines: ['on any other Promise: ignore it'],
     if: 'the ballot is not in phase 1',
-    caption: '{{node}} ignores a late Promise for ballot {{b}}.',
+    caption: '{{node, Node}} ignores a late Promise for ballot {{b}}.',
   },
   MNK1: {
     group: PHASE_1A,
@@ -224,14 +225,14 @@ export const rules = {
     lines: ['on Nack(b, maxBal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
     caption:
-      '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+      '{{node, Node}} receives a Nack for ballot {{b}} from {{from, node}}. The acceptor has already promised ballot {{maxBal}}.',
   },
   MNK2: {
     group: PHASE_1A,
     source: PROMISES,
     lines: ['  if a majority is no longer possible: abandon the ballot'],
     if: 'acceptors that have not rejected < majority',
-    caption: 'Ballot {{b}} can no longer win a majority, so {{node}} abandons it.',
+    caption: 'Ballot {{b}} can no longer win a majority, so {{node, node}} abandons it.',
   },
   MNK4: {
     group: PHASE_2A,
@@ -239,7 +240,7 @@ export const rules = {
     lines: ['on Nack(b, maxBal), if i is the leader of ballot b: step down'],
     if: [defineEquality('role', 'leader'), 'b = ballot'],
     caption:
-      '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
+      '{{node, Node}} steps down because a Nack from {{from, node}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
   },
   MNK3: {
     group: PHASE_1A,
@@ -247,7 +248,7 @@ export const rules = {
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
     caption:
-      '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it is no longer running ballot {{b}}.',
+      '{{node, Node}} receives a Nack from {{from, node}} reporting ballot {{maxBal}}, but it is no longer running ballot {{b}}.',
   },
   MCR1: {
     group: PHASE_2A,
@@ -258,7 +259,7 @@ export const rules = {
     ],
     if: defineEquality('role', 'leader'),
     caption:
-      'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
+      'The leader, {{node, node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
     getValues: ({ before }) => ({ slot: before.nextSlot }),
   },
   MCR2: {
@@ -269,8 +270,8 @@ export const rules = {
     caption: {
       by: 'knowsLeader',
       false:
-        '{{node}} is not the leader, so it rejects the request. It does not know of any leader.',
-      true: '{{node}} is not the leader, so it rejects the request. It believes that {{leader}} is the leader.',
+        '{{node, Node}} is not the leader, so it rejects the request. It does not know of any leader.',
+      true: '{{node, Node}} is not the leader, so it rejects the request. It believes that {{leader, node}} is the leader.',
     },
     getValues: ({ before: { leader } }) => ({ knowsLeader: leader !== null, leader }),
   },
@@ -286,8 +287,8 @@ export const rules = {
     caption: {
       by: 'writes',
       false:
-        '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and sends Accepted to {{from}}.',
-      true: '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and writes the value to disk before replying.',
+        '{{node, Node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and sends Accepted to {{from, node}}.',
+      true: '{{node, Node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and writes the value to disk before replying.',
     },
     getValues: ({ message }) => ({ value: formatCommand(message['command'] as Json) }),
   },
@@ -297,7 +298,7 @@ export const rules = {
     lines: ['on Accept(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     caption:
-      '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   MAC3: {
     group: PHASE_2B,
@@ -306,14 +307,15 @@ export const rules = {
     else: { of: 'MAC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
     caption:
-      '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
   MAD1: {
     group: PHASE_2A,
     source: LOG,
     lines: ['on Accepted(b, slot), if i is the leader of b and slot is pending: count it'],
     if: defineCondition('i is the leader of b and slot is pending', formatPending),
-    caption: '{{node}} needs {{needed}} acceptances for slot {{slot}} and has {{yes}} so far.',
+    caption:
+      '{{node, Node}} needs {{needed}} acceptances for slot {{slot}} and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
       yes: after.proposals.find(({ slot }) => slot === message['slot'])?.from.length ?? 0,
     }),
@@ -329,7 +331,7 @@ export const rules = {
     caption: {
       by: 'hasPeers',
       false: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen.',
-      true: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen. {{node}} sends Chosen to the other nodes.',
+      true: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen. {{node, Node}} sends Chosen to the other nodes.',
     },
     getValues: ({ step, before, message }) => ({
       hasPeers: step.world.candidates.length > 1,
@@ -344,7 +346,7 @@ export const rules = {
       of: 'MAD1',
       if: defineCondition('i is not the leader of b, or slot is not pending', formatPending),
     },
-    caption: '{{node}} ignores a late Accepted message for slot {{slot}}.',
+    caption: '{{node, Node}} ignores a late Accepted message for slot {{slot}}.',
   },
   MCH1: {
     group: LEARN,
@@ -354,8 +356,8 @@ export const rules = {
     caption: {
       by: 'hasGap',
       false:
-        '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is complete up to slot {{chosen}}.',
-      true: '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger has a gap and is complete only up to slot {{chosen}}.',
+        '{{node, Node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is complete up to slot {{chosen}}.',
+      true: '{{node, Node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger has a gap and is complete only up to slot {{chosen}}.',
     },
     getValues: ({ after, message }) => ({
       hasGap: after.stable.ledger.length < Number(message['slot']),
@@ -368,7 +370,7 @@ export const rules = {
     source: LOG,
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'MCH1', if: 'slot is in the ledger' },
-    caption: '{{node}} already knows the value chosen for slot {{slot}}.',
+    caption: '{{node, Node}} already knows the value chosen for slot {{slot}}.',
   },
   MHB1: {
     group: HEARTBEATS,
@@ -376,7 +378,7 @@ export const rules = {
     lines: ['every heartbeatMs, if i is the leader: send Heartbeat(b, ledger) to all'],
     if: defineEquality('role', 'leader'),
     caption:
-      '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
+      '{{node, Node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   },
   MHB2: {
     group: HEARTBEATS,
@@ -384,7 +386,7 @@ export const rules = {
     lines: ['  resend Accept for slots pending since the previous heartbeat'],
     if: 'slots have been pending since the last heartbeat',
     caption:
-      '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
+      '{{node, Node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
     getValues: ({ step }) => ({ slots: formatSlotRange(findProposedSlots(step)) }),
   },
   MHB3: {
@@ -396,7 +398,7 @@ export const rules = {
     ],
     if: 'b >= maxBal and b >= the leader’s ballot',
     caption:
-      '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
+      '{{node, Node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader, node}} as the leader.',
     getValues: ({ after }) => ({ leader: after.leader ?? '' }),
   },
   MHB4: {
@@ -405,7 +407,7 @@ export const rules = {
     lines: ['on Heartbeat(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     caption:
-      '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} rejects the Heartbeat from {{from, node}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   MHB5: {
     group: HEARTBEATS,
@@ -414,14 +416,15 @@ export const rules = {
     else: { of: 'MHB3', if: 'b < maxBal or b < the leader’s ballot' },
     if: UNANSWERED,
     caption:
-      '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
+      '{{node, Node}} silently ignores the Heartbeat from {{from, node}} in ballot {{b}}, which is out of date.',
   },
   MHR1: {
     group: HEARTBEATS,
     source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply(b, ledger), if the follower is up to date: do nothing'],
     if: 'follower’s ledger >= ledger at last heartbeat',
-    caption: '{{node}} learns from a HeartbeatReply that {{from}}’s ledger is up to date.',
+    caption:
+      '{{node, Node}} learns from a HeartbeatReply that {{from, node}}’s ledger is up to date.',
   },
   MHR2: {
     group: HEARTBEATS,
@@ -429,7 +432,7 @@ export const rules = {
     lines: ['on HeartbeatReply, if the follower is missing slots: send Chosen for each'],
     else: { of: 'MHR1', if: 'follower’s ledger < ledger at last heartbeat' },
     caption:
-      '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
+      '{{from, Node}}’s ledger is complete only up to slot {{chosen}}, so {{node, node}} sends Chosen for the missing slots.',
   },
   MHR3: {
     group: HEARTBEATS,
@@ -437,6 +440,6 @@ export const rules = {
     lines: ['on HeartbeatReply for another ballot: ignore it'],
     if: 'i is not the leader of b',
     caption:
-      '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
+      '{{node, Node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },
 } satisfies TypedRuleTable<MultiState, MultiParams>;

@@ -39,8 +39,8 @@ export const rules = {
     if: 'i is a proposer',
     caption: {
       by: 'ms',
-      null: '{{node}} starts and waits for its turn to propose.',
-      other: '{{node}} starts and will send its first Prepare in {{ms, duration}}.',
+      null: '{{node, Node}} starts and waits for its turn to propose.',
+      other: '{{node, Node}} starts and will send its first Prepare in {{ms, duration}}.',
     },
     getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'propose') }),
   },
@@ -49,7 +49,8 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on start, otherwise: act only as acceptor and learner'],
     else: { of: 'ST1', if: 'i is not a proposer' },
-    caption: '{{node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
+    caption:
+      '{{node, Node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
   },
   ST3: {
     group: START,
@@ -58,9 +59,9 @@ export const rules = {
     if: 'i is a proposer',
     caption: {
       by: 'ms',
-      null: '{{node}} restarts without knowing the chosen value.',
+      null: '{{node, Node}} restarts without knowing the chosen value.',
       other:
-        '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms, duration}}, it will start a ballot.',
+        '{{node, Node}} restarts without knowing the chosen value. Unless it learns the value within {{ms, duration}}, it will start a ballot.',
     },
     getValues: ({ step }) => {
       const ms = findTimerDurationMs(step, 'retry');
@@ -73,7 +74,7 @@ export const rules = {
     lines: ['on restart, otherwise: act only as acceptor and learner'],
     else: { of: 'ST3', if: 'i is not a proposer' },
     caption:
-      '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
+      '{{node, Node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
   },
   ST5: {
     group: START,
@@ -82,9 +83,9 @@ export const rules = {
     if: 'the scenario names a leader',
     caption: {
       by: 'isChosen',
-      true: 'The run starts with {{node}} already chosen as the leader.',
+      true: 'The run starts with {{node, node}} already chosen as the leader.',
       false:
-        'At the start of the run, {{node}} already knows that {{leader}} is the chosen leader.',
+        'At the start of the run, {{node, node}} already knows that {{leader, node}} is the chosen leader.',
     },
     getValues: ({ step, after }) => ({
       isChosen: after.chosen === step.node,
@@ -103,7 +104,7 @@ export const rules = {
     lines: ['  if i already knows the chosen value: do nothing'],
     else: { of: 'RT1', if: KNOWS },
     caption:
-      '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
+      '{{node, Node}} already knows that {{chosen, node}} was chosen. The decision is final, so there is nothing to propose.',
   },
   BB1: {
     group: PHASE_1A,
@@ -115,17 +116,17 @@ export const rules = {
     ],
     caption: {
       by: 'cause',
-      turn: 'It is {{node}}’s turn to propose. It starts ballot {{b}} and sends Prepare to all acceptors.',
+      turn: 'It is {{node, node}}’s turn to propose. It starts ballot {{b}} and sends Prepare to all acceptors.',
       turnWrites:
-        'It is {{node}}’s turn to propose. It starts ballot {{b}} and writes it to disk before sending Prepare.',
+        'It is {{node, node}}’s turn to propose. It starts ballot {{b}} and writes it to disk before sending Prepare.',
       again:
-        '{{node}} times out without a decision. It abandons ballot {{old}}, starts ballot {{b}} and sends Prepare to all acceptors.',
+        '{{node, Node}} times out without a decision. It abandons ballot {{old}}, starts ballot {{b}} and sends Prepare to all acceptors.',
       againWrites:
-        '{{node}} times out without a decision. It abandons ballot {{old}}, starts ballot {{b}} and writes it to disk before sending Prepare.',
+        '{{node, Node}} times out without a decision. It abandons ballot {{old}}, starts ballot {{b}} and writes it to disk before sending Prepare.',
       first:
-        '{{node}} times out without a decision. It starts ballot {{b}} and sends Prepare to all acceptors.',
+        '{{node, Node}} times out without a decision. It starts ballot {{b}} and sends Prepare to all acceptors.',
       firstWrites:
-        '{{node}} times out without a decision. It starts ballot {{b}} and writes it to disk before sending Prepare.',
+        '{{node, Node}} times out without a decision. It starts ballot {{b}} and writes it to disk before sending Prepare.',
     },
     getValues: ({ step, before, after }) => {
       const isTurn = step.event.kind === 'start' || step.event.timer?.name === 'propose';
@@ -149,12 +150,13 @@ export const rules = {
     caption: {
       by: 'reply',
       empty:
-        '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has not accepted a value yet.',
-      emptyWrites: '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
+        '{{node, Node}} sends Promise({{b}}) to {{from, node}} and will reject lower ballots. It has not accepted a value yet.',
+      emptyWrites:
+        '{{node, Node}} writes ballot {{b}} to disk before sending a Promise to {{from, node}}.',
       value:
-        '{{node}} sends Promise({{b}}) to {{from}} and reports that it accepted {{vVal}} in ballot {{vBal}}.',
+        '{{node, Node}} sends Promise({{b}}) to {{from, node}} and reports that it accepted {{vVal, node}} in ballot {{vBal}}.',
       valueWrites:
-        '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}. It will report that it accepted {{vVal}} in ballot {{vBal}}.',
+        '{{node, Node}} writes ballot {{b}} to disk before sending a Promise to {{from, node}}. It will report that it accepted {{vVal, node}} in ballot {{vBal}}.',
     },
     getValues: ({ step, before }) => {
       const { maxVBal: vBal, maxVal: vVal } = before.stable;
@@ -168,7 +170,7 @@ export const rules = {
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     caption:
-      '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} rejects Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
   PP3: {
     group: PHASE_1B,
@@ -179,14 +181,14 @@ export const rules = {
       b === maxBal ? 'already promised' : formatNackSetting(nack),
     ),
     caption:
-      '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} ignores Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
   PM1: {
     group: PHASE_2A,
     source: SIMPLE,
     lines: ['on Promise(b, vBal, vVal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('phase', 'preparing')],
-    caption: '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
+    caption: '{{node, Node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
   PM2: {
@@ -198,7 +200,7 @@ export const rules = {
     ],
     if: ['promises >= majority', 'no value is reported'],
     caption:
-      'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
+      'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node, Node}} sends Accept with itself as the value.',
   },
   PM3: {
     group: PHASE_2A,
@@ -210,7 +212,7 @@ export const rules = {
     ],
     if: ['promises >= majority', 'a value is reported'],
     caption:
-      'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
+      'A majority has promised ballot {{b}}. The latest value reported is {{v, node}}, from ballot {{vBal}}, so {{node, node}} must propose {{v, node}}.',
     getValues: ({ after }) => ({
       v: after.value,
       vBal: Math.max(...after.promises.map(({ vBal }) => vBal)),
@@ -221,7 +223,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on any other Promise: ignore it'],
     if: 'the ballot is not in phase 1',
-    caption: '{{node}} ignores a late Promise for ballot {{b}}.',
+    caption: '{{node, Node}} ignores a late Promise for ballot {{b}}.',
   },
   AC1: {
     group: PHASE_2B,
@@ -235,10 +237,10 @@ export const rules = {
     caption: {
       by: 'reply',
       distinguished:
-        '{{node}} accepts the value {{v}} in ballot {{b}} and sends Accepted to {{from}}.',
-      all: '{{node}} accepts the value {{v}} in ballot {{b}} and sends Accepted to all learners.',
+        '{{node, Node}} accepts the value {{v}} in ballot {{b}} and sends Accepted to {{from, node}}.',
+      all: '{{node, Node}} accepts the value {{v}} in ballot {{b}} and sends Accepted to all learners.',
       writes:
-        '{{node}} accepts the value {{v}} in ballot {{b}} and writes the value to disk before replying.',
+        '{{node, Node}} accepts the value {{v}} in ballot {{b}} and writes the value to disk before replying.',
     },
     getValues: ({ step, params }) => ({
       reply: isWaitingForDisk(step) ? 'writes' : params.learners,
@@ -250,7 +252,7 @@ export const rules = {
     lines: ['on Accept(b, v), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     caption:
-      '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   AC3: {
     group: PHASE_2B,
@@ -259,7 +261,7 @@ export const rules = {
     else: { of: 'AC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
     caption:
-      '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+      '{{node, Node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
   NK1: {
     group: PHASE_2A,
@@ -267,7 +269,7 @@ export const rules = {
     lines: ['on Nack(b, maxBal) for the current ballot: count it'],
     if: ['b = ballot', 'phase = preparing or accepting'],
     caption:
-      '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+      '{{node, Node}} receives a Nack for ballot {{b}} from {{from, node}}. The acceptor has already promised ballot {{maxBal}}.',
   },
   NK2: {
     group: PHASE_2A,
@@ -278,7 +280,7 @@ export const rules = {
     ],
     if: 'acceptors that have not rejected < majority',
     caption:
-      'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
+      'Ballot {{b}} can no longer win a majority. {{node, Node}} abandons it and waits before retrying with a higher ballot.',
   },
   NK3: {
     group: PHASE_2A,
@@ -286,7 +288,7 @@ export const rules = {
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
     caption:
-      '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it is no longer running ballot {{b}}.',
+      '{{node, Node}} receives a Nack from {{from, node}} reporting ballot {{maxBal}}, but it is no longer running ballot {{b}}.',
   },
   AD1: {
     group: LEARN,
@@ -294,7 +296,7 @@ export const rules = {
     lines: ['on Accepted(b, v), if no value is learned yet: count it for b'],
     if: DOES_NOT_KNOW,
     caption:
-      '{{node}} needs {{needed}} acceptances to learn that {{v}} is chosen in ballot {{b}}, and has {{yes}} so far.',
+      '{{node, Node}} needs {{needed}} acceptances to learn that {{v, node}} is chosen in ballot {{b}}, and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
       yes: after.acceptances.find(({ ballot }) => ballot === message['b'])?.from.length ?? 0,
     }),
@@ -306,12 +308,12 @@ export const rules = {
     if: 'acceptances in b >= majority',
     caption: {
       by: 'outcome',
-      self: 'A majority has accepted the value {{node}} in ballot {{b}}, so {{node}} is chosen.',
+      self: 'A majority has accepted the value {{node}} in ballot {{b}}, so {{node, node}} is chosen.',
       selfAnnounced:
-        'A majority has accepted the value {{node}} in ballot {{b}}, so {{node}} is chosen. It sends Chosen to the other nodes.',
-      peer: 'A majority has accepted the value {{v}} in ballot {{b}}, so {{node}} learns that {{v}} is chosen.',
+        'A majority has accepted the value {{node}} in ballot {{b}}, so {{node, node}} is chosen. It sends Chosen to the other nodes.',
+      peer: 'A majority has accepted the value {{v}} in ballot {{b}}, so {{node, node}} learns that {{v, node}} is chosen.',
       peerAnnounced:
-        'A majority has accepted the value {{v}} in ballot {{b}}, so {{v}} is chosen. {{node}} sends Chosen to the other nodes.',
+        'A majority has accepted the value {{v}} in ballot {{b}}, so {{v, node}} is chosen. {{node, Node}} sends Chosen to the other nodes.',
     },
     getValues: ({ step, after, params }) => {
       const chosen = after.chosen === step.node ? 'self' : 'peer';
@@ -330,20 +332,21 @@ export const rules = {
     source: LEARNING,
     lines: ['on Accepted, if a value is already learned: ignore it'],
     else: { of: 'AD1', if: KNOWS },
-    caption: '{{node}} already knows that {{chosen}} was chosen.',
+    caption: '{{node, Node}} already knows that {{chosen, node}} was chosen.',
   },
   CH2: {
     group: LEARN,
     source: LEARNING,
     lines: ['on Chosen(b, v), if no value is learned yet: leader := v'],
     if: DOES_NOT_KNOW,
-    caption: '{{node}} learns from {{from}} that {{v}} was chosen in ballot {{b}}.',
+    caption:
+      '{{node, Node}} learns from {{from, node}} that {{v, node}} was chosen in ballot {{b}}.',
   },
   CH3: {
     group: LEARN,
     source: LEARNING,
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'CH2', if: KNOWS },
-    caption: '{{node}} already knows that {{chosen}} was chosen.',
+    caption: '{{node, Node}} already knows that {{chosen, node}} was chosen.',
   },
 } satisfies TypedRuleTable<SingleState, SingleParams>;

@@ -13,15 +13,15 @@ export const texts: Texts = {
   'awaits.few':
     'There is no leader. A quorum requires {{needed}} nodes, but the cluster has only {{up}} of {{total}} running.',
   'awaits.down':
-    'There is no leader because the chosen node, {{node}}, is down. Unlike Multi-Paxos, single-decree Paxos chooses only once.',
+    'There is no leader because the chosen node, {{node, node}}, is down. Unlike Multi-Paxos, single-decree Paxos chooses only once.',
   'awaits.news':
-    'There is no leader yet. A majority has accepted {{node}}, but {{node}} has not learned that it was chosen.',
+    'There is no leader yet. A majority has accepted {{node, node}}, but {{node, node}} has not learned that it was chosen.',
   'awaits.accepted_one':
-    'There is no leader yet, but {{askers}} is proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes}} accepted it so far.',
+    'There is no leader yet, but {{askers, node}} is proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes, node}} accepted it so far.',
   'awaits.accepted_other':
-    'There is no leader yet, but {{askers}} are proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes}} accepted it so far.',
+    'There is no leader yet, but {{askers, node}} are proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes, node}} accepted it so far.',
   'stranded.chosen':
-    'The network is partitioned, and {{others}} cannot reach {{leader}}. No other leader is elected, because the decision is final.',
+    'The network is partitioned, and {{others, node}} cannot reach {{leader, node}}. No other leader is elected, because the decision is final.',
 
   'why.start': 'it started',
   'why.restart': 'it restarted',

@@ -16,11 +16,12 @@ export const checkQuorumAndLeaseRules = {
     ],
     caption: {
       by: 'how',
-      alone: '{{node}} is the only voter, so it passes the quorum check and remains the leader.',
+      alone:
+        '{{node, Node}} is the only voter, so it passes the quorum check and remains the leader.',
       joint:
-        'Majorities of both the old and the new voters have responded since the last quorum check, so {{node}} remains the leader.',
+        'Majorities of both the old and the new voters have responded since the last quorum check, so {{node, node}} remains the leader.',
       other:
-        '{{node}} has heard from {{active}} of {{voters}} voters, including itself, since the last quorum check. It remains the leader.',
+        '{{node, Node}} has heard from {{active}} of {{voters}} voters, including itself, since the last quorum check. It remains the leader.',
     },
     getValues: ({ step, after: { members } }) => {
       const isAlone = members.voters.length === 1 && members.voters[0] === step.node;
@@ -32,9 +33,9 @@ export const checkQuorumAndLeaseRules = {
     do: ['  else: become follower in the same term'],
     caption: {
       by: 'isJoint',
-      true: '{{node}} has not heard from majorities of both the old and the new voters since the last quorum check. It steps down.',
+      true: '{{node, Node}} has not heard from majorities of both the old and the new voters since the last quorum check. It steps down.',
       other:
-        '{{node}} has heard from only {{active}} of {{voters}} voters, including itself, since the last quorum check. It steps down.',
+        '{{node, Node}} has heard from only {{active}} of {{voters}} voters, including itself, since the last quorum check. It steps down.',
     },
   },
   CQ3: {
@@ -49,9 +50,9 @@ export const checkQuorumAndLeaseRules = {
     caption: {
       by: 'role',
       leader:
-        "{{node}} ignores {{from}}'s request because it is still the leader of term {{term}}.",
+        "{{node, Node}} ignores {{from, node}}'s request because it is still the leader of term {{term}}.",
       other:
-        "{{node}} ignores {{from}}'s request because it has recently heard from the leader, {{leader}}.",
+        "{{node, Node}} ignores {{from, node}}'s request because it has recently heard from the leader, {{leader, node}}.",
     },
   },
   LL1: {
@@ -63,7 +64,7 @@ export const checkQuorumAndLeaseRules = {
       '  lease expiry := time the round was sent + minimum election timeout / 1.1',
     ],
     caption:
-      "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs, duration}}.",
+      "A majority has acknowledged {{node, node}}'s heartbeat, so its lease is valid for another {{leftMs, duration}}.",
     getValues: ({ step, after }) => {
       const leftUs = after.leaseUntilUs - step.world.node(step.node ?? '').clock.localUs;
       return { leftMs: Math.max(0, toRoundedMs(leftUs)) };
@@ -75,8 +76,9 @@ export const checkQuorumAndLeaseRules = {
     do: 'when the lease expires: become follower in the same term',
     caption: {
       by: 'byHand',
-      true: "{{node}}'s lease timer expires early, so it steps down.",
-      false: "{{node}}'s lease expires before a majority renews it, so {{node}} steps down.",
+      true: "{{node, Node}}'s lease timer expires early, so it steps down.",
+      false:
+        "{{node, Node}}'s lease expires before a majority renews it, so {{node, node}} steps down.",
     },
     getValues: ({ step }) => ({ byHand: step.byHand }),
   },

@@ -39,7 +39,7 @@ const startupRules = {
       'become follower in term 0',
       'start the election timer with a random timeout in [min, max]',
     ],
-    caption: '{{node}} starts as a follower and waits to hear from a leader.',
+    caption: '{{node, Node}} starts as a follower and waits to hear from a leader.',
   },
   ST2: {
     ...onStart,
@@ -51,9 +51,9 @@ const startupRules = {
     ],
     caption: {
       by: 'leader',
-      self: '{{node}} starts as the leader of term {{term}}.',
-      null: '{{node}} starts as a follower in term {{term}}.',
-      other: '{{node}} starts as a follower of {{leader}} in term {{term}}.',
+      self: '{{node, Node}} starts as the leader of term {{term}}.',
+      null: '{{node, Node}} starts as a follower in term {{term}}.',
+      other: '{{node, Node}} starts as a follower of {{leader, node}} in term {{term}}.',
     },
     getValues: ({ after }) => ({ leader: after.role === 'leader' ? 'self' : after.leaderHint }),
   },
@@ -69,17 +69,17 @@ const startupRules = {
       by: 'kept',
       // Nothing is recovered if nothing was persisted or the disk was wiped.
       nothing:
-        '{{node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
+        '{{node, Node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
       term_one:
-        '{{node}} restarts and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
+        '{{node, Node}} restarts and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
       term_other:
-        '{{node}} restarts and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
+        '{{node, Node}} restarts and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
       snapshot:
-        '{{node}} restarts and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
+        '{{node, Node}} restarts and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
       vote_one:
-        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entry from disk. It does not know the leader yet.',
+        '{{node, Node}} restarts and recovers term {{term}}, its vote for {{votedFor, node}} and {{count}} log entry from disk. It does not know the leader yet.',
       vote_other:
-        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entries from disk. It does not know the leader yet.',
+        '{{node, Node}} restarts and recovers term {{term}}, its vote for {{votedFor, node}} and {{count}} log entries from disk. It does not know the leader yet.',
     },
     getValues: ({ after, step }) => {
       const { log, currentTerm, votedFor, snapshot } = after.stable;
@@ -102,16 +102,20 @@ const startupRules = {
     priority: 4,
     caption: {
       by: 'news',
-      follower: '{{node}} learns of term {{term}} from {{from}} and updates its own term.',
-      leader: '{{node}} learns of term {{term}} from {{from}}, so it steps down as leader.',
-      candidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its election.',
-      precandidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its pre-vote.',
+      follower:
+        '{{node, Node}} learns of term {{term}} from {{from, node}} and updates its own term.',
+      leader:
+        '{{node, Node}} learns of term {{term}} from {{from, node}}, so it steps down as leader.',
+      candidate:
+        '{{node, Node}} learns of term {{term}} from {{from, node}}, so it abandons its election.',
+      precandidate:
+        '{{node, Node}} learns of term {{term}} from {{from, node}}, so it abandons its pre-vote.',
       'leader follows':
-        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it steps down as leader.',
+        '{{node, Node}} receives AppendEntries from {{from, node}} with a higher term ({{term}}), so it steps down as leader.',
       'candidate follows':
-        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its election.',
+        '{{node, Node}} receives AppendEntries from {{from, node}} with a higher term ({{term}}), so it abandons its election.',
       'precandidate follows':
-        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its pre-vote.',
+        '{{node, Node}} receives AppendEntries from {{from, node}} with a higher term ({{term}}), so it abandons its pre-vote.',
     },
     getValues: describeTermChange,
   },
@@ -159,18 +163,18 @@ const candidacyRules = {
     caption: {
       by: 'how',
       first:
-        '{{node}} has waited {{waitedMs, duration}} to hear from a leader, so it starts an election for term {{term}}.',
+        '{{node, Node}} has waited {{waitedMs, duration}} to hear from a leader, so it starts an election for term {{term}}.',
       random:
-        '{{node}} has waited {{waitedMs, duration}}, a random timeout, for a leader, so it votes for itself and starts an election for term {{term}}.',
+        '{{node, Node}} has waited {{waitedMs, duration}}, a random timeout, for a leader, so it votes for itself and starts an election for term {{term}}.',
       again:
-        '{{node}} has not won a majority after {{waitedMs, duration}}, so it starts a new election for term {{term}}.',
+        '{{node, Node}} has not won a majority after {{waitedMs, duration}}, so it starts a new election for term {{term}}.',
       'first, late':
-        '{{node}} has waited {{waitedMs, duration}} on its own clock to hear from a leader, so it starts an election for term {{term}}.',
+        '{{node, Node}} has waited {{waitedMs, duration}} on its own clock to hear from a leader, so it starts an election for term {{term}}.',
       'again, late':
-        '{{node}} has not won a majority after {{waitedMs, duration}} on its own clock, so it starts a new election for term {{term}}.',
+        '{{node, Node}} has not won a majority after {{waitedMs, duration}} on its own clock, so it starts a new election for term {{term}}.',
       early:
-        "{{node}}'s election timer expires early, after {{waitedMs, duration}}, so it starts an election for term {{term}}.",
-      'by its clock': '{{node}} times out and starts an election for term {{term}}.',
+        "{{node, Node}}'s election timer expires early, after {{waitedMs, duration}}, so it starts an election for term {{term}}.",
+      'by its clock': '{{node, Node}} times out and starts an election for term {{term}}.',
     },
     getValues: describeElectionTimeout,
   },
@@ -185,7 +189,8 @@ const candidacyRules = {
     ...onTimer,
     if: 'leader',
     do: 'do nothing',
-    caption: '{{node}} ignores the election timeout because it is the leader of term {{term}}.',
+    caption:
+      '{{node, Node}} ignores the election timeout because it is the leader of term {{term}}.',
   },
 } satisfies Rules;
 
@@ -211,7 +216,7 @@ const votingRules = {
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
     caption:
-      "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
+      "{{node, Node}} rejects {{from, node}}'s vote request for term {{asked}} because it is already in term {{term}}.",
   },
   RV2: {
     ...onVote,
@@ -221,11 +226,11 @@ const votingRules = {
     caption: {
       by: 'role',
       leader:
-        "{{node}} sees term {{term}} and steps down as leader. It rejects {{from}}'s vote request because its own log is more up-to-date.",
+        "{{node, Node}} sees term {{term}} and steps down as leader. It rejects {{from, node}}'s vote request because its own log is more up-to-date.",
       candidate:
-        "{{node}} sees term {{term}} and abandons its election. It rejects {{from}}'s vote request because its own log is more up-to-date.",
+        "{{node, Node}} sees term {{term}} and abandons its election. It rejects {{from, node}}'s vote request because its own log is more up-to-date.",
       other:
-        "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+        "{{node, Node}} rejects {{from, node}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
     },
     getValues: (ruleStep) => ({ role: getAbandonedRole(ruleStep) }),
   },
@@ -236,9 +241,9 @@ const votingRules = {
     do: 'reject',
     caption: {
       by: 'whom',
-      self: "{{node}} rejects {{from}}'s vote request because it has already voted for itself in term {{term}}.",
+      self: "{{node, Node}} rejects {{from, node}}'s vote request because it has already voted for itself in term {{term}}.",
       other:
-        "{{node}} rejects {{from}}'s vote request because it has already voted for {{votedFor}} in term {{term}}.",
+        "{{node, Node}} rejects {{from, node}}'s vote request because it has already voted for {{votedFor, node}} in term {{term}}.",
     },
     getValues: ({ step, values }) => ({
       whom: values['votedFor'] === step.node ? 'self' : 'other',
@@ -253,13 +258,15 @@ const votingRules = {
     ],
     caption: {
       by: 'how',
-      first: '{{node}} has not voted in term {{term}} yet, so it votes for {{from}}.',
+      first: '{{node, Node}} has not voted in term {{term}} yet, so it votes for {{from, node}}.',
       written:
-        '{{node}} votes for {{from}} in term {{term}} and writes the vote to disk before replying.',
-      leader: '{{node}} sees term {{term}}, steps down as leader and votes for {{from}}.',
-      candidate: '{{node}} sees term {{term}}, abandons its election and votes for {{from}}.',
+        '{{node, Node}} votes for {{from, node}} in term {{term}} and writes the vote to disk before replying.',
+      leader:
+        '{{node, Node}} sees term {{term}}, steps down as leader and votes for {{from, node}}.',
+      candidate:
+        '{{node, Node}} sees term {{term}}, abandons its election and votes for {{from, node}}.',
       again:
-        '{{node}} has already voted for {{from}} in term {{term}}, so it grants the same vote again.',
+        '{{node, Node}} has already voted for {{from, node}} in term {{term}}, so it grants the same vote again.',
     },
     getValues: describeGrantedVote,
   },
@@ -304,9 +311,9 @@ const voteCountingRules = {
     caption: {
       by: 'role',
       leader:
-        '{{node}} is already the leader of term {{term}}, so it ignores the reply from {{from}}.',
+        '{{node, Node}} is already the leader of term {{term}}, so it ignores the reply from {{from, node}}.',
       other:
-        '{{node}} is not a candidate in term {{asked}}, so it ignores the reply from {{from}}.',
+        '{{node, Node}} is not a candidate in term {{asked}}, so it ignores the reply from {{from, node}}.',
     },
   },
   RVR2: {
@@ -314,11 +321,11 @@ const voteCountingRules = {
     do: 'count the first reply from each voter in this term',
     caption: {
       by: 'how',
-      true: "{{node}} receives {{from}}'s vote, but it needs {{majority}} votes and has only {{yes}} so far.",
+      true: "{{node, Node}} receives {{from, node}}'s vote, but it needs {{majority}} votes and has only {{yes}} so far.",
       false:
-        '{{from}} has denied the vote request. {{node}} needs {{majority}} votes and has only {{yes}} so far.',
+        '{{from, Node}} has denied the vote request. {{node, Node}} needs {{majority}} votes and has only {{yes}} so far.',
       joint:
-        "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
+        "After {{from, node}}'s reply, {{node, node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
     getValues: getVoteCountCaptionValues,
   },
@@ -329,8 +336,8 @@ const voteCountingRules = {
     priority: 1,
     caption: {
       by: 'isJoint',
-      true: '{{node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
-      other: '{{node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes.',
+      true: '{{node, Node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
+      other: '{{node, Node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes.',
     },
   },
   RVR4: {
@@ -344,9 +351,9 @@ const voteCountingRules = {
     ],
     caption: {
       by: 'isJoint',
-      true: '{{node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',
+      true: '{{node, Node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',
       other:
-        '{{no}} of {{voters}} voters have rejected {{node}}, so it cannot win term {{term}} and reverts to follower.',
+        '{{no}} of {{voters}} voters have rejected {{node, node}}, so it cannot win term {{term}} and reverts to follower.',
     },
   },
 } satisfies Rules;

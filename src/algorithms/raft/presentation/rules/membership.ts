@@ -45,12 +45,12 @@ export const membershipRules = {
     caption: {
       by: 'why',
       unknownNode:
-        '{{node}} rejects the membership change because it names a server that does not exist.',
-      notLeader: '{{node}} is not the leader, so it cannot change the cluster membership.',
+        '{{node, Node}} rejects the membership change because it names a server that does not exist.',
+      notLeader: '{{node, Node}} is not the leader, so it cannot change the cluster membership.',
       noVotersLeft:
-        '{{node}} rejects the membership change because it would leave the cluster with no voters.',
+        '{{node, Node}} rejects the membership change because it would leave the cluster with no voters.',
       noChange:
-        '{{node}} ignores the membership change because the configuration would stay the same.',
+        '{{node, Node}} ignores the membership change because the configuration would stay the same.',
     },
     getValues: ({ values: { invalid } }) => ({ why: String(invalid) }),
   },
@@ -61,9 +61,9 @@ export const membershipRules = {
     do: 'reject',
     caption: {
       by: 'transferee',
-      null: '{{node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
+      null: '{{node, Node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
       other:
-        '{{node}} rejects the membership change because it is transferring leadership to {{transferee}}.',
+        '{{node, Node}} rejects the membership change because it is transferring leadership to {{transferee, node}}.',
     },
   },
   MC3: {
@@ -71,7 +71,8 @@ export const membershipRules = {
     source: 'Raft thesis §4.2.1; etcd',
     if: 'a learner to be promoted is missing a committed entry older than one election timeout',
     do: 'reject',
-    caption: '{{node}} refuses to promote {{behind}}, which has not caught up with the log yet.',
+    caption:
+      '{{node, Node}} refuses to promote {{behind, node}}, which has not caught up with the log yet.',
   },
   MC4: {
     ...onChange,
@@ -83,7 +84,7 @@ export const membershipRules = {
     ],
     priority: 2,
     caption:
-      '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
+      '{{node, Node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
   },
   MC5: {
     ...onChange,
@@ -99,23 +100,25 @@ export const membershipRules = {
     caption: {
       by: 'what',
       added:
-        '{{node}} adds {{who}} as a voter. A majority is now {{majority}} of {{count}} voters.',
+        '{{node, Node}} adds {{who, node}} as a voter. A majority is now {{majority}} of {{count}} voters.',
       promoted:
-        '{{node}} promotes {{who}} to voter. A majority is now {{majority}} of {{count}} voters.',
+        '{{node, Node}} promotes {{who, node}} to voter. A majority is now {{majority}} of {{count}} voters.',
       removed_one:
-        '{{node}} removes {{who}} from the cluster, leaving {{members}} as the only voter.',
+        '{{node, Node}} removes {{who, node}} from the cluster, leaving {{members, node}} as the only voter.',
       removed_other:
-        '{{node}} removes {{who}} from the cluster. A majority is now {{majority}} of {{count}} voters.',
-      demoted_one: '{{node}} demotes {{who}} to learner, leaving {{members}} as the only voter.',
+        '{{node, Node}} removes {{who, node}} from the cluster. A majority is now {{majority}} of {{count}} voters.',
+      demoted_one:
+        '{{node, Node}} demotes {{who, node}} to learner, leaving {{members, node}} as the only voter.',
       demoted_other:
-        '{{node}} demotes {{who}} to learner. A majority is now {{majority}} of {{count}} voters.',
-      learner: '{{node}} adds {{who}} as a learner, which receives log entries but does not vote.',
+        '{{node, Node}} demotes {{who, node}} to learner. A majority is now {{majority}} of {{count}} voters.',
+      learner:
+        '{{node, Node}} adds {{who, node}} as a learner, which receives log entries but does not vote.',
       dropped:
-        '{{node}} removes the learner {{who}} from the cluster and stops sending it log entries.',
+        '{{node, Node}} removes the learner {{who, node}} from the cluster and stops sending it log entries.',
       joint:
-        '{{node}} enters joint consensus. Decisions now need {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new voters ({{members}}).',
+        '{{node, Node}} enters joint consensus. Decisions now need {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new voters ({{members}}).',
       other:
-        '{{node}} makes several membership changes at once. The voters are now {{members}}, and a majority is {{majority}}.',
+        '{{node, Node}} makes several membership changes at once. The voters are now {{members, node}}, and a majority is {{majority}}.',
     },
     getValues: (ruleStep) => ({
       ...getVoterValues(ruleStep),
@@ -131,7 +134,7 @@ export const membershipRules = {
     ],
     priority: 3,
     caption:
-      'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
+      'The joint configuration is committed, so {{node, node}} switches to the new configuration ({{members}}).',
     getValues: getVoterValues,
   },
   MC7: {
@@ -140,7 +143,7 @@ export const membershipRules = {
     do: 'if the leader is not a voter in that configuration: step down',
     priority: 4,
     caption:
-      'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
+      'The new configuration is committed and {{node, node}} is no longer a voter, so it steps down.',
   },
   MC8: {
     group: 'When the log changes',
@@ -149,10 +152,11 @@ export const membershipRules = {
     priority: 2,
     caption: {
       by: 'how',
-      cut: "{{node}} deletes entries that conflict with {{from}}'s log, including a configuration. Its list of voters is now {{members}}.",
+      cut: "{{node, Node}} deletes entries that conflict with {{from, node}}'s log, including a configuration. Its list of voters is now {{members, node}}.",
       joint:
-        '{{node}} stores a joint configuration, which requires majorities of both the old and the new voters.',
-      other: '{{node}} stores a new configuration. Its list of voters is now {{members}}.',
+        '{{node, Node}} stores a joint configuration, which requires majorities of both the old and the new voters.',
+      other:
+        '{{node, Node}} stores a new configuration. Its list of voters is now {{members, node}}.',
     },
     getValues: (ruleStep) => {
       const stored = ruleStep.after.members.old === null ? '' : 'joint';
@@ -168,7 +172,7 @@ export const membershipRules = {
     if: 'not a voter in the latest configuration, and not needed to commit it',
     do: 'wait for a message from a leader',
     caption:
-      '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
+      '{{node, Node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
   },
   MC10: {
     group: 'On becoming leader during a membership change',

@@ -21,7 +21,7 @@ export const preVoteRules = {
       '  send PreVote(currentTerm + 1, lastLogIndex, lastLogTerm) to all other servers',
     ],
     caption:
-      '{{node}} times out. Before starting term {{next}}, it uses PreVote to find out whether it could win.',
+      '{{node, Node}} times out. Before starting term {{next}}, it uses PreVote to find out whether it could win.',
     getValues: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
   },
   PV7: {
@@ -30,7 +30,7 @@ export const preVoteRules = {
     if: ['ignoreStalePreVote', 'message.term < currentTerm'],
     do: 'do not reply',
     caption:
-      "{{node}} ignores {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
+      "{{node, Node}} ignores {{from, node}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
   PV2: {
     ...onPreVote,
@@ -38,7 +38,7 @@ export const preVoteRules = {
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
     caption:
-      "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
+      "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
   PV6: {
     ...onPreVote,
@@ -53,9 +53,9 @@ export const preVoteRules = {
     ],
     caption: {
       by: 'votedFor',
-      null: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because {{leader}} is already the leader of that term.",
+      null: "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because {{leader, node}} is already the leader of that term.",
       other:
-        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it has already voted for {{votedFor}} in that term.",
+        "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because it has already voted for {{votedFor, node}} in that term.",
     },
   },
   PV3: {
@@ -63,7 +63,7 @@ export const preVoteRules = {
     if: "the candidate's log is less up-to-date than the voter's",
     do: 'reject',
     caption:
-      "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+      "{{node, Node}} rejects {{from, node}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
   },
   PV4: {
     ...onPreVote,
@@ -76,34 +76,35 @@ export const preVoteRules = {
     caption: {
       by: 'role',
       leader:
-        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is still the leader of term {{term}}.",
+        "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because it is still the leader of term {{term}}.",
       other:
-        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it has recently heard from the leader, {{leader}}.",
+        "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because it has recently heard from the leader, {{leader, node}}.",
     },
   },
   PV5: {
     ...onPreVote,
     do: 'else: grant the pre-vote, without persisting anything or resetting the timer',
     caption:
-      "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
+      "{{node, Node}} grants {{from, node}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
   },
   PVR1: {
     ...onReply,
     source: ETCD,
     if: 'not pre-candidate, or the pre-vote was granted for a different term',
     do: 'ignore',
-    caption: '{{node}} ignores the reply from {{from}} because that pre-vote round has ended.',
+    caption:
+      '{{node, Node}} ignores the reply from {{from, node}} because that pre-vote round has ended.',
   },
   PVR2: {
     ...onReply,
     do: 'count the first reply from each voter',
     caption: {
       by: 'how',
-      true: "{{node}} receives {{from}}'s pre-vote, but it needs {{majority}} pre-votes and has only {{yes}} so far.",
+      true: "{{node, Node}} receives {{from, node}}'s pre-vote, but it needs {{majority}} pre-votes and has only {{yes}} so far.",
       false:
-        '{{from}} has denied the pre-vote request. {{node}} needs {{majority}} pre-votes and has only {{yes}} so far.',
+        '{{from, Node}} has denied the pre-vote request. {{node, Node}} needs {{majority}} pre-votes and has only {{yes}} so far.',
       joint:
-        "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
+        "After {{from, node}}'s reply, {{node, node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
     getValues: getVoteCountCaptionValues,
   },
@@ -114,9 +115,9 @@ export const preVoteRules = {
     priority: 1,
     caption: {
       by: 'isJoint',
-      true: '{{node}} has pre-votes from majorities of both the old and the new voters, so it starts an election for term {{term}}.',
+      true: '{{node, Node}} has pre-votes from majorities of both the old and the new voters, so it starts an election for term {{term}}.',
       other:
-        '{{node}} has pre-votes from {{yes}} of {{voters}} voters, a majority, so it starts an election for term {{term}}.',
+        '{{node, Node}} has pre-votes from {{yes}} of {{voters}} voters, a majority, so it starts an election for term {{term}}.',
     },
   },
   PVR4: {
@@ -129,9 +130,9 @@ export const preVoteRules = {
     ],
     caption: {
       by: 'isJoint',
-      true: '{{node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',
+      true: '{{node, Node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',
       other:
-        "{{no}} of {{voters}} voters have rejected {{node}}'s PreVote, so it reverts to follower in term {{term}}.",
+        "{{no}} of {{voters}} voters have rejected {{node, node}}'s PreVote, so it reverts to follower in term {{term}}.",
     },
   },
 } satisfies Rules;

@@ -21,9 +21,9 @@ export const readRules = {
     do: 'reply from the local state machine',
     caption: {
       by: 'value',
-      null: '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The key has no value.',
+      null: '{{node, Node}} serves the read of {{key}} from its local state, without contacting other nodes. The key has no value.',
       other:
-        '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The value is “{{value}}”.',
+        '{{node, Node}} serves the read of {{key}} from its local state, without contacting other nodes. The value is “{{value}}”.',
     },
     getValues: getLastReadValues,
   },
@@ -40,9 +40,9 @@ export const readRules = {
     ],
     caption: {
       by: 'value',
-      null: '{{node}} holds a lease, so it serves the read of {{key}} immediately. The key has no value.',
+      null: '{{node, Node}} holds a lease, so it serves the read of {{key}} immediately. The key has no value.',
       other:
-        '{{node}} holds a lease, so it serves the read of {{key}} immediately. The value is “{{value}}”.',
+        '{{node, Node}} holds a lease, so it serves the read of {{key}} immediately. The value is “{{value}}”.',
     },
     getValues: getLastReadValues,
   },
@@ -51,7 +51,7 @@ export const readRules = {
     do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
     priority: 1,
     caption:
-      'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
+      'Before serving the read of {{key}}, {{node, node}} sends heartbeats to confirm that it is still the leader.',
   },
   RD4: {
     ...onRead,
@@ -63,9 +63,9 @@ export const readRules = {
     priority: 2,
     caption: {
       by: 'what',
-      many: '{{node}} serves {{count}} pending reads.',
-      nothing: '{{node}} serves the read of {{key}}. The key has no value.',
-      value: '{{node}} serves the read of {{key}}. The value is “{{value}}”.',
+      many: '{{node, Node}} serves {{count}} pending reads.',
+      nothing: '{{node, Node}} serves the read of {{key}}. The key has no value.',
+      value: '{{node, Node}} serves the read of {{key}}. The value is “{{value}}”.',
     },
     getValues: (ruleStep) => {
       const { key = '', value = null } = getLastReadValues(ruleStep);

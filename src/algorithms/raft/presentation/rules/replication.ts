@@ -30,9 +30,9 @@ const leaderRules = {
     do: ['send an empty AppendEntries to all other servers', 'reset the heartbeat timer'],
     caption: {
       by: 'isAlone',
-      true: '{{node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
+      true: '{{node, Node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
       other:
-        '{{node}}, the leader of term {{term}}, sends heartbeats to keep its followers from starting an election.',
+        '{{node, Node}}, the leader of term {{term}}, sends heartbeats to keep its followers from starting an election.',
     },
     getValues: ({ step, after: { members } }) => ({
       isAlone: [...members.voters, ...members.learners, ...(members.old ?? [])].every(
@@ -54,7 +54,7 @@ const followerRules = {
       '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
     ],
     caption:
-      '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
+      '{{node, Node}} rejects AppendEntries from {{from, node}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
   },
   AE2: {
     ...onEntries,
@@ -65,9 +65,9 @@ const followerRules = {
     caption: {
       by: 'role',
       precandidate:
-        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its pre-vote and becomes a follower.',
+        '{{node, Node}} learns that {{from, node}} is the leader of term {{term}}, so it abandons its pre-vote and becomes a follower.',
       other:
-        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its election and becomes a follower.',
+        '{{node, Node}} learns that {{from, node}} is the leader of term {{term}}, so it abandons its election and becomes a follower.',
     },
   },
   AE3: {
@@ -76,8 +76,8 @@ const followerRules = {
     do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
     caption: {
       by: 'isNews',
-      true: '{{node}} recognizes {{from}} as the leader of term {{term}}.',
-      false: '{{node}} hears from the leader, {{from}}, and resets its election timer.',
+      true: '{{node, Node}} recognizes {{from, node}} as the leader of term {{term}}.',
+      false: '{{node, Node}} hears from the leader, {{from, node}}, and resets its election timer.',
     },
   },
   AE4: {
@@ -86,9 +86,9 @@ const followerRules = {
     do: ['reject with hint min(last log index, prevIndex - 1)'],
     caption: {
       by: 'found',
-      '-1': '{{node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from}} must send earlier entries first.',
+      '-1': '{{node, Node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from, node}} must send earlier entries first.',
       other:
-        '{{node}} rejects AppendEntries because its entry {{prevIndex}} is from term {{found}}, not term {{prevTerm}}. The leader must send earlier entries first.',
+        '{{node, Node}} rejects AppendEntries because its entry {{prevIndex}} is from term {{found}}, not term {{prevTerm}}. The leader must send earlier entries first.',
     },
   },
   AE5: {
@@ -97,20 +97,21 @@ const followerRules = {
     do: 'delete the existing entry and all that follow it',
     priority: 2,
     caption:
-      "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
+      "{{node, Node}} deletes its conflicting entries from index {{first}} onward and stores {{from, node}}'s entries up to index {{last}}.",
   },
   AE6: {
     ...onEntries,
     do: 'append any entries not already in the log; persist the log, then reply',
     priority: 1,
-    caption: '{{node}} stores the entries from the leader, {{from}}, up to index {{last}}.',
+    caption:
+      '{{node, Node}} stores the entries from the leader, {{from, node}}, up to index {{last}}.',
   },
   AE7: {
     ...onEntries,
     source: FIGURE_2,
     if: 'min(leaderCommit, index of the last new entry) > commitIndex',
     lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
-    caption: '{{node}} learns that the entries up to index {{index}} are committed.',
+    caption: '{{node, Node}} learns that the entries up to index {{index}} are committed.',
   },
 } satisfies Rules;
 
@@ -140,9 +141,10 @@ const replyRules = {
     do: 'ignore',
     caption: {
       by: 'why',
-      leader: '{{node}} ignores the reply from {{from}} because it belongs to an earlier term.',
-      removed: '{{node}} ignores the reply from {{from}}, which is no longer a member.',
-      other: '{{node}} is no longer the leader, so it ignores the reply from {{from}}.',
+      leader:
+        '{{node, Node}} ignores the reply from {{from, node}} because it belongs to an earlier term.',
+      removed: '{{node, Node}} ignores the reply from {{from, node}}, which is no longer a member.',
+      other: '{{node, Node}} is no longer the leader, so it ignores the reply from {{from, node}}.',
     },
     getValues: ({ values: { role = null, asked, currentTerm } }) => ({
       why: role === 'leader' && asked === currentTerm ? 'removed' : role,
@@ -159,9 +161,9 @@ const replyRules = {
     priority: -1,
     caption: {
       by: 'what',
-      rest: '{{from}} has acknowledged the entries up to index {{index}}, so {{node}} sends the ones that follow.',
-      news: "{{from}} has acknowledged {{node}}'s entries up to index {{index}}.",
-      nothing: '{{node}} receives an acknowledgment from its follower {{from}}.',
+      rest: '{{from, Node}} has acknowledged the entries up to index {{index}}, so {{node, node}} sends the ones that follow.',
+      news: "{{from, Node}} has acknowledged {{node, node}}'s entries up to index {{index}}.",
+      nothing: '{{node, Node}} receives an acknowledgment from its follower {{from, node}}.',
     },
     getValues: describeAcknowledgment,
   },
@@ -171,9 +173,9 @@ const replyRules = {
     priority: -1,
     caption: {
       by: 'isLate',
-      true: 'Despite the rejection from {{from}}, {{node}} does not lower nextIndex any further.',
+      true: 'Despite the rejection from {{from, node}}, {{node, node}} does not lower nextIndex any further.',
       false:
-        "{{from}}'s log fails the consistency check, so {{node}} backs up and retries from index {{next}}.",
+        "{{from, Node}}'s log fails the consistency check, so {{node, node}} backs up and retries from index {{next}}.",
     },
     getValues: describeRejection,
   },
@@ -189,11 +191,11 @@ const replyRules = {
     caption: {
       by: 'how',
       alone:
-        '{{node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
+        '{{node, Node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
       joint:
-        'Entry {{index}} is stored on majorities of both the old and the new voters, so {{node}} commits it.',
+        'Entry {{index}} is stored on majorities of both the old and the new voters, so {{node, node}} commits it.',
       other:
-        'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
+        'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node, node}} commits the log up to that entry.',
     },
     getValues: ({ before, after, step }) => {
       // Use the cluster configuration from before the step, because a commit can make the leader
@@ -213,9 +215,9 @@ const replyRules = {
     do: 'if log[N].term < currentTerm: do not commit yet; the entry could still be overwritten',
     caption: {
       by: 'isJoint',
-      true: 'Entries from earlier terms have reached both majorities, but {{node}} cannot commit them until it commits one from term {{term}}.',
+      true: 'Entries from earlier terms have reached both majorities, but {{node, node}} cannot commit them until it commits one from term {{term}}.',
       other:
-        'Entries from earlier terms have reached {{majority}} nodes, but {{node}} cannot commit them until it commits one from term {{term}}.',
+        'Entries from earlier terms have reached {{majority}} nodes, but {{node, node}} cannot commit them until it commits one from term {{term}}.',
     },
   },
 } satisfies Rules;
@@ -232,7 +234,7 @@ const clientRequestRules = {
     ],
     priority: 1,
     caption:
-      '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
+      '{{node, Node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
   },
   CR2: {
     ...onRequest,
@@ -240,9 +242,9 @@ const clientRequestRules = {
     do: 'reject and redirect to the leader, if known',
     caption: {
       by: 'leader',
-      null: '{{node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
+      null: '{{node, Node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
       other:
-        '{{node}} rejects the request because it is not the leader. It redirects the client to {{leader}}.',
+        '{{node, Node}} rejects the request because it is not the leader. It redirects the client to {{leader, node}}.',
     },
   },
   CR3: {
@@ -250,7 +252,8 @@ const clientRequestRules = {
     source: 'Raft thesis §3.10',
     if: 'a leadership transfer is in progress',
     do: 'reject',
-    caption: '{{node}} rejects the request because it is transferring leadership to {{target}}.',
+    caption:
+      '{{node, Node}} rejects the request because it is transferring leadership to {{target, node}}.',
   },
   CR4: {
     ...onRequest,

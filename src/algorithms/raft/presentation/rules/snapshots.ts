@@ -22,7 +22,7 @@ export const snapshotRules = {
     do: 'if the follower needs entries that have been compacted: send InstallSnapshot instead',
     priority: 2,
     caption:
-      '{{from}} needs entries that {{node}} has already compacted, so {{node}} sends a snapshot up to index {{index}} instead.',
+      '{{from, Node}} needs entries that {{node, node}} has already compacted, so {{node, node}} sends a snapshot up to index {{index}} instead.',
   },
   SN3: {
     ...onInstall,
@@ -32,6 +32,7 @@ export const snapshotRules = {
       "  if the log contains the snapshot's last entry: keep the entries after it",
     ],
     priority: 3,
-    caption: "{{node}} installs {{from}}'s snapshot, which covers the log up to index {{index}}.",
+    caption:
+      "{{node, Node}} installs {{from, node}}'s snapshot, which covers the log up to index {{index}}.",
   },
 } satisfies Rules;

@@ -13,10 +13,10 @@ export const transferRules = {
     do: 'do nothing',
     caption: {
       by: 'why',
-      follows: '{{node}} is not the leader, so it cannot transfer leadership.',
+      follows: '{{node, Node}} is not the leader, so it cannot transfer leadership.',
       nobody:
-        '{{node}} remains the leader. It can only transfer leadership to another voter that is not being removed or demoted.',
-      same: '{{node}} is already transferring leadership to {{transferee}}.',
+        '{{node, Node}} remains the leader. It can only transfer leadership to another voter that is not being removed or demoted.',
+      same: '{{node, Node}} is already transferring leadership to {{transferee, node}}.',
     },
     getValues: ({ before: { role, transferee } }) => ({
       why: role !== 'leader' ? 'follows' : transferee === null ? 'nobody' : 'same',
@@ -32,9 +32,9 @@ export const transferRules = {
     priority: 4,
     caption: {
       by: 'hasAll',
-      true: '{{node}} transfers leadership to {{target}}, whose log is up-to-date, by sending it TimeoutNow.',
+      true: '{{node, Node}} transfers leadership to {{target, node}}, whose log is up-to-date, by sending it TimeoutNow.',
       false:
-        '{{node}} starts transferring leadership to {{target}}. First it sends any entries that {{target}} may be missing.',
+        '{{node, Node}} starts transferring leadership to {{target, node}}. First it sends any entries that {{target, node}} may be missing.',
     },
   },
   TL3: {
@@ -42,13 +42,13 @@ export const transferRules = {
     do: "when the target's log is up-to-date, including any accepted change: send it TimeoutNow",
     priority: 3,
     caption:
-      "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
+      "{{from, Node}}'s log is now up-to-date, so {{node, node}} sends it TimeoutNow to make it start an election.",
   },
   TL4: {
     ...onTransfer,
     do: 'when the transfer times out: abort it and accept requests again',
     caption:
-      'The transfer to {{target}} times out, so {{node}} aborts it and accepts requests again.',
+      'The transfer to {{target, node}} times out, so {{node, node}} aborts it and accepts requests again.',
   },
   TN1: {
     ...onTimeoutNow,
@@ -57,11 +57,11 @@ export const transferRules = {
     do: 'ignore',
     caption: {
       by: 'why',
-      nonVoter: '{{node}} is not a voter, so it ignores TimeoutNow from {{from}}.',
+      nonVoter: '{{node, Node}} is not a voter, so it ignores TimeoutNow from {{from, node}}.',
       leader:
-        '{{node}} is already the leader of term {{term}}, so it ignores TimeoutNow from {{from}}.',
+        '{{node, Node}} is already the leader of term {{term}}, so it ignores TimeoutNow from {{from, node}}.',
       other:
-        '{{node}} is already in term {{term}}, so it ignores the outdated TimeoutNow from {{from}}.',
+        '{{node, Node}} is already in term {{term}}, so it ignores the outdated TimeoutNow from {{from, node}}.',
     },
     getValues: ({ values: { role = null, asked, currentTerm } }) => ({
       why: role !== 'leader' && asked === currentTerm ? 'nonVoter' : role,
@@ -73,6 +73,6 @@ export const transferRules = {
     do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
     priority: 1,
     caption:
-      '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
+      '{{node, Node}} receives TimeoutNow from {{from, node}} and immediately starts an election for term {{term}}.',
   },
 } satisfies Rules;

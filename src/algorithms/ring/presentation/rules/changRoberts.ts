@@ -32,7 +32,8 @@ export const commonRules = {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: OUTRANKS,
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
-    caption: '{{node}} forwards ID {{id}} to {{next}}, because that ID is {{better}} than its own.',
+    caption:
+      '{{node, Node}} forwards ID {{id}} to {{next, node}}, because that ID is {{better}} than its own.',
   },
   CR4: {
     group: ON_ELECTION,
@@ -79,7 +80,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
     else: { of: 'CR4', if: 'i is not a participant' },
     lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
     caption:
-      '{{node}} replaces ID {{id}} with its own, which is {{better}}, and sends ELECTION({{own}}) to {{next}}.',
+      '{{node, Node}} replaces ID {{id}} with its own, which is {{better}}, and sends ELECTION({{own}}) to {{next, node}}.',
   },
   CR4,
   CR5,
@@ -110,7 +111,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
     caption:
-      '{{node}} discards ID {{id}}, because its own ID is {{better}}. It is already the coordinator, so it resends ELECTED.',
+      '{{node, Node}} discards ID {{id}}, because its own ID is {{better}}. It is already the coordinator, so it resends ELECTED.',
   },
   CR6: {
     group: ON_ELECTION,

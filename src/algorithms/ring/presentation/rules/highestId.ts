@@ -24,7 +24,7 @@ const withBothIds = (text: string): RuleCondition =>
 
 const ON_HIGHEST_SO_FAR = { group: 'On ELECTION(x, initiator, attempt)', source: HIGHEST_ID };
 const ON_WINNER = { group: 'On ELECTED(x, initiator, attempt)', source: HIGHEST_ID };
-const SENDS_OWN_ID = 'sends its own ID to {{next}}.';
+const SENDS_OWN_ID = 'sends its own ID to {{next, node}}.';
 
 export const highestIdRules: Rules = {
   ...createStartRules(SENDS_OWN_ID),
@@ -33,7 +33,7 @@ export const highestIdRules: Rules = {
     source: CONCLAVE_SOURCE,
     if: 'i knows no leader',
     lines: ['when the restart timer expires with no leader: start an election'],
-    caption: `{{node}} gets no announcement in time and initiates an election. It ${SENDS_OWN_ID}`,
+    caption: `{{node, Node}} gets no announcement in time and initiates an election. It ${SENDS_OWN_ID}`,
   },
   HI1: {
     group: START_ELECTION,
@@ -45,27 +45,28 @@ export const highestIdRules: Rules = {
     if: withInitiator('i is the initiator'),
     lines: ['if i is the initiator: leader := x; send ELECTED(x) to successor'],
     caption:
-      'The message returns with ID {{id}}, so its initiator, {{node}}, announces {{holder}} as the leader.',
+      'The message returns with ID {{id}}, so its initiator, {{node, node}}, announces {{holder, node}} as the leader.',
   },
   HI2: {
     ...ON_HIGHEST_SO_FAR,
     else: { of: 'HI4', if: withInitiator('i is not the initiator') },
     if: withBothIds('id outranks x'),
     lines: ['else if id outranks x: forward ELECTION(id)'],
-    caption: '{{node}} replaces ID {{id}} with its own {{better}} ID, {{own}}, and passes it on.',
+    caption:
+      '{{node, Node}} replaces ID {{id}} with its own {{better}} ID, {{own}}, and passes it on.',
   },
   HI3: {
     ...ON_HIGHEST_SO_FAR,
     else: { of: 'HI2', if: withBothIds('id does not outrank x') },
     lines: ['else: forward ELECTION(x)'],
     caption:
-      '{{node}} passes ID {{id}} on unchanged. A node replaces the ID only if its own is {{better}}.',
+      '{{node, Node}} passes ID {{id}} on unchanged. A node replaces the ID only if its own is {{better}}.',
   },
   HI6: {
     ...ON_WINNER,
     if: withInitiator('i is the initiator'),
     lines: ['if i is the initiator: the election is complete'],
-    caption: 'The announcement returns to its initiator, {{node}}, and stops there.',
+    caption: 'The announcement returns to its initiator, {{node, node}}, and stops there.',
   },
   HI5: {
     ...ON_WINNER,
@@ -73,24 +74,27 @@ export const highestIdRules: Rules = {
     lines: ['else: leader := x; forward the message'],
     caption: {
       by: 'isWinner',
-      true: '{{node}} learns that it is the leader, and passes the announcement on.',
-      false: '{{node}} learns that {{holder}} is the leader, and passes the announcement on.',
+      true: '{{node, Node}} learns that it is the leader, and passes the announcement on.',
+      false:
+        '{{node, Node}} learns that {{holder, node}} is the leader, and passes the announcement on.',
     },
     getValues: ({ after, step }) => ({ isWinner: after.leader === step.node }),
   },
   ...forwardingRules,
   PA3: {
     ...forwardingRules.PA3,
-    caption: '{{node}} gets no ACK from {{silent}}, so it skips that node and tries {{next}}.',
+    caption:
+      '{{node, Node}} gets no ACK from {{silent, node}}, so it skips that node and tries {{next, node}}.',
   },
   PA6: {
     ...forwardingRules.PA6,
     lines: ['on a message whose type, initiator and attempt i has seen: discard it'],
     caption:
-      '{{node}} has already seen this {{type}} message, started by {{origin}}, and discards it.',
+      '{{node, Node}} has already seen this {{type}} message, started by {{origin, node}}, and discards it.',
   },
   ...createPingRules({
     lines: PING_LINES,
-    caption: '{{node}} sends PING to its leader, {{leader}}, to check that it is alive.',
+    caption:
+      '{{node, Node}} sends PING to its leader, {{leader, node}}, to check that it is alive.',
   }),
 };

@@ -43,14 +43,14 @@ export const hirschbergSinclairRules: Rules = {
     if: 'hops > 1',
     lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
     caption:
-      '{{node}} forwards PROBE({{id}}) to {{next}}, because ID {{id}} is {{better}} than its own ID, {{own}}.',
+      '{{node, Node}} forwards PROBE({{id}}) to {{next, node}}, because ID {{id}} is {{better}} than its own ID, {{own}}.',
   },
   HS3: {
     ...ON_PROBE,
     else: { of: 'HS2', if: 'hops <= 1' },
     lines: ['if x outranks id and hops = 1: send REPLY back'],
     caption:
-      'PROBE({{id}}) reaches its hop limit at {{node}}. Since ID {{id}} is {{better}} than ID {{own}}, a REPLY is sent back toward {{holder}}.',
+      'PROBE({{id}}) reaches its hop limit at {{node, node}}. Since ID {{id}} is {{better}} than ID {{own}}, a REPLY is sent back toward {{holder, node}}.',
   },
   HS4: {
     ...ON_PROBE,
@@ -70,8 +70,8 @@ export const hirschbergSinclairRules: Rules = {
     lines: ['if x ≠ id: forward the REPLY'],
     caption: {
       by: 'isLastHop',
-      true: '{{node}} forwards the REPLY to {{next}}, which sent the PROBE.',
-      other: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
+      true: '{{node, Node}} forwards the REPLY to {{next, node}}, which sent the PROBE.',
+      other: '{{node, Node}} forwards the REPLY for {{holder, node}} to {{next, node}}.',
     },
     getValues: (ruleStep) => {
       const { holder, next } = getCaptionValues(ruleStep);
@@ -88,8 +88,8 @@ export const hirschbergSinclairRules: Rules = {
     ],
     caption: {
       by: 'advances',
-      true: '{{node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
-      false: '{{node}} has received a REPLY from one direction and is waiting for the other.',
+      true: '{{node, Node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
+      false: '{{node, Node}} has received a REPLY from one direction and is waiting for the other.',
     },
     getValues: (ruleStep) => ({
       advances: ruleStep.after.phase > ruleStep.before.phase,

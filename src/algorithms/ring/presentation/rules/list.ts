@@ -11,7 +11,7 @@ import {
 } from './shared';
 
 export const listRules = addRecoveryRules(
-  'sends ELECTION to {{next}}, with only itself on the list.',
+  'sends ELECTION to {{next, node}}, with only itself on the list.',
   {
     LI1: { group: START_ELECTION, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
     LI2: {
@@ -21,9 +21,9 @@ export const listRules = addRecoveryRules(
       lines: ['if i is not on the list: append i; forward the message'],
       caption: {
         by: 'isNextUp',
-        true: '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}.',
+        true: '{{node, Node}} adds itself to the list started by {{initiator, node}} and forwards ELECTION to {{next, node}}.',
         false:
-          '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
+          '{{node, Node}} adds itself to the list started by {{initiator, node}} and forwards ELECTION to {{next, node}}. It does not yet know that {{next, node}} is down.',
       },
       getValues: (ruleStep) => ({
         isNextUp: ruleStep.step.world.node(findFirstSent(ruleStep)?.to ?? '').up,
@@ -38,7 +38,7 @@ export const listRules = addRecoveryRules(
         '  send COORDINATOR(i, leader, list) to successor',
       ],
       caption:
-        'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
+        'The list ({{list}}) returns to {{node, node}}, and {{leader, node}} has the {{best}} ID on it. Now {{node, node}} sends COORDINATOR to {{next, node}}.',
       getValues: (ruleStep) => ({
         list: formatList(ruleStep),
         leader: ruleStep.after.leader,
@@ -50,7 +50,7 @@ export const listRules = addRecoveryRules(
       if: [withInitiator('i is not the initiator'), 'i is on the list'],
       lines: ['if i is on the list but is not the initiator: discard the message'],
       caption:
-        '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
+        '{{node, Node}} is already on the list, so the message must have skipped its initiator, {{initiator, node}}. The message is discarded.',
     },
     LI5: {
       group: 'On COORDINATOR',
@@ -59,9 +59,9 @@ export const listRules = addRecoveryRules(
       lines: ['leader := announced leader; members := list; forward the message'],
       caption: {
         by: 'isWinner',
-        true: '{{node}} learns that it is the coordinator and forwards COORDINATOR to {{next}}.',
+        true: '{{node, Node}} learns that it is the coordinator and forwards COORDINATOR to {{next, node}}.',
         other:
-          '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+          '{{node, Node}} learns that {{leader, node}} is the coordinator and forwards COORDINATOR to {{next, node}}.',
       },
       getValues: ({ after: { leader }, step }) => ({ leader, isWinner: leader === step.node }),
     },

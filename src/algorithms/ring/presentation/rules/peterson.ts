@@ -32,7 +32,7 @@ export const petersonRules: Rules = {
     else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
     lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
     caption:
-      '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
+      '{{node, Node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next, node}}.',
   },
   PD3: {
     ...ON_PETERSON_ELECTION,
@@ -43,14 +43,14 @@ export const petersonRules: Rules = {
       '  tid := ntid; send ELECTION(tid, first)',
     ],
     caption:
-      'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
+      'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node, node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next, node}}.',
   },
   PD4: {
     ...ON_PETERSON_ELECTION,
     else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
     lines: ['  else: become a relay'],
     caption:
-      'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
+      'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node, node}} drops out. From now on, it only relays messages.',
   },
   PD5: {
     ...ON_PETERSON_ELECTION,
@@ -63,7 +63,7 @@ export const petersonRules: Rules = {
     if: withIds('x = tid', 'tid'),
     lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
     caption:
-      '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
+      '{{node, Node}} receives its temporary ID back in ELECTION({{id}}), so {{holder, node}} has won. It sends ELECTED({{id}}) to {{next, node}}.',
   },
   PD8: {
     ...ON_PETERSON_ELECTION,
@@ -72,7 +72,7 @@ export const petersonRules: Rules = {
     // Even an unexpected message makes a non-participant join the election.
     caption: {
       by: 'joins',
-      true: `{{node}} joins the election. It ${SENDS_ID}`,
+      true: `{{node, Node}} joins the election. It ${SENDS_ID}`,
       false: UNEXPECTED,
     },
     getValues: ({ step }) => ({ joins: didStepApplyRule(step, 'PD1') }),

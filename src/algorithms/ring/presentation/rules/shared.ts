@@ -64,16 +64,18 @@ const withUnacked =
 
 // Caption fragments that several ring variants share.
 
-export const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
-export const DISCARDS = '{{node}} discards ID {{id}}, because its own ID is {{better}}.';
-export const RELAYS = '{{node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next}}.';
+export const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next, node}}.';
+export const DISCARDS = '{{node, Node}} discards ID {{id}}, because its own ID is {{better}}.';
+export const RELAYS =
+  '{{node, Node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next, node}}.';
 export const WINS =
-  '{{node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next}}.';
+  '{{node, Node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next, node}}.';
 export const LEARNS =
-  '{{node}} learns that {{holder}} is the coordinator and forwards ELECTED({{id}}) to {{next}}.';
+  '{{node, Node}} learns that {{holder, node}} is the coordinator and forwards ELECTED({{id}}) to {{next, node}}.';
 export const COMPLETES =
-  'The {{type}} message returns to {{node}}, which completes the announcement.';
-export const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
+  'The {{type}} message returns to {{node, node}}, which completes the announcement.';
+export const UNEXPECTED =
+  '{{node, Node}} ignores the {{type}} message, which it was not expecting.';
 
 /** Builds the rules that start an election. The text `action` is appended to each rule's caption. */
 export function createStartRules(action: string): Rules {
@@ -84,20 +86,20 @@ export function createStartRules(action: string): Rules {
       else: { of: 'ST4', if: NO_INITIAL_LEADER_TEXT },
       if: 'i is an initiator',
       lines: ['on start, if i is an initiator: start an election'],
-      caption: `{{node}} starts up as an initiator. It ${action}`,
+      caption: `{{node, Node}} starts up as an initiator. It ${action}`,
     },
     ST2: {
       group: START,
       source: CHANG,
       else: { of: 'ST1', if: 'i is not an initiator' },
       lines: ['otherwise: wait for a message'],
-      caption: '{{node}} starts up. It is not an initiator, so it waits for a message.',
+      caption: '{{node, Node}} starts up. It is not an initiator, so it waits for a message.',
     },
     ST3: {
       group: START,
       source: CONCLAVE_SOURCE,
       lines: ['on restart: start an election (no state is kept)'],
-      caption: `{{node}} restarts and initiates an election. It ${action}`,
+      caption: `{{node, Node}} restarts and initiates an election. It ${action}`,
     },
     ST4: {
       group: START,
@@ -106,8 +108,8 @@ export function createStartRules(action: string): Rules {
       lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
       caption: {
         by: 'leads',
-        true: '{{node}} is already the coordinator when the run starts.',
-        false: '{{node}} is already following {{leader}} when the run starts.',
+        true: '{{node, Node}} is already the coordinator when the run starts.',
+        false: '{{node, Node}} is already following {{leader, node}} when the run starts.',
       },
       getValues: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
     },
@@ -118,9 +120,9 @@ export function createStartRules(action: string): Rules {
       lines: ['when pingWait expires: start an election'],
       caption: {
         by: 'cause',
-        silent: `{{node}} gets no PONG from {{leader}} in time and initiates an election. It ${action}`,
-        suspects: `{{node}} suspects that {{leader}} has crashed and initiates an election. It ${action}`,
-        forced: `{{node}} initiates an election. It ${action}`,
+        silent: `{{node, Node}} gets no PONG from {{leader, node}} in time and initiates an election. It ${action}`,
+        suspects: `{{node, Node}} suspects that {{leader, node}} has crashed and initiates an election. It ${action}`,
+        forced: `{{node, Node}} initiates an election. It ${action}`,
       },
       getValues: describeSuspicion,
     },
@@ -129,7 +131,7 @@ export function createStartRules(action: string): Rules {
       source: CONCLAVE_SOURCE,
       if: 'i is a participant',
       lines: ['  unless i is already a participant'],
-      caption: '{{node}} is already a participant in an election.',
+      caption: '{{node, Node}} is already a participant in an election.',
     },
   };
 }
@@ -139,7 +141,7 @@ export const PING_LINES = ['every pingEvery, if i is a follower: send PING to le
 export const pingRules = createPingRules({
   lines: PING_LINES,
   caption:
-    '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
+    '{{node, Node}} sends PING to its coordinator, {{leader, node}}. If no PONG arrives, it will start an election.',
 });
 
 const FORWARDING = { group: 'Forwarding and acknowledgments', source: LIST };
@@ -155,7 +157,7 @@ export const forwardingRules = {
     if: withUnacked('i is waiting for this ACK'),
     lines: ['on the expected ACK: cancel ackWait'],
     caption:
-      '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
+      '{{node, Node}} receives an ACK from {{from, node}} for {{what}}. Without the ACK, it would have skipped {{from, node}}.',
     getValues: describeAcknowledgedMessage,
   },
   PA3: {
@@ -163,14 +165,14 @@ export const forwardingRules = {
     else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
     lines: ['when ackWait expires: skip that node and resend to its successor'],
     caption:
-      '{{node}} gets no ACK from {{silent}} within {{ackMs, duration}} and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+      '{{node, Node}} gets no ACK from {{silent, node}} within {{ackMs, duration}} and suspects a crash. It skips {{silent, node}} and sends the message to {{next, node}}.',
     getValues: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
   },
   PA4: {
     ...FORWARDING,
     else: { of: 'PA2', if: withUnacked('i is not waiting for this ACK') },
     lines: ['on any other ACK: ignore it'],
-    caption: '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
+    caption: '{{node, Node}} ignores an ACK from {{from, node}} that it is no longer waiting for.',
   },
   PA6: {
     ...FORWARDING,
@@ -179,14 +181,14 @@ export const forwardingRules = {
       origin === null ? '' : `created by ${formatPseudocodeValue(origin)}`,
     ),
     lines: ['on a duplicate message: discard it'],
-    caption: '{{node}} discards a duplicate message from {{from}}.',
+    caption: '{{node, Node}} discards a duplicate message from {{from, node}}.',
   },
   PA5: {
     ...FORWARDING,
     if: 'the skipped node’s successor is i',
     lines: ['  if every other node has been skipped: leader := i'],
     caption:
-      '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
+      '{{node, Node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
   },
 } satisfies Rules;
 
@@ -199,7 +201,7 @@ export function addRecoveryRules(action: string, own: Rules): Rules {
       source: CONCLAVE_SOURCE,
       if: 'i is a participant',
       lines: ['when the restart timer expires with no leader: start a new election'],
-      caption: `{{node}} times out waiting for a result and initiates a new election. It ${action}`,
+      caption: `{{node, Node}} times out waiting for a result and initiates a new election. It ${action}`,
     },
     ...own,
     ...forwardingRules,
