@@ -38,7 +38,7 @@ test('reschedules, adds and removes actions, and undoes a removal', FULL, async 
   await test.step('add', async () => {
     await history.scheduleCrash('n2', '0.005 s');
     await expect(history.actions).toHaveCount(2);
-    await expect(history.actions.first()).toContainText('n2 crashes.');
+    await expect(history.actions.first().getByText('n2 crashes')).toHaveCount(1);
     await expect.poll(getActionTimes).toEqual([5, 10]);
     await conclave.expectCrashed('n2');
   });

@@ -62,7 +62,7 @@ const NODES: readonly (readonly [TimedCommand, string])[] = [
 const LINKS: readonly (readonly [TimedCommand, string])[] = [
   [
     { atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
-    'the network is partitioned into {n1, n2} and {n3, n4, n5}',
+    'the network is partitioned into [n1, n2] and [n3, n4, n5]',
   ],
   [{ atMs: 110, do: 'heal' }, 'the network heals'],
   [
@@ -186,11 +186,11 @@ it.each<readonly [CommandAction, string]>([
   [{ do: 'restart', node: 'crashed' }, 'The most recently crashed node restarts'],
   [
     { do: 'partition', groups: [['n1', 'n2'], ['rest']] },
-    'The network is partitioned into {n1, n2} and {the remaining nodes}',
+    'The network is partitioned into [n1, n2] and [the remaining nodes]',
   ],
   [
     { do: 'partition', groups: [['any'], ['any']] },
-    'The network is partitioned into {a random node} and {a random node}',
+    'The network is partitioned into [a random node] and [a random node]',
   ],
   [{ do: 'cut', from: 'n1', to: ['n2', 'n3'] }, 'The links from n1 to n2 and n3 and back are cut'],
   [

@@ -24,8 +24,8 @@ import type { CommandRecord, RunView } from './types';
 export interface CommandContext {
   /** Determines the unit of time. */
   readonly scenario?: Scenario;
-  /** Keeps durations in that unit, unrounded. */
-  readonly hasExactTimes?: boolean;
+  /** An exercise keeps durations in that unit, unrounded, and writes groups as sets. */
+  readonly isExercise?: boolean;
   /** Has the labels of timers and actions. */
   readonly algorithm?: Algorithm;
   /** The nodes that the command affected. */
@@ -73,7 +73,7 @@ const formatPercent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e
 
 function formatSpan(ms: number | readonly number[], context: CommandContext): string {
   const unit = getTimeUnit(context.scenario ?? {});
-  return typeof ms === 'number' && !context.hasExactTimes
+  return typeof ms === 'number' && !context.isExercise
     ? formatDuration(ms, unit)
     : appendTimeUnit(formatRange(ms), unit);
 }
@@ -197,7 +197,10 @@ function describePartition({ groups }: CommandOf<'partition'>, context: CommandC
   const { sides, between } = context.groups
     ? getPartitionSides(context.groups)
     : { sides: groups, between: [] };
-  const list = formatFullList(sides.map((side) => `{${side.map(formatTarget).join(', ')}}`));
+  const members = sides.map((side) => side.map(formatTarget).join(', '));
+  const list = formatFullList(
+    members.map((side) => (context.isExercise ? `{${side}}` : `[${side}]`)),
+  );
   const shared =
     between.length === 0
       ? ''

@@ -238,7 +238,7 @@ function formatCommandTime(us: Micros): string {
 function getCommandContext(scenario: Scenario): CommandContext {
   return {
     scenario,
-    hasExactTimes: true,
+    isExercise: true,
     formatNodes: (ids) => formatNodesInSentence({ scenario }, ids),
     timeoutAction: findDefinition(scenario)?.timeoutAction ?? [
       'starts an election',

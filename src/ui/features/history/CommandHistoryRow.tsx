@@ -53,7 +53,7 @@ export function CommandHistoryRow(props: Props): ReactNode {
       ) : (
         <Chip>{t('done.scenario')}</Chip>
       )}
-      <CommandOutcomeText record={record} />
+      <CommandOutcomeText record={record} what={what} />
     </li>
   );
 }
@@ -88,7 +88,10 @@ function TimeEditor({
 }
 
 /** Shows the command's effect as the caption describes it, or why it had none. */
-function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
+function CommandOutcomeText({
+  record,
+  what,
+}: Pick<Props, 'record'> & { readonly what: string }): ReactNode {
   const { outcome } = record;
   const { t } = useTranslation();
   const times = useTimeFormatter();
@@ -102,7 +105,11 @@ function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
     void revision;
     return event === null ? null : describeEvent(session, event);
   }, [session, revision, event]);
-  if (phrase !== null) return <p className="note done__came">{say(phrase)}</p>;
+  if (phrase !== null) {
+    const caption = say(phrase);
+    const repeatsLabel = caption.toLowerCase().endsWith(`${what.toLowerCase()}.`);
+    return repeatsLabel ? null : <p className="note done__came">{caption}</p>;
+  }
   if (outcome === null) {
     const time = times.instant(session.frontier.us);
     return <p className="note done__came">{t('done.notYet', { time })}</p>;
