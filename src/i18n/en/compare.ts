@@ -129,7 +129,7 @@ export const compareTexts = {
   'promises.title': 'Guarantees of each algorithm',
   'compare.promises': 'Guarantees',
   'promises.intro':
-    'Ten runs of five nodes with default parameters, under each fault and, in most rows, a forced timeout. Select a fault for details.',
+    'Ten runs of five nodes with default parameters under each fault. Select a fault for details.',
   'promises.fault': 'Fault',
   'promises.safe': 'Safe',
   'promises.stable': 'Stable leader',

@@ -5,16 +5,7 @@
  */
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { ALGORITHM_AND_WORKLOAD_IDS } from '../algorithmAndWorkloadIds';
-
-/** The row order of every list of expected results. */
-const ROW_IDS: readonly string[] = [
-  'minority-crash',
-  'majority-crash',
-  'crash-restart',
-  'disk-lost',
-]
-  .concat(['loss', 'duplicate', 'delay', 'partition', 'one-way', 'pause'])
-  .concat(['drift-inside', 'drift-beyond', 'jump', 'duplicate-ids']);
+import { FAULT_TABLE_ROWS } from './faultCases';
 
 /**
  * The expected results for all table columns whose name starts with `columns`. The longest matching
@@ -55,7 +46,7 @@ export function getExpectedFaultResultCode(column: string, row: string): string 
   const lists = all.flatMap(({ expected }) => expected);
   const matching = lists.filter(([name]) => `${column} `.startsWith(`${name} `));
   const best = matching.sort(([a], [b]) => b.length - a.length)[0];
-  return best?.[1].split(', ')[ROW_IDS.indexOf(row)] ?? null;
+  return best?.[1].split(', ')[FAULT_TABLE_ROWS.findIndex(({ id }) => id === row)] ?? null;
 }
 
 export function matchesExpectedFaultResultCode(measured: string, expected: string): boolean {

@@ -1,5 +1,5 @@
 /**
- * Checks the table in docs/results/faults.md against real runs.
+ * Checks the fault table's data against real runs, and docs/results/faults.md against the data.
  * `-u` rewrites the columns that it measures.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -13,20 +13,18 @@ import {
 } from './expectedResults';
 import { formatFaultResultCode, measureFaultTableCell } from './measureCell';
 import type { FaultTableColumn, FaultMeasurement } from './measureCell';
-import { FAULT_TABLE_ROWS } from '../../lab/faultToleranceTableCases';
-import type { FaultTableRow } from '../../lab/faultToleranceTableCases';
-import {
-  GENERATED_TABLE_MARKER,
-  parseFaultTable,
-  getFaultTableCellKey,
-} from '../../lab/parseFaultTableMarkdown';
-import { formatFaultTable } from './markdownTable';
+import { FAULT_TABLE_ROWS } from './faultCases';
+import type { FaultTableRow } from './faultCases';
+import { FAULT_TABLE } from '../../lab/faultTable';
+import type { FaultOutcomes } from '../../lab/faultTable';
+import { GENERATED_TABLE_MARKER, formatFaultTable } from './markdownTable';
 import { loadFaultTableColumns } from './loadFaultTableColumns';
 import { isUpdating } from '../../lib/testing/isUpdating';
 
 const PAGE = new URL('../../../docs/results/faults.md', import.meta.url);
 let written = readFileSync(PAGE, 'utf8');
-const shown = new Map(parseFaultTable(written));
+const DATA = new URL('../../lab/faultOutcomes.json', import.meta.url);
+let table = FAULT_TABLE;
 const registered = await loadFaultTableColumns();
 /** The table includes only the algorithms that declare their expected results. */
 const all = registered.filter(
@@ -36,8 +34,19 @@ const all = registered.filter(
 );
 const names = all.map(({ id }) => id);
 
+const getStoredCode = (column: string, row: string): string =>
+  table.find(({ id }) => id === row)?.codes[column] ?? '';
+
+const createTable = (getCode: typeof getStoredCode): readonly FaultOutcomes[] =>
+  FAULT_TABLE_ROWS.map(({ id, name, description }) => ({
+    id,
+    name,
+    description,
+    codes: Object.fromEntries(names.map((column) => [column, getCode(column, id)])),
+  }));
+
 const formatPage = (): string =>
-  written.slice(0, written.indexOf(GENERATED_TABLE_MARKER)) + formatFaultTable(names, shown);
+  written.slice(0, written.indexOf(GENERATED_TABLE_MARKER)) + formatFaultTable(names, table);
 
 /** Returns the properties that were violated although their assumptions held. */
 function listBugs(measured: FaultMeasurement): readonly string[] {
@@ -47,23 +56,25 @@ function listBugs(measured: FaultMeasurement): readonly string[] {
 /** Measures a table cell, asserts that it shows no bug, and returns its result code. */
 function letters(column: FaultTableColumn, row: FaultTableRow): string {
   const measured = measureFaultTableCell(column, row);
-  expect(listBugs(measured), getFaultTableCellKey(column.id, row.id)).toEqual([]);
+  expect(listBugs(measured), `${column.id}, ${row.id}`).toEqual([]);
   return formatFaultResultCode(measured);
 }
 
 describe('measured cells', { tags: ['full'] }, () => {
   it.each(all.map((column) => [column.id, column] as const))(
-    '%s matches the docs',
+    '%s matches the data',
     (id, column) => {
-      const measured = FAULT_TABLE_ROWS.map(
-        (row) => [getFaultTableCellKey(id, row.id), letters(column, row)] as const,
+      const measured = new Map(FAULT_TABLE_ROWS.map((row) => [row.id, letters(column, row)]));
+      const current = createTable((one, row) =>
+        one === id ? measured.get(row)! : getStoredCode(one, row),
       );
       if (isUpdating()) {
-        for (const [key, code] of measured) shown.set(key, code);
+        table = current;
+        writeFileSync(DATA, `${JSON.stringify(table, null, 2)}\n`);
         written = formatPage();
         writeFileSync(PAGE, written);
       }
-      expect(measured).toEqual(measured.map(([key]) => [key, shown.get(key)]));
+      expect(table).toEqual(current);
     },
   );
 
@@ -79,11 +90,14 @@ describe('measured cells', { tags: ['full'] }, () => {
 
 describe('fault table', () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
-    const wanted = all.flatMap(({ id }) =>
-      FAULT_TABLE_ROWS.map((row) => getFaultTableCellKey(id, row.id)),
-    );
-    expect([...shown.keys()].sort()).toEqual(wanted.sort());
-    for (const shownLetters of shown.values()) expect(shownLetters).toMatch(/^([HBbV]( [Sf])?|X)$/);
+    expect(table).toEqual(createTable(getStoredCode));
+    for (const code of table.flatMap(({ codes }) => Object.values(codes)))
+      expect(code).toMatch(/^([HBbV]( [Sf])?|X)$/);
+  });
+
+  it('blames no algorithm for two leaders after crashes alone', () => {
+    for (const row of ['minority-crash', 'majority-crash'])
+      expect(names.filter((column) => !getStoredCode(column, row).startsWith('H'))).toEqual([]);
   });
 
   it('has an expected result for every cell', () => {
@@ -97,7 +111,7 @@ describe('fault table', () => {
     const needed = new Set<unknown>();
     for (const column of names) {
       for (const { id } of FAULT_TABLE_ROWS) {
-        const cell = shown.get(getFaultTableCellKey(column, id)) ?? '';
+        const cell = getStoredCode(column, id);
         const expected = getExpectedFaultResultCode(column, id);
         if (expected === null || matchesExpectedFaultResultCode(cell, expected)) continue;
         const reason = findUnexpectedResultExplanation(column, id);

@@ -1,18 +1,15 @@
-/**
- * Formats the measured fault table as Markdown, with notes on the differences from theory, and
- * parses it back.
- */
+/** Formats the measured fault table as Markdown, with notes on the differences from theory. */
 import {
   matchesExpectedFaultResultCode,
   getExpectedFaultResultCode,
   findUnexpectedResultExplanation,
 } from './expectedResults';
-import { FAULT_TABLE_ROWS } from '../../lab/faultToleranceTableCases';
-import { GENERATED_TABLE_MARKER, getFaultTableCellKey } from '../../lab/parseFaultTableMarkdown';
-import type { FaultTableCells } from '../../lab/parseFaultTableMarkdown';
+import type { FaultOutcomes } from '../../lab/faultTable';
+
+export const GENERATED_TABLE_MARKER = '<!-- measured: do not edit by hand -->';
 
 /** Returns the generated part of the document, starting at the marker. */
-export function formatFaultTable(names: readonly string[], cells: FaultTableCells): string {
+export function formatFaultTable(names: readonly string[], rows: readonly FaultOutcomes[]): string {
   const lines = [
     GENERATED_TABLE_MARKER,
     '',
@@ -21,10 +18,10 @@ export function formatFaultTable(names: readonly string[], cells: FaultTableCell
     `| --- | ${names.map(() => '---').join(' | ')} |`,
   ];
   const notes: string[] = [];
-  for (const { id, name } of FAULT_TABLE_ROWS) {
+  for (const { id, name, codes } of rows) {
     const columnsByNote = new Map<string, string[]>();
     const shown = names.map((column) => {
-      const letters = cells.get(getFaultTableCellKey(column, id)) ?? '';
+      const letters = codes[column] ?? '';
       const expected = getExpectedFaultResultCode(column, id);
       if (expected === null || matchesExpectedFaultResultCode(letters, expected)) return letters;
       const why = findUnexpectedResultExplanation(column, id)?.why ?? 'NOT EXPLAINED';
@@ -36,7 +33,7 @@ export function formatFaultTable(names: readonly string[], cells: FaultTableCell
       notes.push(`- **${name}** (${columns.join(', ')}): ${note}`);
     lines.push(`| ${name} | ${shown.join(' | ')} |`);
   }
-  const faults = FAULT_TABLE_ROWS.map(({ name, description }) => `- **${name}**: ${description}.`);
+  const faults = rows.map(({ name, description }) => `- **${name}**: ${description}.`);
   lines.push('', '## The faults', '', ...faults);
   return [...lines, '', '## Differences from the theoretical expectation', '', ...notes, ''].join(
     '\n',

@@ -14,7 +14,7 @@ import { validateScenario } from '../../scenario/validateScenario';
 import type { Scenario } from '../../scenario/types';
 import { SelfDeclaredLeaderTracker } from '../../fuzz/coverage/finishedRunQueries';
 import { PropertyCheckedRun } from '../../fuzz/propertyCheckedRun';
-import type { FaultTableRow, ClusterBeforeFault } from '../../lab/faultToleranceTableCases';
+import type { FaultTableRow, ClusterBeforeFault } from './faultCases';
 
 /** One column of the table: an algorithm variant and its properties. */
 export interface FaultTableColumn {
@@ -204,9 +204,10 @@ export function runFaultWithSeed(
 ): FaultRunOutcome | null {
   const cluster = runUntilStable(column, row, seed);
   if (cluster === null) return null;
+  const { durationFactor = 1 } = row;
   const scenario = createScenario(column, row, seed, {
     commands: row.createCommands(cluster),
-    untilMs: Math.ceil(cluster.atMs + OBSERVATION_UNITS * cluster.unitMs),
+    untilMs: Math.ceil(cluster.atMs + OBSERVATION_UNITS * durationFactor * cluster.unitMs),
   });
   const checked = validateScenario(scenario, column.algorithm, 'file');
   if (!checked.ok) throw new Error(`${column.id}, ${row.id}: ${JSON.stringify(checked.problems)}`);
@@ -215,7 +216,9 @@ export function runFaultWithSeed(
     column.properties,
   );
   while (run.kernel.step());
-  return computeOutcome(run, column, cluster);
+  const outcome = computeOutcome(run, column, cluster);
+  // Flapping is a rate, so a longer run may have more leaders.
+  return { ...outcome, leaderships: outcome.leaderships / durationFactor };
 }
 
 export function measureFaultTableCell(

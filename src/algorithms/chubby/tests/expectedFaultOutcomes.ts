@@ -13,7 +13,7 @@ const COLUMNS = ['chubby-voting', 'chubby'];
 // cannot, because the holder enforces its own deadline.
 export const expected: readonly ExpectedFaultResults[] = COLUMNS.map((columns) => [
   columns,
-  'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X',
+  'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, H, X',
 ]);
 
 export const reasons: readonly UnexpectedResultExplanation[] = COLUMNS.flatMap((columns) => [

@@ -11,7 +11,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   // One expected outcome per fault type. Consul decides who leads, but clock errors and pauses can
   // make a client wrongly believe that it leads.
   // Without `careful`, a leader that cannot reach the server keeps acting beside its successor.
-  ['consul', 'H, H, H, H, H, H, H ?, V, H ?, V, H, V, H, X'],
+  ['consul', 'H, H, H, H, H, H, H ?, V, H ?, V, H, V, H, H, X'],
 ];
 
 export const reasons: readonly UnexpectedResultExplanation[] = [

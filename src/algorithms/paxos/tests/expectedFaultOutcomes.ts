@@ -8,10 +8,10 @@ import type {
 } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],
+  ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H, X'],
   // Clock drift can make a node believe that it still holds an expired lease. Partitions are safe,
   // because the holder gives up the lease on its own timer.
-  ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
+  ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, H, X'],
 ];
 
 export const reasons: readonly UnexpectedResultExplanation[] = [

@@ -9,10 +9,10 @@ import type {
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A ring that cannot skip crashed nodes stalls, but never has split brain.
-  ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H, H, X'],
+  ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H, H, H, X'],
   // A ring that skips suspected nodes can split into two rings.
-  ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
-  ['ring highest-id', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
+  ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, H, X'],
+  ['ring highest-id', 'H, H, H, H, V, H, V, V, V, V, H, V, H, H, X'],
 ];
 
 export const reasons: readonly UnexpectedResultExplanation[] = [
@@ -42,19 +42,9 @@ export const reasons: readonly UnexpectedResultExplanation[] = [
     why: 'The old coordinator keeps the one follower on its side, and the other nodes cannot elect a coordinator.',
   },
   {
-    columns: 'ring',
-    row: 'drift-beyond',
-    why: 'A node with a fast clock repeatedly suspects the coordinator, and the same coordinator is reelected each time.',
-  },
-  {
-    columns: 'ring passive',
-    row: 'loss',
-    why: 'A lost message stalls an election that was unnecessary, because the suspected coordinator is still alive.',
-  },
-  {
     columns: 'ring passive',
     row: 'one-way',
-    why: 'As with message loss, the elections stall, and the nodes that the coordinator can reach keep following it.',
+    why: 'The elections stall, and the nodes that the coordinator can reach keep following it.',
   },
   {
     columns: 'ring list',

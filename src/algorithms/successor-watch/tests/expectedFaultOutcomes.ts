@@ -5,23 +5,14 @@ import type {
 } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  // Any fault that silences a live leader causes split brain, and so does the return of a higher node.
-  ['successor-watch announce', 'H, H, V, H, V, H, V, V, V, V, H, V, H, X'],
+  // Any fault that silences a live leader causes split brain, and so do a premature timeout and
+  // the return of a higher node.
+  ['successor-watch announce', 'H, H, V, H, V, H, V, V, V, V, H, V, H, V, X'],
   // Safety depends only on the disks and on the clocks' rates.
-  ['successor-watch majority', 'H, H S, H, V, H, H, H S, H, H ?, H, H, V, H, X'],
+  ['successor-watch majority', 'H, H S, H, V, H, H, H S, H, H ?, H, H, V, H, H, X'],
 ];
 
 export const reasons: readonly UnexpectedResultExplanation[] = [
-  ...['minority-crash', 'majority-crash', 'duplicate'].map((row) => ({
-    columns: 'successor-watch announce',
-    row,
-    why: 'The forced timeout causes this, not the fault. It makes a node give up on a live successor, so that two nodes lead.',
-  })),
-  {
-    columns: 'successor-watch announce',
-    row: 'drift-beyond',
-    why: 'A fast clock shortens the reply timeout from 300 to 200 ms, which is still longer than a round trip.',
-  },
   {
     columns: 'successor-watch majority',
     row: 'drift-beyond',

@@ -2,5 +2,5 @@
 import type { ExpectedFaultResults } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  ['zookeeper-fle', 'H, H S, H, V, H, H, H ?, H, H ?, H, H, H, H, X'],
+  ['zookeeper-fle', 'H, H S, H, V, H, H, H ?, H, H ?, H, H, H, H, H, X'],
 ];

@@ -6,9 +6,7 @@ import { Check, ChevronDown, ChevronRight, Minus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import measured from '../../../../docs/results/faults.md?raw';
-import { FAULT_TABLE_ROWS } from '../../../lab/faultToleranceTableCases';
-import { parseFaultTable, getFaultTableCellKey } from '../../../lab/parseFaultTableMarkdown';
+import { FAULT_TABLE } from '../../../lab/faultTable';
 import { getLoadedProperties } from '../../../properties/registry';
 import { getEntryOf } from '../../../scenario/algorithmEntries';
 import type { RunView } from '../../../session/types';
@@ -18,8 +16,6 @@ import { groupPropertyResultsByCategory } from '../inspector/groupPropertyResult
 import { Button } from '../../components/Button';
 import '../../components/table.css';
 import './compareDialogs.css';
-
-const FAULT_OUTCOMES = parseFaultTable(measured);
 
 /** Marks a fault that cannot be applied to a running cluster. */
 const NOT_APPLICABLE = 'X';
@@ -48,10 +44,8 @@ export function GuaranteesDialog(): ReactNode {
   const { t } = useTranslation();
   const sides = useComparison()?.sides ?? [];
   const columns = sides.map(({ app }) => getColumnName(app.session));
-  const rows = FAULT_TABLE_ROWS.flatMap(({ id, name, description }) => {
-    const outcomes = columns.map(
-      (column) => FAULT_OUTCOMES.get(getFaultTableCellKey(column, id)) ?? 'unmeasured',
-    );
+  const rows = FAULT_TABLE.flatMap(({ id, name, description, codes }) => {
+    const outcomes = columns.map((column) => codes[column] ?? 'unmeasured');
     return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes }];
   });
   return (

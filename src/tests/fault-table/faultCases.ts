@@ -1,9 +1,10 @@
 /**
  * The rows of the table that compares how algorithms tolerate faults. Each fault is expressed as
- * commands that work for any algorithm, scaled to its timeouts.
+ * commands that work for any algorithm, scaled to its timeouts. A row injects only what its name
+ * says, because readers attribute its results to that name.
  */
-import type { Command, NodeId } from '../engine/protocol';
-import type { NetworkConfig, Scenario } from '../scenario/types';
+import type { Command, NodeId } from '../../engine/protocol';
+import type { NetworkConfig, Scenario } from '../../scenario/types';
 
 /** The state of the stable cluster that a fault is injected into. */
 export interface ClusterBeforeFault {
@@ -33,6 +34,8 @@ export interface FaultTableRow {
   readonly createCommands: (cluster: ClusterBeforeFault) => readonly Command[];
   /** Applied to the algorithms that have these parameters. */
   readonly params?: Scenario['params'];
+  /** Lengthens the run by this factor, for a fault that rarely does harm. */
+  readonly durationFactor?: number;
   /** Invalid scenario fields that validation must reject. Absent if the scenario is valid. */
   readonly refused?: Partial<Scenario>;
 }
@@ -51,65 +54,31 @@ function roundToMicrosecond(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** Makes two followers time out, so that elections happen during the fault. */
-function triggerElections({ others, atMs, unitMs }: ClusterBeforeFault): readonly Command[] {
-  return [0.7, 1.9].map((units, index) => ({
-    atMs: roundToMicrosecond(atMs + units * unitMs),
-    do: 'timeout',
-    node: others[index] ?? 'follower',
-  }));
+/** Applies from the start, because a stable cluster might not hold another election. */
+function createNetworkFault(network: NetworkConfig): FaultTableRow['createCommands'] {
+  return () => [{ atMs: 0, do: 'set', network }];
 }
 
-/** Changes the network settings and then triggers three elections. */
-function createNetworkFault(
-  rules: (cluster: ClusterBeforeFault) => NetworkConfig,
-): FaultTableRow['createCommands'] {
-  return (cluster) => [
-    { atMs: cluster.atMs, do: 'set', network: rules(cluster) },
-    ...triggerElections(cluster),
-    {
-      atMs: roundToMicrosecond(cluster.atMs + 3 * cluster.unitMs),
-      do: 'timeout',
-      node: 'follower',
-    },
-  ];
-}
-
+/** Close to the bound that the algorithms assume, so that a short timeout matters. */
 const SLOW_DELAY_MS = [14, 22] as const;
 
-/**
- * Creates a clock fault with message delays close to the assumed bound. If the leader needs a
- * majority or a service's grant, it is also isolated, so that only its own clock can make it step
- * down. A forced election could replace it first, so only the other algorithms get one.
- */
-function createClockFault(
-  set: (cluster: ClusterBeforeFault) => readonly Command[],
-): FaultTableRow['createCommands'] {
-  return (cluster) => [
-    { atMs: cluster.atMs, do: 'set', network: { delayMs: SLOW_DELAY_MS } },
-    ...set(cluster),
-    ...(cluster.isBacked
-      ? [
-          {
-            atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs),
-            do: 'cut' as const,
-            from: cluster.leader,
-            to: [...cluster.others, ...cluster.servers],
-          },
-        ]
-      : triggerElections(cluster)),
-  ];
-}
-
-/** Without `careful`, a service's client outlasts its session whenever it is isolated, whatever its clock does. */
 function createClockRow(
   id: string,
   name: string,
   fault: string,
   disturb: FaultTableRow['createCommands'],
+  overrides: Partial<FaultTableRow> = {},
 ): FaultTableRow {
-  const description = `${fault}, and messages take ${SLOW_DELAY_MS.join(' to ')} ms. A leader that needs a majority or a service is then isolated, which by itself can leave a stale leader, and “careful” is on where it exists. In the other algorithms, two followers are forced to time out`;
-  return createRow(id, name, description, createClockFault(disturb), { params: { careful: true } });
+  return createRow(
+    id,
+    name,
+    `${fault}. Messages take ${SLOW_DELAY_MS.join(' to ')} ms`,
+    (cluster) => [
+      { atMs: cluster.atMs, do: 'set', network: { delayMs: SLOW_DELAY_MS } },
+      ...disturb(cluster),
+    ],
+    overrides,
+  );
 }
 
 function createDriftFault(leaderPpm: number, othersPpm: number): FaultTableRow['createCommands'] {
@@ -151,10 +120,8 @@ function createDiskLossCommands({
     { atMs: at(1), do: 'wipe', node: [a, b] },
     ...(isBacked ? [{ atMs: at(1.1), do: 'heal' } as const] : []),
     { atMs: at(1.1), do: 'restart', node: [a, b] },
-    { atMs: at(1.2), do: 'timeout', node: a },
     { atMs: at(3), do: 'wipe', node: [a, c, d] },
     { atMs: at(3), do: 'restart', node: [a, c, d] },
-    { atMs: at(3.05), do: 'timeout', node: [a, d] },
   ];
 }
 
@@ -162,40 +129,25 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
   createRow(
     'minority-crash',
     'minority crash',
-    'the leader and one other node crash (two of five), and a follower is forced to time out',
+    'the leader and one other node crash (two of five)',
     (cluster) => [
       { atMs: cluster.atMs, do: 'crash', node: [cluster.leader, cluster.others[0] ?? 'any'] },
-      {
-        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
-        do: 'timeout',
-        node: 'follower',
-      },
     ],
   ),
   createRow(
     'majority-crash',
     'majority crash',
-    'the leader and two other nodes crash (three of five), and a follower is forced to time out',
+    'the leader and two other nodes crash (three of five)',
     (cluster) => [
       { atMs: cluster.atMs, do: 'crash', node: [cluster.leader, ...cluster.others.slice(0, 2)] },
-      {
-        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
-        do: 'timeout',
-        node: 'follower',
-      },
     ],
   ),
   createRow(
     'crash-restart',
     'crash and restart',
-    'the leader crashes, a follower is forced to time out, and the leader restarts with its disk intact',
+    'the leader crashes, and restarts with its disk intact after 2.5 times the failure detection time',
     (cluster) => [
       { atMs: cluster.atMs, do: 'crash', node: cluster.leader },
-      {
-        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
-        do: 'timeout',
-        node: 'follower',
-      },
       {
         atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs),
         do: 'restart',
@@ -206,33 +158,38 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
   createRow(
     'disk-lost',
     'disk loss',
-    'the leader crashes for good, and the others restart with wiped disks in two groups, each followed by forced timeouts. Where there is a log, the leader first commits an entry that only the first group stores',
+    'the leader crashes for good, and the others restart with wiped disks in two groups. Where there is a log, the leader first commits an entry that only the first group stores',
     createDiskLossCommands,
   ),
   createRow(
     'loss',
     'message loss ≤ 10%',
-    '10% of messages are lost, and three timeouts are forced',
-    createNetworkFault(() => ({ loss: 0.1 })),
+    '10% of messages are lost, from the first election on, in a run three times as long',
+    createNetworkFault({ loss: 0.1 }),
+    { durationFactor: 3 },
   ),
   createRow(
     'duplicate',
     'duplication and reordering',
-    '30% of messages are duplicated, delays of 1 to 20 ms reorder them, and three timeouts are forced',
-    createNetworkFault(() => ({ duplicate: 0.3, delayMs: [1, 20] })),
+    '30% of messages are duplicated, and delays of 1 to 20 ms reorder them, from the first election on',
+    createNetworkFault({ duplicate: 0.3, delayMs: [1, 20] }),
   ),
   createRow(
     'delay',
     'delay > timeout',
-    'messages take 0.05 to 1.5 times the failure detection time, and three timeouts are forced',
-    createNetworkFault(({ unitMs }) => ({
-      delayMs: [roundToMicrosecond(unitMs / 20), roundToMicrosecond(unitMs * 1.5)],
-    })),
+    'messages take 0.05 to 1.5 times the failure detection time',
+    ({ atMs, unitMs }) => [
+      {
+        atMs,
+        do: 'set',
+        network: { delayMs: [roundToMicrosecond(unitMs / 20), roundToMicrosecond(unitMs * 1.5)] },
+      },
+    ],
   ),
   createRow(
     'partition',
     'symmetric partition',
-    'the leader and one other node are partitioned from the rest, including a service’s server, and a node on the larger side is forced to time out',
+    'the leader and one other node are partitioned from the rest, including a service’s server',
     (cluster) => [
       {
         atMs: cluster.atMs,
@@ -241,11 +198,6 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
           [cluster.leader, cluster.others[0] ?? ''],
           [...cluster.others.slice(1), ...cluster.servers],
         ],
-      },
-      {
-        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
-        do: 'timeout',
-        node: cluster.others[1] ?? '',
       },
     ],
   ),
@@ -266,18 +218,13 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
   createRow(
     'pause',
     'pause > timeout or lease',
-    'the leader pauses for twice the failure detection time, and a follower is forced to time out',
+    'the leader pauses for twice the failure detection time',
     (cluster) => [
       {
         atMs: cluster.atMs,
         do: 'pause',
         node: cluster.leader,
         forMs: roundToMicrosecond(2 * cluster.unitMs),
-      },
-      {
-        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
-        do: 'timeout',
-        node: cluster.others[1] ?? '',
       },
     ],
   ),
@@ -287,11 +234,22 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
     'clock rates differ by 0.1%',
     createDriftFault(-500, 500),
   ),
+  // A lease holder depends on its clock only when it cannot renew the lease.
   createClockRow(
     'drift-beyond',
-    'clock drift beyond bound',
-    'the leader’s clock runs at half speed, the other candidates’ clocks run at 1.5 times normal speed',
-    createDriftFault(-500_000, 500_000),
+    'large clock drift and partition',
+    'the leader’s clock runs at half speed, and the other candidates’ clocks at 1.5 times normal speed. The leader is then partitioned from all other nodes, with “careful” on where it exists',
+    (cluster) => [
+      ...createDriftFault(-500_000, 500_000)(cluster),
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs),
+        do: 'cut',
+        from: cluster.leader,
+        to: [...cluster.others, ...cluster.servers],
+      },
+    ],
+    // Without `careful`, an isolated client outlasts its session whatever its clock does.
+    { params: { careful: true } },
   ),
   createClockRow(
     'jump',
@@ -301,6 +259,17 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
       { atMs, do: 'clock', node: leader, jumpMs: -roundToMicrosecond(2 * unitMs) },
       { atMs, do: 'clock', node: others[1] ?? '', jumpMs: roundToMicrosecond(2 * unitMs) },
     ],
+  ),
+  createRow(
+    'false-timeout',
+    'premature timeout',
+    'each follower in turn is forced to time out, although no node has failed',
+    ({ others, atMs, unitMs }) =>
+      others.map((node, index) => ({
+        atMs: roundToMicrosecond(atMs + 0.7 * index * unitMs),
+        do: 'timeout',
+        node,
+      })),
   ),
   createRow('duplicate-ids', 'duplicate IDs', 'two nodes have the same ID', () => [], {
     refused: { nodes: [{ id: 'n1' }, { id: 'n2' }, { id: 'n1' }] },
