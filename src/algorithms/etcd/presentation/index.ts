@@ -223,7 +223,7 @@ export const presentation: PresentationOptions = {
   attemptWord: 'badge.revision',
   leadsBy: 'why.first',
   heldBy: findLingeringLease,
-  mainSteps: ['LE1', 'EL6'],
+  mainSteps: ['LE1', 'EL3', 'EL6'],
   explainNoLeader: describePausedSuccessor,
   underLeader: describeDroppedCandidate,
   variables: getClientVariables,

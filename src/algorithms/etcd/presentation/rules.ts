@@ -149,6 +149,11 @@ const clientRules = {
     group: 'To campaign',
     source: ELECTION,
     do: 'send Range to find the key with the largest createRev <= myRev - 1',
+    caption: {
+      by: 'cause',
+      Deleted: '{{node}}’s watch on the preceding key fires, so it checks the queue again.',
+    },
+    getValues: ({ step }) => ({ cause: step.message?.type ?? null }),
   },
   EL4: {
     ...onRanged,

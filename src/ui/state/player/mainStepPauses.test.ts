@@ -90,7 +90,7 @@ it.each([
 
 it.each([
   [{ algorithm: 'zookeeper' }, 'EX1 EL4 EL1'],
-  [{ algorithm: 'etcd' }, 'LE1 EL6'],
+  [{ algorithm: 'etcd' }, 'LE1 EL3 EL6'],
   [{ algorithm: 'consul' }, 'SE4 LK5 LD1 LK1'],
   [{ algorithm: 'kubernetes' }, 'TR6 LE1'],
   [{ algorithm: 'chubby' }, 'PR1 EL1 VR2 VO3'],
@@ -108,7 +108,7 @@ it('tells a handover that comes after thousands of heartbeats', { tags: ['full']
   session.seekUs(20e6);
   session.act(CRASH);
   const { event } = session.playhead;
-  expect(play(60)).toBe('LE1 EL6');
+  expect(play(60)).toBe('LE1 EL3 EL6');
   expect(session.leadershipPeriods.at(-1)!.fromEvent - event).toBeGreaterThan(2000);
 });
 

@@ -99,6 +99,10 @@ const clientChecks = createStepPhraseChecks<ClientState>({
   'CN3.*': ({ message, before, from }) => message['type'] === 'Closed' && before.store === from,
   'CN3.false': ({ after, from }) => after.store === from,
   EL2: ({ after, message }) => after.rev !== null && message['rev'] === after.rev,
+  'EL3.Deleted': ({ before, message, countRecipients }) =>
+    message['type'] === 'Deleted' &&
+    before.before?.rev === message['rev'] &&
+    countRecipients('Range') === 1,
   'EL4 OB2.true': ({ message }, { owner }) => message['owner'] === String(owner),
   EL4: ({ message, countRecipients }) => countRecipients('Watch', { rev: message['before'] }) === 1,
   'EL5 EL6.false': ({ message }) => message['mine'] === false,
