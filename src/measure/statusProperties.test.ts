@@ -7,8 +7,9 @@ import { algorithmRegistry } from '../algorithms/registry';
 import { generateSwarmTrial } from '../fuzz/swarmFuzzing';
 import { listSeeds } from '../lib/testing/testDepth';
 import { createSession } from '../session/createSession';
-import { getClusterStatus, needsQuorum } from './clusterStatus';
+import { needsQuorum } from './clusterStatus';
 import { getStatus, listIntervalsSoFar, measureFromFirstFault } from './measureAtPlayhead';
+import { computeReferenceStatus } from './testing/referenceStatus';
 
 const MAX_EVENTS = 2500;
 
@@ -28,8 +29,8 @@ describe.each(
         const { working, conflicting, stale } = getStatus(run);
         const recorded = JSON.stringify({ working, conflicting, stale });
         const where = `seed ${scenario.seed}, event ${run.playhead.event}`;
-        if (recorded !== JSON.stringify(getClusterStatus(run)))
-          expect.fail(`${where}: ${recorded} is out of date`);
+        const expected = JSON.stringify(computeReferenceStatus(run));
+        if (recorded !== expected) expect.fail(`${where}: ${recorded} should be ${expected}`);
         if (isSafe && conflicting.length > 0) expect.fail(`${where}: two leaders have a quorum`);
       }
       const intervals = listIntervalsSoFar(run);

@@ -13,7 +13,7 @@ import type {
 import { electsOnlyOnce } from '../../../src/lib/electsOnlyOnce';
 import { findDistances, hasEdge, listReachableNodes } from '../../../src/lib/graphSearch';
 import type { ClusterStatus } from '../../../src/measure/clusterStatus';
-import { getClusterStatus, hasPrimary } from '../../../src/measure/clusterStatus';
+import { computeReferenceStatus } from '../../../src/measure/testing/referenceStatus';
 
 /**
  * The status of a node that believes it is the leader. `leads`: it can act, and is working or
@@ -93,7 +93,7 @@ export function computeExpectedLeadership(
   isAnnouncing: (node: NodeId) => boolean,
 ): ExpectedLeadership {
   const { leadershipRule, presentation } = algorithm;
-  const status = getClusterStatus({ algorithm, world });
+  const status = computeReferenceStatus({ algorithm, world });
   const candidates = world.candidates.map((id) => world.node(id));
   const live = candidates.filter(({ up }) => up);
   const leaders = live.filter(({ id, belief }) => belief.leader === id);
@@ -150,7 +150,7 @@ export function computeExpectedLeadership(
   };
   return {
     status,
-    leaderWord: hasPrimary({ algorithm, world }) ? 'Primary' : 'Leader',
+    leaderWord: algorithm.listLockClaims?.(world, null) ? 'Primary' : 'Leader',
     algorithm: algorithm.id,
     crowns: new Map(leaders.map((node) => [node.id, getLeaderStatus(node)])),
     leading: new Set(

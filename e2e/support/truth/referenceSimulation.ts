@@ -1,6 +1,6 @@
 /**
  * Computes the expected state by replaying the scenario in Node.js. The only code shared with the
- * page is the simulation kernel, the algorithm, its labels and the definition of the cluster's status.
+ * page is the simulation kernel, the algorithm and its labels.
  */
 import { selectAlgorithmVariant } from '../../../src/engine/algorithmVariants';
 import { Kernel } from '../../../src/engine/kernel';
@@ -13,7 +13,7 @@ import type {
   Micros,
 } from '../../../src/engine/protocol';
 import type { ClusterStatus } from '../../../src/measure/clusterStatus';
-import { getClusterStatus } from '../../../src/measure/clusterStatus';
+import { computeReferenceStatus } from '../../../src/measure/testing/referenceStatus';
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
@@ -205,7 +205,7 @@ export class ReferenceSimulation {
 
   private nodes(): ReadonlyMap<string, ExpectedNodeState> {
     const { view } = this.kernel;
-    const status = getClusterStatus({ algorithm: this.algorithm, world: view });
+    const status = computeReferenceStatus({ algorithm: this.algorithm, world: view });
     return new Map(view.ids.map((id) => [id, this.node(view.node(id), status)]));
   }
 
