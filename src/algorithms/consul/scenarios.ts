@@ -78,13 +78,13 @@ export const scenarios = defineScenarios(base, {
     scenario: { commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'destroy' }] },
   },
   'cut-off': {
-    title: 'Stale leader after a partition',
+    title: 'Split brain after a partition',
     description:
       'The partitioned leader cannot renew its session, and Consul’s client library does not report the failure. Another candidate acquires the lock, and the split brain lasts until the old leader’s TCP connection times out. Turn on “careful” to make the old leader step down much earlier, after one TTL.',
     highlight: {
       when: 'rivals',
       node: 'n3',
-      say: 'n1 is partitioned and does not know it has lost the lock. n1 and n3 both believe they are the leader.',
+      say: 'n1 is partitioned and does not know it has lost the lock. n1 and n3 are both active leaders.',
     },
     scenario: { commands: [{ atMs: 3000, do: 'partition', groups: [['leader'], ['rest']] }] },
   },

@@ -178,7 +178,7 @@ export const scenarios = defineScenarios(base, {
     scenario: { commands: [{ atMs: 5000, do: 'pause', node: 'leader', forMs: 2100 }] },
   },
   fenced: {
-    title: 'Fenced write from a stale leader',
+    title: 'Fenced write from the old leader',
     description:
       'The leader’s lease expires during a pause, but it still believes it is the leader. Its next write is conditional on the create revision of a deleted key, so etcd rejects the write. Only then does the old leader step down.',
     highlight: {

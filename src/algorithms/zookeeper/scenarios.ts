@@ -112,7 +112,7 @@ export const scenarios = defineScenarios(base, {
     },
   },
   stubborn: {
-    title: 'Stale leader after a partition',
+    title: 'Split brain after a partition',
     description:
       'By default, a partitioned leader keeps acting as leader until its client library declares the session expired, after 800 ms. By then the next candidate has taken over, and only the fencing token identifies the old leader. Turn on “careful” to make the leader step down as soon as it is disconnected, which prevents the split brain.',
     highlight: {

@@ -1,6 +1,6 @@
 /**
- * Tests that lesson titles, progress and share links stored by release 0.1.0 still work. That
- * release created the links, so never regenerate them.
+ * Tests that lesson titles, progress and share links stored by former releases still work. Those
+ * releases created the links, so never regenerate them.
  */
 import { expect, it } from 'vitest';
 import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScenario';
@@ -44,6 +44,7 @@ const TASKS = [
   ['chubby', 'Chubby: a majority lends the lead for a few seconds', 3, 'Two masters'],
   ['consul', 'Consul: whoever holds the lock leads', 3, 'Give it back'],
   ['kubernetes', 'Kubernetes Lease: whoever keeps its name in the record leads', 3, 'Two at once'],
+  ['kubernetes', 'Kubernetes Lease: leader election through the API server', 3, 'Split brain'],
   ['etcd', 'etcd: whoever holds the oldest key leads', 3, 'Third in the queue'],
 ] as const;
 
@@ -55,6 +56,9 @@ const UNSOLVED_ANSWER =
   '#s=VY7BbsMgDIZfBfmcQ0KbteG4-07bC5jEBDRqJKCNqijvPrOeysn68ff536HMxJhDArPDA4zuAOOacqj-BgYyugodcFqogBk7KESL5KOEgUMNGBsYCRfKkvMJjg7uXEP8EuCjlycB1rZFD2IZhv7ai8lj8UKcrZ711U5uoqE_XSbnhssZnSUahlH3U_PdxP4v4DWwTO8ldTvAZWsFdqhYfkX7Q5hVqOqZ7rlQdNI3UimJ5e-7Yq7KUyajEpN6te8U8qI2j1XNyGpNasuJVwHtU6DPZOE4_gA';
 const SOLVED_BULLY_ANSWER =
   '#s=jZCxboQwDIZfBXnOAMdxFLZ2bp-g6mCwgaghSEm4E0K8e-1rO9x2mSLb3-_f_w6xZ4_BLtDucIX2ZADduASbphla6FbnNjDgF-IIbWUgMpM0Ci1yui3hW0lih9uHTBT5YcB6myw6bThG4iCAr0A6_TLP6EkGP3fApMQpzw3IwtF6GZukK9IkfqAPGKe_5f8KDxQOSbWLJ_kzHF8GVp-sU4lLLk88YVKjfGUvn7JujIgI18KlpvplqJGQKhqo6TkfhqbiE5XEeC70oFnOu-Ne9svvMb9C5X28qcsdEkYJC945Zb7MNBkx5zjGRZ2_adRtlibOJjtOHGVqnTsOUsKU_crEOxaF6zZhXgnhOH4A';
+/** Made by release 0.3.0, which called the task "Split brain". */
+const SOLVED_KUBERNETES_ANSWER =
+  '#s=TVDLasMwEPwVsWcdbCfOw7dCLqUtBHosPaytJRaxpSDJDsX43zsCU3rS7uzuzGgWip04DtZTs9BMTaWJh5sPNvUjNXSfWglOkkTS5LzB2-w0RRGD6RHggwOPQBcahKNcpsDJeveRF4ui0BTEyfMibAbrJMPVBqfwcxUomw1cNXV-HNkZ9F8LccqD8nzGNgzdrINkjzFUDfxCeoqy-ULrKlq_NU0u2SFfHqCTSTlldzKLQ1HuTnsNltjjguuTSHmuqs5URkxdsLSmPB6KujaH9rQnXI-cyXHvYAAVfv8voH3md_EpIe8kjnfQfj4Gm1QbGI41YonRZ-tvf1mq9xxVo5CYkaBkkC5nplIf_HTr8Yp6ub6qKGEG87r-Ag';
 /**
  * A run of the `bully/lowest-notices` scenario in which the new leader crashes right after the
  * timeout that elects it.
@@ -68,13 +72,18 @@ function migrate(id: string, at: number, of: number) {
 }
 
 const SCENE_TITLES: Record<string, string[]> = releasedSceneTitles;
+const RENAMED_SCENES: Record<string, string> = {
+  'consul: Stale leader after a partition': 'Split brain after a partition',
+  'etcd: Stale leader after a pause': 'Split brain after a pause',
+  'kubernetes: Split brain': 'Stale leader',
+};
 
 it.each(Object.entries(SCENE_TITLES))('%s: keeps progress with its scenes', (id, titles) => {
   const { scenes } = lessons.find((lesson) => lesson.id === id)!;
   for (const [index, title] of titles.entries()) {
     const { at, of, tried } = migrate(id, index, titles.length);
     expect({ title: scenes[at]?.title, of, tried }).toEqual({
-      title,
+      title: RENAMED_SCENES[`${id}: ${title}`] ?? title,
       of: scenes.length,
       tried: { [at]: true },
     });
@@ -109,12 +118,16 @@ it.each(TASKS)(
 it.each([
   { link: UNSOLVED_ANSWER, task: 'Partition the network yourself', solved: false },
   { link: SOLVED_BULLY_ANSWER, task: 'Make n3 the leader', solved: true },
-])('grades an answer to a renamed task (solved: $solved)', async ({ link, task, solved }) => {
-  const lesson = await findLessonByTitle(lessons, findLessonTitleInAnswers(link))!.load();
-  const grading = startGradingAnswers(lesson, link);
-  while (!grading.advance());
-  expect(grading.answers).toMatchObject([{ task, solved }]);
-});
+  { link: SOLVED_KUBERNETES_ANSWER, task: 'Stale leader', solved: true },
+])(
+  'grades an answer to the renamed task $task (solved: $solved)',
+  async ({ link, task, solved }) => {
+    const lesson = await findLessonByTitle(lessons, findLessonTitleInAnswers(link))!.load();
+    const grading = startGradingAnswers(lesson, link);
+    while (!grading.advance());
+    expect(grading.answers).toMatchObject([{ task, solved }]);
+  },
+);
 
 it('keeps an action behind the Bully timeout that it followed', async () => {
   const loaded = await loadScenarioLink(CRASH_AFTER_TIMEOUT);
