@@ -5,6 +5,8 @@ import { narrationTexts } from './narrationTexts';
 import type { PhrasePlaceholderValues } from './phraseFormat';
 import { createNarrationPhrase } from './phraseFormat';
 import { CaptionPredictionChecker } from './testing/captionPredictionChecker';
+import { doesCaptionListMatchNodes } from './testing/captionClaimHelpers';
+import { findTemplateErrors } from './testing/findTemplateErrors';
 import { checkedCaptionNames, verifySharedCaption } from './testing/generalCaptionClaims';
 import { IndependentRunRecord } from './testing/independentRunRecord';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
@@ -49,6 +51,27 @@ it('detects a wrong reason, and a split brain with one active leader', () => {
   expect(isTrue(1000, 'rivals_leads_Paused', values)).toBe(true);
   expect(isTrue(1000, 'rivals_leads_Partitioned', values)).toBe(false);
   expect(isTrue(1000, 'rivalsSplitPlain', values)).toBe(false);
+});
+
+it('detects a command that was not given, a list without nodes and a false ending', () => {
+  expect(isTrue(100, 'pause', { node: 'n1' })).toBe(true);
+  expect(isTrue(100, 'diskStuck', { node: 'n1' })).toBe(false);
+  expect(isTrue(100, 'pause')).toBe(false);
+  expect(isTrue(100, 'endHeld')).toBe(false);
+});
+
+it('detects a wrong count in a shortened list', () => {
+  expect(doesCaptionListMatchNodes('n1 and 2 others', ['n1', 'n2', 'n3'])).toBe(true);
+  expect(doesCaptionListMatchNodes('n1 and 3 others', ['n1', 'n2', 'n3'])).toBe(false);
+});
+
+it('detects an unfilled placeholder and a missing template', () => {
+  const texts = { waits: '{{who, node}} waits {{wait, duration}} in term {{term}}.' };
+  const find = (values: PhrasePlaceholderValues) =>
+    findTemplateErrors({ key: 'waits', values }, texts);
+  expect(find({ who: 'n1', wait: 5, term: 0 })).toEqual([]);
+  expect(find({ who: '', wait: NaN })).toHaveLength(3);
+  expect(findTemplateErrors({ key: 'other' }, texts)).toHaveLength(1);
 });
 
 it.each(['endMajorityCut', 'endQuiet', 'heldBack'])('detects a wrong forecast %s', (key) => {

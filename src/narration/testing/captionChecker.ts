@@ -3,6 +3,7 @@ import type { Algorithm, Step, TranslatablePhrase } from '../../engine/protocol'
 import type { Scenario } from '../../scenario/types';
 import type { CaptionCheckContext, PhraseChecks } from './captionClaimHelpers';
 import { listPhraseChecks, mergePhraseChecks } from './captionClaimHelpers';
+import { findTemplateErrors } from './findTemplateErrors';
 import { verifySharedCaption } from './generalCaptionClaims';
 import { createGenericStepPhraseChecks } from './genericStepCaptionClaims';
 import { IndependentRunRecord } from './independentRunRecord';
@@ -23,7 +24,7 @@ export class CaptionChecker {
     this.run = new RecordedRun(scenario, algorithm, onStep);
     const variant = String(scenario.params?.['variant'] ?? algorithm.variantNames[0]);
     this.phraseChecks = mergePhraseChecks(
-      createGenericStepPhraseChecks((message) => this.run.trace.sent(message).fate),
+      createGenericStepPhraseChecks((message) => this.run.trace.sent(message)),
       getAlgorithmPhraseChecks(algorithm.id, variant),
     );
   }
@@ -56,7 +57,10 @@ export class CaptionChecker {
     const checks = listPhraseChecks(this.phraseChecks, key);
     const json = JSON.stringify(values);
     const unknown = json.match(/\bn\d+\b/g)?.find((id) => !ids.includes(id));
-    const wrong = [...shared.wrong];
+    const wrong = [
+      ...shared.wrong,
+      ...findTemplateErrors(phrase, run.algorithm.presentation.texts.en),
+    ];
     if (unknown !== undefined) wrong.push(`${key} names ${unknown}`);
     else if (!checks.every((check) => check(values, run.world, step, context)))
       wrong.push(`${key} fails with ${json}`);

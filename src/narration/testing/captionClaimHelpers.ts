@@ -113,17 +113,18 @@ export function haveSameMembers(a: readonly string[], b: readonly string[]): boo
 export function doesCaptionListMatchNodes(list: string, nodes: readonly string[]): boolean {
   const named = parseNodeList(list);
   if (named !== null) return haveSameMembers(named, nodes);
-  const ends = list.match(/[ncs]\d+/g) ?? [];
-  const [, count] = /\((\d+)\)/.exec(list) ?? [];
-  return ends.every((id) => nodes.includes(id)) && (count ?? nodes.length) === String(nodes.length)
-    ? true
-    : count === undefined && ends.every((id) => nodes.includes(id));
+  const visible = list.match(/[ncs]\d+/g) ?? [];
+  const others = /(\d+) others$/.exec(list)?.[1];
+  // A range such as `n1 … n6` has no count.
+  const count = others === undefined ? nodes.length : visible.length + Number(others);
+  return count === nodes.length && visible.every((id) => nodes.includes(id));
 }
 
-/** Returns true if the predicate holds for every node that the list names explicitly. */
-export function holdsForEveryListedNode(list: string, holds: (id: string) => boolean): boolean {
-  return (list.match(/[ncs]\d+/g) ?? []).every(holds);
-}
+/** True if the list names at least one node, and the predicate holds for each. */
+export const holdsForListedNodes = (list: unknown, holds: (id: NodeId) => boolean): boolean =>
+  String(list)
+    .match(/\b[ncs]\d+/g)
+    ?.every(holds) ?? false;
 
 export function getMajoritySize({ ids }: CaptionCheckContext): number {
   return Math.floor(ids.length / 2) + 1;

@@ -11,7 +11,7 @@ import type { RunView } from '../../session/types';
 import type { CaptionCheckContext } from './captionClaimHelpers';
 import {
   believesItIsLeader,
-  holdsForEveryListedNode as isEvery,
+  holdsForListedNodes as isEvery,
   findVoterSetWithMajoritySize,
   doesCaptionListMatchNodes as isListOf,
   getMajoritySize,
@@ -29,6 +29,7 @@ interface Evidence extends CaptionCheckContext {
   /** The status that the leader bar shows. */
   readonly status: ClusterStatus;
   readonly hasPrimary: boolean;
+  readonly run: RunView;
   /** A node's state after, and before, the events that the caption describes. */
   readonly get: (id: string) => NodeSnapshot;
   readonly getBefore: (id: string) => NodeSnapshot;
@@ -38,7 +39,7 @@ type ValueName =
   | ('node' | 'nodes' | 'other' | 'others' | 'leader' | 'leaders' | 'missing' | 'clients')
   | ('from' | 'to' | 'whom' | 'servers' | 'groups' | 'between' | 'gap' | 'of' | 'next' | 'askers')
   | ('attempt' | 'count' | 'counts' | 'total' | 'needed' | 'reached' | 'up' | 'b')
-  | ('among' | 'group' | 'why');
+  | ('among' | 'group' | 'why' | 'detail');
 
 /** A caption's values as strings. One that the caption lacks is empty. */
 type Values = Readonly<Record<ValueName, string>>;
@@ -257,10 +258,13 @@ const elections: Statements = {
   unawareAsks: (e, v) =>
     isCampaigning(e, v.node) && e.now.voters?.flat().includes(v.node) === false,
   'votes votesDown votesApart votesDeaf': (e, v) => hasVotes(e, v.node, v.count, v.needed),
-  'votesOf*': (e, { counts, needed }) =>
-    [...counts.matchAll(/(n\d+) \D+(\d+)(?:[^,(]*\(\D+(\d+))?/g)].every(([, node, yes, own]) =>
-      hasVotes(e, node!, yes!, own ?? needed),
-    ),
+  'votesOf*': (e, { counts, needed }) => {
+    const tallies = [...counts.matchAll(/(n\d+) \D+(\d+)(?:[^,(]*\(\D+(\d+))?/g)];
+    return (
+      tallies.length > 1 &&
+      tallies.every(([, node, yes, own]) => hasVotes(e, node!, yes!, own ?? needed))
+    );
+  },
   votesOfMany: (e, v) =>
     listLiveMembers(e)
       .filter((id) => isCampaigning(e, id))
@@ -298,11 +302,14 @@ const quorums: Statements = {
     listGroups(e, v).some(
       (ids) =>
         ids.length === Number(v.total) &&
+        (ids.length >> 1) + 1 === Number(v.needed) &&
         ids.every(
           (id) => !e.get(id).up || 2 * countReachableNodes({ ...e, ids }, id) <= ids.length,
         ),
     ),
-  'endUntil endHeld endGuard* endError endedProgramError': () => true,
+  endUntil: ({ run }) => run.scenario.untilMs !== undefined,
+  endHeld: ({ run }) => run.world.holding.length > 0,
+  'endGuard* endError endedProgramError': ({ run }) => run.ended !== null,
 };
 
 /** Statements that an algorithm makes about the state of the cluster. */
@@ -419,13 +426,30 @@ const changes: Statements = {
   refused: ({ was, now }, { node, why }) =>
     why !== COMMAND_SKIP_REASONS.notLeader.brief ||
     isEvery(node, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
-  // `findStepCaptionErrors` compares these with the command's facts.
-  'command_* setLinks disk* hold block missed*': isCommand,
-  'opened openedAtStart *ownFromStart*': isCommand,
+  opened: ({ run, now }) => run.facts.some(({ fact, us }) => fact === 'unseated' && us === now.us),
+  openedAtStart: ({ now }) => now.us === 0,
+  '*ownFromStart*': ({ run }, v) => isListOf(v.nodes || v.node, run.scenario.initial?.down ?? []),
+  'command_* setLinks disk* hold block missed* timeout* cut* join joinOneWay joinSome': isCommand,
+  'crashMany* powerMany* wipeMany* pause*': isCommand,
 };
 
-function isCommand({ step }: Evidence): boolean {
-  return step === null || step.event.kind === 'command';
+/** True if the caption's kind and nodes are those of a command at this instant. */
+function isCommand({ run, key, now, events }: Evidence, v: Values): boolean {
+  const kind = key.replace('command_', '').replace('disk', 'set').replace('power', 'crash');
+  const listIds = (...values: readonly unknown[]): readonly string[] =>
+    JSON.stringify(values).match(/\b[ncs]\d+\b/g) ?? [];
+  const subjects = v.nodes || v.node;
+  return run.facts.some((fact) => {
+    if (fact.fact !== 'command' || fact.us !== now.us || fact.event >= events) return false;
+    const { action, targets, effect, message } = fact;
+    if (effect === 'missed') return kind.startsWith('missed');
+    const involved = listIds(targets, action, message !== undefined && run.trace.sent(message));
+    return (
+      kind.startsWith(action.do) &&
+      (subjects === '' || isListOf(subjects, targets)) &&
+      listIds(v.from, v.to, v.detail).every((id) => involved.includes(id))
+    );
+  });
 }
 
 const statements = [leadership, conflicts, support, elections, quorums, algorithmStates, changes]
@@ -457,6 +481,7 @@ export function verifySharedCaption(
     algorithm: run.algorithm.id,
     status: getStatusAfter(run.statusChanges, context.events),
     hasPrimary: hasPrimary(run),
+    run,
     get: (id) => getNodeSnapshot(context.now, id),
     getBefore: (id) => getNodeSnapshot(context.was, id),
   };

@@ -31,12 +31,16 @@ const isQueued =
     return reason === (step.world.node(String(to)).writingUntilUs === null ? 'busy' : 'writing');
   };
 
-/** `getFate` returns what the trace says happened to a message. */
-export function createGenericStepPhraseChecks(getFate: (message: number) => string): PhraseChecks {
+/** `getSent` returns the trace's record of a message. */
+export function createGenericStepPhraseChecks(
+  getSent: (message: number) => { readonly to: string; readonly fate: string },
+): PhraseChecks {
   const hasFate =
     (fate: string): Check =>
-    ({ step }, { from }) =>
-      step.from === from && getFate(step.event.message ?? 0) === fate;
+    ({ step }, { from, to }) => {
+      const sent = getSent(step.event.message ?? 0);
+      return step.from === from && sent.to === to && sent.fate === fate;
+    };
   const checks: { readonly [key: string]: Check } = {
     dropLost: hasFate('lost'),
     dropCut: hasFate('cut'),

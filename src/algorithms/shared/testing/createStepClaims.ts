@@ -68,11 +68,7 @@ export const toUs = (ms: unknown): Micros => Math.round(Number(ms) * 1000);
 export const resolveNode = (name: unknown, self: NodeId): unknown =>
   name === 'itself' ? self : name;
 
-/** True if the list names at least one node, and the predicate holds for each. */
-export const holdsForListedNodes = (list: unknown, holds: (id: NodeId) => boolean): boolean =>
-  String(list)
-    .match(/\b[ncs]\d+/g)
-    ?.every(holds) ?? false;
+export { holdsForListedNodes } from '../../../narration/testing/captionClaimHelpers';
 
 function readEvidence<S, P>(
   step: Step,

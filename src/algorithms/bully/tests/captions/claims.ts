@@ -24,7 +24,7 @@ const extendsDeadline = ({ kind, step }: StepEvidence<unknown>): boolean =>
   kind === 'timer' && step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0);
 
 const textbookChecks = createStepPhraseChecks<State>({
-  ...pingChecks,
+  PI1: ({ getTimerUs }, { pingMs }) => getTimerUs('pingWait') === toUs(pingMs),
   DL1: extendsDeadline,
   'ST2.* SU1.*asks SU1.early ER1.asks CW1.* CO2.asks': (at, { higher }) =>
     doesCaptionListMatchNodes(String(higher), listHigherNodes(at)) &&
@@ -128,4 +128,8 @@ const garciaMolinaChecks = createStepPhraseChecks<OriginalState>({
   TO1: ({ sendsTo }, { c }) => sendsTo(c, 'AreYouThere'),
 });
 
-export const phraseChecks = mergePhraseChecks(textbookChecks, garciaMolinaChecks);
+export const phraseChecks = mergePhraseChecks(
+  createStepPhraseChecks(pingChecks),
+  textbookChecks,
+  garciaMolinaChecks,
+);

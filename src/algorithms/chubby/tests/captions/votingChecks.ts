@@ -86,8 +86,11 @@ export const votingChecks: PhraseChecks = {
       needed === getQuorum(world) && votes === after.votes.filter(({ granted }) => granted).length,
   ),
   'say.VO3': ofStep(
-    ({ votes }, step, _, { role }) =>
-      role === 'master' && votes === getQuorum(step.world) && isBroadcast(step, 'RENEW'),
+    ({ votes, total }, step, _, { role }) =>
+      (total === undefined || total === step.world.candidates.length) &&
+      role === 'master' &&
+      votes === getQuorum(step.world) &&
+      isBroadcast(step, 'RENEW'),
   ),
   'say.RN1': ofStep((_, step) => isBroadcast(step, 'RENEW')),
   'say.RN2.true': ofStep(
@@ -149,6 +152,7 @@ export const votingChecks: PhraseChecks = {
     read(world, values['node']).rounds.length > 0 && isQuorum(values, world),
   'state.renewed': ({ node }, world) => isRenewed(world, node),
   'state.unrenewed': ({ node, rounds }, world) =>
+    read(world, node).rounds.length >= Number(rounds) &&
     read(world, node)
       .rounds.slice(-Number(rounds))
       .every(({ acks }) => acks.length < getQuorum(world)),

@@ -6,6 +6,7 @@ export const phraseChecks = createStepPhraseChecks<State>({
   'FM1.* FM7': ({ ownId, after }) => after.maxId === ownId,
   'FM1.* FM6.learns FM6.repeats FM8': ({ after }, { maxId }) => after.maxId === maxId,
   'FM3.late FM4.*': ({ message }, { id }) => message['id'] === id,
+  'FM4.early FM4.timer': ({ message }, { round }) => message['round'] === round,
   'FM3.late': ({ before }, { round }) => before.rounds >= Number(round),
   'FM3.duplicate': ({ before, from }, { round }) =>
     before.inbox.some((one) => one.from === from && one.round === round),

@@ -86,8 +86,10 @@ const termChecks = createStepPhraseChecks<RaftState>({
     { after },
     { term },
   ) => after.stable.currentTerm === term,
-  'ST2.self E3 RVR3.other L3.other PV4.leader CQ3.leader MC4': ({ isLeader, now }, { term }) =>
-    isLeader && now.attempt === term,
+  'ST2.self E3 RVR1.leader RVR3.* C2.* L3.other PV4.leader CQ3.leader MC4': (
+    { isLeader, now },
+    { term },
+  ) => isLeader && now.attempt === term,
   'L3.true AER2.nothing CQ1.* TL1.nobody TL4': ({ isLeader }) => isLeader,
   'CR2.* TL1.follows': ({ isLeader }) => !isLeader,
   'ST1 ST2.null ST2.other': ({ now }) => now.role === 'follower',
@@ -122,7 +124,8 @@ const electionChecks = createStepPhraseChecks<RaftState>({
   'E1.early': ({ step }) => step.byHand,
   'E1.by*': ({ before }) => before.role !== 'leader',
   'RV1 RV2.* RV3.*': (at) => repliesTo(at, 'RequestVoteReply', { granted: false }),
-  'RV1 AE1 PV2 PV4.* PV5 PV6.* PV7': ({ message }, { asked }) => message['term'] === asked,
+  'RV1 RVR1.other AE1 PV2 PV4.* PV5 PV6.* PV7': ({ message }, { asked }) =>
+    message['term'] === asked,
   'RV1 PV2 PV7': ({ before }, { asked, term }) =>
     before.stable.currentTerm === term && Number(asked) < term,
   'RV2.* PV3': ({ before, message }) =>
@@ -185,8 +188,12 @@ const logChecks = createStepPhraseChecks<RaftState>({
   'L3.true': (at) => listOtherVoters(at).length === 0,
   AE1: (at) => repliesTo(at, 'AppendEntriesReply', { success: false }),
   'AE4.-1': ({ before }, { prevIndex }) => before.stable.log.length < Number(prevIndex),
-  'AE4.other': ({ message }, { prevIndex, prevTerm, found }) =>
-    message['prevIndex'] === prevIndex && message['prevTerm'] === prevTerm && found !== prevTerm,
+  'AE4.other': ({ message, before }, { prevIndex, prevTerm, found }) =>
+    (before.stable.log.chunks.flat()[Number(prevIndex) - 1] ?? before.stable.snapshot)?.term ===
+      found &&
+    message['prevIndex'] === prevIndex &&
+    message['prevTerm'] === prevTerm &&
+    found !== prevTerm,
   'AE5 AE6': ({ after }, { last }) => after.stable.log.length >= Number(last),
   'AE7 C1.alone C1.other': ({ after }, { index }) => after.commitIndex === index,
   // After a disk write, the caption belongs to a step without a message.
@@ -197,7 +204,8 @@ const logChecks = createStepPhraseChecks<RaftState>({
   'AER2.nothing': ({ message }) => message['success'] === true,
   'AER2.rest AER3.false': ({ countRecipients }) => countRecipients('AppendEntries') > 0,
   'AER3.true': ({ message }) => message['type'] === 'AppendEntriesReply',
-  'AER3.false': ({ after, from }) => after.nextIndex[from] !== undefined,
+  'AER3.false': ({ sendsTo, from }, { next }) =>
+    sendsTo(from, 'AppendEntries', { prevIndex: Number(next) - 1 }),
   'C1.alone C1.other': (at, { index }) =>
     listVoters(at).filter((id) => hasStored(at, id, index)).length >= getQuorum(at),
   'C1.other C2.other': (at, { majority }) => getQuorum(at) === majority,

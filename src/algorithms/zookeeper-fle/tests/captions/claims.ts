@@ -115,7 +115,8 @@ export const phraseChecks = createStepPhraseChecks<State, Params>({
   LI2: ({ before }, { epoch }) => before.stable.acceptedEpoch === epoch,
   'AE1.* AK1.*': ({ after }, { epoch }) => after.epoch === epoch,
   AE2: ({ message }) => message['type'] === 'ACKEPOCH',
-  'AE3 NL1.*': ({ after }, { epoch }) => after.stable.currentEpoch === epoch,
+  'ST2.leading ST2.following AE3 NL1.*': ({ after }, { epoch }) =>
+    after.stable.currentEpoch === epoch,
   AE4: ({ sendsTo, from }, { epoch }) => sendsTo(from, 'NEWLEADER', { epoch }),
   'NL1.*': ({ message }, { count }) => (message['entries'] as readonly unknown[]).length === count,
   'AK1.*': ({ message }, { stored }) => formatZxid(Number(message['zxid'])) === stored,
