@@ -99,7 +99,7 @@ export function isEstablishedLeader(snapshot: ClusterSnapshot, id: string, term 
 
 /** Splits a caption's node list into IDs. Returns null if the list was shortened. */
 function parseNodeList(list: string): readonly string[] | null {
-  return /…| others$/.test(list) ? null : list.split(/, | and /);
+  return list.endsWith(' others') ? null : list.split(/, | and /);
 }
 
 export function haveSameMembers(a: readonly string[], b: readonly string[]): boolean {
@@ -115,8 +115,7 @@ export function doesCaptionListMatchNodes(list: string, nodes: readonly string[]
   if (named !== null) return haveSameMembers(named, nodes);
   const visible = list.match(/[ncs]\d+/g) ?? [];
   const others = /(\d+) others$/.exec(list)?.[1];
-  // A range such as `n1 … n6` has no count.
-  const count = others === undefined ? nodes.length : visible.length + Number(others);
+  const count = visible.length + Number(others);
   return count === nodes.length && visible.every((id) => nodes.includes(id));
 }
 

@@ -3,6 +3,7 @@
  * node itself and `j` is the sender. The handlers decide which rule applies.
  */
 import type { Json, Micros, NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
+import { formatTruncatedCommaList } from '../../../lib/formatNameList';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import {
@@ -49,13 +50,6 @@ const withAnnouncement =
     return { text, value: `${age}; okWait ${okMs} ms; ${toUpperCase(status)}` };
   };
 
-/** Node lists longer than this are shortened to their first and last node. */
-const MAX_LISTED_NODES = 4;
-
-function formatNodes(nodes: readonly NodeId[]): string {
-  return nodes.length <= MAX_LISTED_NODES ? nodes.join(', ') : `${nodes[0]} … ${nodes.at(-1)}`;
-}
-
 const roundToMs = (us: Micros): number => (us < 20_000 ? us / 1000 : Math.round(us / 100) / 10);
 
 /**
@@ -77,8 +71,8 @@ export function getCaptionValues({ step, before, params }: CaptionContext): Rule
   );
   return {
     leader: before.leader,
-    higher: formatNodes(findRecipients(step, 'ELECTION')),
-    told: formatNodes(findRecipients(step, 'COORDINATOR')),
+    higher: formatTruncatedCommaList(findRecipients(step, 'ELECTION')),
+    told: formatTruncatedCommaList(findRecipients(step, 'COORDINATOR')),
     okMs: (okWait?.do === 'setTimer' ? okWait.us : params.okWaitUs) / 1000,
     coordMs: params.coordinatorWaitUs / 1000,
     pingMs: params.pingWaitUs / 1000,
