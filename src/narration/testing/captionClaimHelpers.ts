@@ -97,9 +97,13 @@ export function isEstablishedLeader(snapshot: ClusterSnapshot, id: string, term 
   );
 }
 
-/** Splits a caption's node list into IDs. Returns null if the list was shortened. */
-function parseNodeList(list: string): readonly string[] | null {
-  return list.endsWith(' others') ? null : list.split(/, | and /);
+/** Splits a list such as `n1, bank and 6 others` into its names and the number that it leaves out. */
+function parseNodeList(list: unknown): {
+  readonly names: readonly string[];
+  readonly others: number;
+} {
+  const [named = '', others = 0] = String(list ?? '').split(/ and (\d+) others$/);
+  return { names: named === '' ? [] : named.split(/, | and /), others: Number(others) };
 }
 
 export function haveSameMembers(a: readonly string[], b: readonly string[]): boolean {
@@ -111,19 +115,15 @@ export function haveSameMembers(a: readonly string[], b: readonly string[]): boo
  * be among them and the count must match.
  */
 export function doesCaptionListMatchNodes(list: string, nodes: readonly string[]): boolean {
-  const named = parseNodeList(list);
-  if (named !== null) return haveSameMembers(named, nodes);
-  const visible = list.match(/[ncs]\d+/g) ?? [];
-  const others = /(\d+) others$/.exec(list)?.[1];
-  const count = visible.length + Number(others);
-  return count === nodes.length && visible.every((id) => nodes.includes(id));
+  const { names, others } = parseNodeList(list);
+  return new Set(names).size + others === nodes.length && names.every((id) => nodes.includes(id));
 }
 
 /** True if the list names at least one node, and the predicate holds for each. */
-export const holdsForListedNodes = (list: unknown, holds: (id: NodeId) => boolean): boolean =>
-  String(list)
-    .match(/\b[ncs]\d+/g)
-    ?.every(holds) ?? false;
+export function holdsForListedNodes(list: unknown, holds: (id: NodeId) => boolean): boolean {
+  const { names } = parseNodeList(list);
+  return names.length > 0 && names.every(holds);
+}
 
 export function getMajoritySize({ ids }: CaptionCheckContext): number {
   return Math.floor(ids.length / 2) + 1;

@@ -438,6 +438,8 @@ function isCommand({ run, key, now, events }: Evidence, v: Values): boolean {
   const kind = key.replace('command_', '').replace('disk', 'set').replace('power', 'crash');
   const listIds = (...values: readonly unknown[]): readonly string[] =>
     JSON.stringify(values).match(/\b[ncs]\d+\b/g) ?? [];
+  // A message's contents, as in `ELECTED(n4)`, may name any node.
+  const detail = v.detail.replace(/\b\(.*?\)/, '');
   const subjects = v.nodes || v.node;
   return run.facts.some((fact) => {
     if (fact.fact !== 'command' || fact.us !== now.us || fact.event >= events) return false;
@@ -447,7 +449,7 @@ function isCommand({ run, key, now, events }: Evidence, v: Values): boolean {
     return (
       kind.startsWith(action.do) &&
       (subjects === '' || isListOf(subjects, targets)) &&
-      listIds(v.from, v.to, v.detail).every((id) => involved.includes(id))
+      listIds(v.from, v.to, detail).every((id) => involved.includes(id))
     );
   });
 }
