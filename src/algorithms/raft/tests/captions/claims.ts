@@ -189,8 +189,7 @@ const logChecks = createStepPhraseChecks<RaftState>({
   AE1: (at) => repliesTo(at, 'AppendEntriesReply', { success: false }),
   'AE4.-1': ({ before }, { prevIndex }) => before.stable.log.length < Number(prevIndex),
   'AE4.other': ({ message, before }, { prevIndex, prevTerm, found }) =>
-    (before.stable.log.chunks.flat()[Number(prevIndex) - 1]?.term ??
-      before.stable.snapshot?.lastTerm) === found &&
+    before.stable.log.chunks.flat()[Number(prevIndex) - 1]?.term === found &&
     message['prevIndex'] === prevIndex &&
     message['prevTerm'] === prevTerm &&
     found !== prevTerm,
