@@ -136,13 +136,13 @@ export const compareTexts = {
   'promises.yes': 'Yes',
   'promises.no': 'No',
   'promises.key':
-    'Safe: no safety property was violated. One with assumptions, such as the ring’s G2 (every election has a winner), counts only if there were also two leaders. Stable leader: there was a leader most of the time, and it rarely changed.',
+    'Safe: no safety property was violated. One with assumptions, such as the ring’s G2 (every election has a winner), counts only if there were also two leaders. Stable leader: there was a working leader most of the time, and it rarely changed.',
   'promises.H': 'There is at most one leader at any time.',
   'promises.b': 'Safety holds, but for a while two nodes believe that they lead.',
   'promises.B': 'For a while there are two leaders, each with its own followers.',
   'promises.V':
     'A property is violated because the algorithm does not tolerate this fault with these parameters.',
-  'promises.S': 'There is no leader most of the time.',
+  'promises.S': 'There is no working leader most of the time.',
   'promises.f': 'Leadership is unstable.',
   'promises.unmeasured': 'Not measured.',
   'promises.claims': 'What {{name}} guarantees',

@@ -6,6 +6,7 @@
 import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../../engine/protocol';
+import { getClusterStatus } from '../../measure/clusterStatus';
 import type { Property } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
@@ -38,7 +39,7 @@ export interface FaultRunOutcome {
   readonly establishedTogether: boolean;
   readonly believedTogether: boolean;
   /**
-   * The fraction of time with an established leader, from 0 to 1. The time allowed for detecting
+   * The fraction of time with a working leader, from 0 to 1. The time allowed for detecting
    * the fault is excluded.
    */
   readonly led: number;
@@ -64,6 +65,8 @@ export type FaultMeasurement =
 
 export const SEEDS_PER_FAULT_TABLE_CELL = 10;
 const NODES = 5;
+/** A prime, so that the samples do not fall in step with the heartbeats. */
+const STATUS_SAMPLES = 101;
 /**
  * The cluster must elect its first leader within this many time units. A unit is the longer of the
  * failure detection time and the heartbeat interval.
@@ -145,24 +148,20 @@ function runUntilStable(
   };
 }
 
-/** Replays the facts to detect overlapping leaders and to measure the time with a leader. */
-function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
+/** Replays the facts to detect overlapping leaders and to count takeovers. */
+function measureLeadership(facts: readonly Fact[], fromUs: Micros) {
   const believers = new SelfDeclaredLeaderTracker();
   const leaders = new Set<NodeId>();
   let believedTogether = false;
   let establishedTogether = false;
   let leaderships = 0;
-  let ledUs = 0;
-  let lastUs = fromUs;
-  const sample = (us: Micros): void => {
+  const sample = (): void => {
     believedTogether ||= believers.count > 1;
     establishedTogether ||= leaders.size > 1;
-    if (us > lastUs && leaders.size > 0) ledUs += us - lastUs;
-    lastUs = Math.max(lastUs, us);
   };
   let event = -1;
   for (const fact of facts) {
-    if (fact.event !== event) sample(fact.us); // The facts of one event take effect together, so the state is sampled only between events.
+    if (fact.event !== event) sample(); // The facts of one event take effect together, so the state is sampled only between events.
     event = fact.event;
     believers.note(fact);
     if (fact.fact === 'seated') {
@@ -171,26 +170,45 @@ function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros
     }
     if (fact.fact === 'unseated') leaders.delete(fact.node);
   }
-  sample(endUs);
-  return { believedTogether, establishedTogether, leaderships, led: ledUs / (endUs - fromUs) };
+  sample();
+  return { believedTogether, establishedTogether, leaderships };
+}
+
+/** Finishes the run, and returns the share of the period with a working leader. */
+function runAndMeasureLed(
+  { kernel }: PropertyCheckedRun,
+  algorithm: Algorithm,
+  fromUs: Micros,
+  endUs: Micros,
+): number {
+  let led = 0;
+  for (let sample = 1; sample <= STATUS_SAMPLES; sample++) {
+    const us = fromUs + ((endUs - fromUs) * sample) / STATUS_SAMPLES;
+    while ((kernel.nextUs() ?? Infinity) <= us && kernel.step());
+    if (getClusterStatus({ algorithm, world: kernel.view }).working !== null) led++;
+  }
+  while (kernel.step());
+  return led / STATUS_SAMPLES;
 }
 
 function computeOutcome(
   run: PropertyCheckedRun,
   column: FaultTableColumn,
   cluster: ClusterBeforeFault,
+  untilMs: number,
 ): FaultRunOutcome {
-  const endUs = run.kernel.us;
   const fromUs = Math.round((cluster.atMs + GRACE_UNITS * cluster.unitMs) * 1000);
-  const broken = run.findings(endUs).filter(({ breach }) => breach !== null);
+  const algorithm = selectAlgorithmVariant(column.algorithm, column.params);
+  const led = runAndMeasureLed(run, algorithm, fromUs, untilMs * 1000);
+  const broken = run.findings(run.kernel.us).filter(({ breach }) => breach !== null);
   const ids = (kind: 'MUST' | 'IF'): readonly string[] =>
     broken
       .filter((one) => one.kind === kind)
       .map(({ id }) => id)
       .filter((id) => column.properties.some((one) => one.id === id && one.liveness !== true));
-  const leading = measureLeadership(run.facts, fromUs, Math.max(endUs, fromUs + 1));
+  const leading = measureLeadership(run.facts, fromUs);
   const bugs = broken.filter(({ verdict }) => verdict === 'bug').map(({ id }) => id);
-  return { brokenMust: ids('MUST'), brokenIf: ids('IF'), bugs, ...leading };
+  return { brokenMust: ids('MUST'), brokenIf: ids('IF'), bugs, led, ...leading };
 }
 
 /**
@@ -205,9 +223,10 @@ export function runFaultWithSeed(
   const cluster = runUntilStable(column, row, seed);
   if (cluster === null) return null;
   const { durationFactor = 1 } = row;
+  const untilMs = Math.ceil(cluster.atMs + OBSERVATION_UNITS * durationFactor * cluster.unitMs);
   const scenario = createScenario(column, row, seed, {
     commands: row.createCommands(cluster),
-    untilMs: Math.ceil(cluster.atMs + OBSERVATION_UNITS * durationFactor * cluster.unitMs),
+    untilMs,
   });
   const checked = validateScenario(scenario, column.algorithm, 'file');
   if (!checked.ok) throw new Error(`${column.id}, ${row.id}: ${JSON.stringify(checked.problems)}`);
@@ -215,8 +234,7 @@ export function runFaultWithSeed(
     buildRunSpec(checked.value, column.algorithm),
     column.properties,
   );
-  while (run.kernel.step());
-  const outcome = computeOutcome(run, column, cluster);
+  const outcome = computeOutcome(run, column, cluster, untilMs);
   // Flapping is a rate, so a longer run may have more leaders.
   return { ...outcome, leaderships: outcome.leaderships / durationFactor };
 }

@@ -9,7 +9,7 @@ import type {
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A ring that cannot skip crashed nodes stalls, but never has split brain.
-  ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H, H, H, X'],
+  ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H S, H, H, X'],
   // A ring that skips suspected nodes can split into two rings.
   ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, H, X'],
   ['ring highest-id', 'H, H, H, H, V, H, V, V, V, V, H, V, H, H, X'],
@@ -35,16 +35,6 @@ export const reasons: readonly UnexpectedResultExplanation[] = [
     columns: 'ring',
     row: 'delay',
     why: 'The election is slow but correct. It takes so many message delays that it does not finish before the run ends.',
-  },
-  {
-    columns: 'ring',
-    row: 'partition',
-    why: 'The old coordinator keeps the one follower on its side, and the other nodes cannot elect a coordinator.',
-  },
-  {
-    columns: 'ring passive',
-    row: 'one-way',
-    why: 'The elections stall, and the nodes that the coordinator can reach keep following it.',
   },
   {
     columns: 'ring list',
