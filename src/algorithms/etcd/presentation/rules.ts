@@ -151,7 +151,7 @@ const clientRules = {
     do: 'send Range to find the key with the largest createRev <= myRev - 1',
     caption: {
       by: 'cause',
-      Deleted: '{{node}}’s watch on the preceding key fires, so it checks the queue again.',
+      Deleted: '{{node, Node}}’s watch on the preceding key fires, so it checks the queue again.',
     },
     getValues: ({ step }) => ({ cause: step.message?.type ?? null }),
   },
