@@ -104,6 +104,8 @@ export const initialPageTexts = {
   'strip.status.outage_primary': 'No working primary',
   'strip.status.conflict': 'Active leaders: {{nodes}}',
   'strip.none': 'Outage',
+  'strip.staleNote_one': '({{nodes}} is stale)',
+  'strip.staleNote_other': '({{nodes}} are stale)',
   'strip.stale_one': 'Stale leader: {{nodes}}',
   'strip.stale_other': 'Stale leaders: {{nodes}}',
   'strip.since': '{{status}}, since {{from}}',

@@ -42,7 +42,6 @@ const LABEL_CLASSES = {
 const WARNING_PATH = 'M0 -7 8 7H-8Z M0 -2V2 M0 4.5V4.6';
 const HOURGLASS_PATH = 'M-4 -6H4L-4 6H4Z';
 const HOURGLASS_PX = 12;
-const HOLLOW_CROWN_PATH = 'M-8 -4 -4 0 0 -6 4 0 8 -4 6 6H-6Z';
 
 export function StatusBar({
   bar,
@@ -74,21 +73,18 @@ export function StatusBar({
   const middle = y + height / 2;
   const text = { y: middle + 0.34 * fontPx, fontSize: fontPx };
   const renderStale = (stale: BarSegment): ReactNode => {
-    const label = t('strip.stale', {
+    const label = t('strip.staleNote', {
       nodes: formatFullList(stale.nodes),
       count: stale.nodes.length,
     });
-    const leader = bar.segments.findLast(({ kind, x }) => kind === 'leader' && x <= stale.x);
-    const x = Math.max(stale.x, leader ? leader.x + measure(getLabel(leader)) : 0);
+    const under = bar.segments.findLast(({ kind, x }) => kind === stale.kind && x <= stale.x);
+    const x = Math.max(stale.x, under ? under.x + measure(getLabel(under)) : 0);
     const lineY = y + height - 2;
     return (
-      <g key={stale.x} className="strip__stale">
+      <g key={stale.x} className={`strip__stale strip__stale--${stale.kind}`}>
         <line x1={stale.x} x2={stale.x + stale.width} y1={lineY} y2={lineY} />
-        {x + ICON_PX <= stale.x + stale.shownWidth && (
-          <path d={HOLLOW_CROWN_PATH} transform={`translate(${x + 8} ${middle}) rotate(-20)`} />
-        )}
-        {x + ICON_PX + measure(label) - PADDING <= stale.x + stale.shownWidth && (
-          <text x={x + ICON_PX} {...text}>
+        {x + estimateTextWidth(label, fontPx, false) <= stale.x + stale.shownWidth && (
+          <text x={x} {...text}>
             {label}
           </text>
         )}

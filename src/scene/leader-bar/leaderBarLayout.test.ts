@@ -91,6 +91,16 @@ describe('the status bar', () => {
     expect(describeAll(stale)).toEqual(['leader n5 300+100']);
   });
 
+  it('marks a stale leader for as long as it is stale, also during an outage', () => {
+    const { stale } = layOut([
+      [0, 'n5'],
+      [1, null, [], ['n5']],
+      [2, 'n4', [], ['n5']],
+      [3, 'n4'],
+    ]);
+    expect(describeAll(stale)).toEqual(['outage n5 100+100', 'leader n5 200+100']);
+  });
+
   it('shows nothing beyond the playhead, and no strip of 8 px or less', () => {
     const { segments, strips } = layOut(SPLIT, 1.5625);
     expect(describeAll(segments)).toEqual(['leader n5 0+100', 'outage  100+56.25']);

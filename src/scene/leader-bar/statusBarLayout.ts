@@ -24,7 +24,7 @@ export interface StatusBarLayout {
   readonly segments: readonly BarSegment[];
   /** Conflicts during an outage. */
   readonly strips: readonly BarSegment[];
-  /** Stale leaders beside a working one. */
+  /** Stale leaders, beside a working one or during an outage. */
   readonly stale: readonly BarSegment[];
   /** Stretches in which the status changes too quickly to draw. */
   readonly crowds: readonly {
@@ -107,11 +107,9 @@ export function layOutStatusBar(run: RunView, spanUs: Micros, widthPx: number): 
       .map((one) => place(one, 'conflict', one.conflicting))
       .filter(({ shownWidth }) => shownWidth > MIN_STRIP_PX),
     stale: mergeIntervals(intervals, ({ working, conflicting, stale }) =>
-      working !== null && conflicting.length === 0 && stale.length > 0
-        ? [working, ...stale].join()
-        : null,
+      conflicting.length === 0 && stale.length > 0 ? [working, ...stale].join() : null,
     )
-      .map((one) => place(one, 'leader', one.stale))
+      .map((one) => place(one, one.working === null ? 'outage' : 'leader', one.stale))
       .filter(({ shownWidth }) => shownWidth > MIN_STRIP_PX),
     crowds,
     leaderWord: hasPrimary(run) ? 'primary' : 'leader',
