@@ -114,7 +114,7 @@ export function findLeaderSwapBetweenClusters(
   other: ComparedCluster,
   first: ComparedCluster,
 ): NodeSwap | null {
-  if (keepsRoles(other, first) || areBugTwins(other.scenario, first.scenario)) return null;
+  if (keepsRoles(other, first)) return null;
   const { commands = [], nodes } = other.scenario;
   const text = JSON.stringify(commands);
   const ids = getCandidateIds(nodes);
@@ -138,4 +138,7 @@ export function applyLeaderSwap(scenario: Scenario, swap: NodeSwap | null = null
 export const retargetFaultsToClusterLeader = (
   other: ComparedCluster,
   first: ComparedCluster,
-): Scenario => applyLeaderSwap(other.scenario, findLeaderSwapBetweenClusters(other, first));
+): Scenario =>
+  areBugTwins(other.scenario, first.scenario)
+    ? other.scenario
+    : applyLeaderSwap(other.scenario, findLeaderSwapBetweenClusters(other, first));
