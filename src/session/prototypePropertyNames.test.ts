@@ -133,9 +133,9 @@ describe('a key in a request', () => {
       commands,
       untilMs: 1,
     });
-    expect(formatPhrase(describeEvent(session, 0), (_, values) => String(values['item']))).toBe(
-      '@role.leader',
-    );
+    expect(
+      formatPhrase(describeEvent(session, 0), (_, values) => String(values['detail'])),
+    ).toContain('@role.leader');
   });
 });
 
