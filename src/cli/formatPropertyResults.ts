@@ -1,10 +1,8 @@
 /** Readable results of property checks. A property that a run did not confirm never counts as holding. */
 import type { BatchPropertyReport } from '../lab/batchPropertyChecks';
-import { formatInstant } from '../session/exerciseTime';
+import { formatInstant, convertReport } from '../session/exerciseTime';
 import type { Summary } from '../session/runSummary';
 import { formatCountWithNoun, formatNumber, formatTableSection } from './terminalFormatting';
-import { convertDurations } from '../lib/textFormats';
-import { getTimeUnit } from '../session/displayUnit';
 
 type PropertySummary = Summary['properties'][number];
 
@@ -36,7 +34,7 @@ export function formatVerdictReasons({ properties, scenario }: Summary, width: n
       heading,
       listed.map(({ id, why, atMs }) => [
         atMs === undefined ? id : `${id} at ${formatInstant(scenario, atMs)}`,
-        convertDurations(why, getTimeUnit(scenario)),
+        convertReport(scenario, why),
       ]),
       width,
     );
