@@ -265,11 +265,12 @@ describe('findSentenceErrors', () => {
     };
     expect(checkWithInjectedError('nothing', 'nothing')).toEqual([]);
     expect(checkWithInjectedError('crash', 'wipe').join()).toContain('no disk was emptied');
-    expect(checkWithInjectedError('fast', 'slow').join()).toContain('no clock runs slow');
-    expect(checkWithInjectedError('messages, timers', 'All held').join()).toContain(
-      'something is held',
+    expect(checkWithInjectedError('fast', 'slow').join()).toContain('does not say “fast”');
+    expect(checkWithInjectedError('fast', 'quick').join()).toContain('does not say “fast”');
+    expect(checkWithInjectedError('hold', 'command_unhold').join()).toContain('something is held');
+    expect(checkWithInjectedError('n1 to n2', 'n2 to n1').join()).toContain(
+      'does not say “from n1 to n2',
     );
-    expect(checkWithInjectedError('n1 to n2', 'n2 to n1').join()).toContain('another message');
   });
 });
 

@@ -5,6 +5,7 @@
 import type { Fact, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
+import type { CommandFact } from '../summarizeLeadershipChanges';
 import { createTestTranslator } from './testTranslator';
 import { NARRATION_NAMESPACE, formatPhrase } from '../phraseFormat';
 
@@ -151,10 +152,8 @@ function findCommandErrors(
   facts: readonly Fact[],
 ): readonly string[] {
   const errors: string[] = [];
-  const detail = String(values['detail'] ?? '');
   const check = (pattern: RegExp, isTrue: (fact: Fact) => boolean, what: string): void => {
-    if ((pattern.test(name) || pattern.test(detail)) && !facts.some(isTrue))
-      errors.push(`${name}: ${what}`);
+    if (pattern.test(name) && !facts.some(isTrue)) errors.push(`${name}: ${what}`);
   };
   check(/^wipe/, ({ fact }) => fact === 'wiped', 'no disk was emptied');
   check(
@@ -164,34 +163,48 @@ function findCommandErrors(
   );
   check(/^restart/, ({ fact }) => fact === 'up', 'nobody started');
   check(/^wipeKeep/, (fact) => fact.fact === 'wiped' && fact.keep.length > 0, 'nothing was kept');
-  check(/'s disk (?!write)|^The disks/, ({ fact }) => fact === 'disk', 'no disk was changed');
   check(/^diskStuck/, (fact) => fact.fact === 'disk' && fact.stuck, 'no disk is stuck');
-  check(/working again/, (fact) => fact.fact === 'disk' && !fact.stuck, 'the disk is stuck');
-  check(/per write/, (fact) => fact.fact === 'disk' && fact.writeUsMax > 0, 'no disk is slow');
-  check(
-    /writes instantly/,
-    (fact) => fact.fact === 'disk' && fact.writeUsMax === 0,
-    'a write takes time',
-  );
-  check(/'s clock |^The clocks/, ({ fact }) => fact === 'clock', 'no clock was set');
-  check(/% fast/, (fact) => fact.fact === 'clock' && fact.ppm > 0, 'no clock runs fast');
-  check(/% slow/, (fact) => fact.fact === 'clock' && fact.ppm < 0, 'no clock runs slow');
-  check(/jumps? forward/, (fact) => fact.fact === 'clock' && fact.jumpUs > 0, 'none jumped ahead');
-  check(/jumps? back/, (fact) => fact.fact === 'clock' && fact.jumpUs < 0, 'none jumped back');
   check(/^hold/, (fact) => fact.fact === 'holding' && fact.kinds.length > 0, 'nothing is held');
   check(
-    /^All held/,
+    /^command_unhold/,
     (fact) => fact.fact === 'holding' && fact.kinds.length === 0,
     'something is held',
   );
-  check(
-    / message from /,
-    (fact) => {
-      if (fact.fact !== 'command' || fact.message === undefined) return false;
-      const { from, to } = run.trace.sent(fact.message);
-      return detail.replaceAll('node ', '').includes(` from ${from} to ${to} `);
-    },
-    'another message',
-  );
+  check(/^command_clock/, ({ fact }) => fact === 'clock', 'no clock was set');
+  if (!name.startsWith('command_')) return errors;
+  const command = facts.find((fact) => fact.fact === 'command');
+  if (command === undefined || name !== `command_${command.action.do}`)
+    return [...errors, `${name}: another command`];
+  const detail = String(values['detail']).replaceAll('node ', '');
+  for (const [words, isTrue] of listRequiredStatements(command, run)) {
+    if (!detail.includes(words)) errors.push(`${name}: does not say “${words}”`);
+    if (!facts.some(isTrue)) errors.push(`${name}: no fact confirms “${words}”`);
+  }
   return errors;
+}
+
+/** What a command's caption must say. The command selects the checks, so rewording cannot skip one. */
+function* listRequiredStatements(
+  { action, message }: CommandFact,
+  run: RunView,
+): Iterable<readonly [words: string, isTrue: (fact: Fact) => boolean]> {
+  if ('disk' in action) {
+    const { stuck, writeMs } = action.disk;
+    yield ['disk', ({ fact }) => fact === 'disk'];
+    if (stuck === false) yield ['working again', (fact) => fact.fact === 'disk' && !fact.stuck];
+    if (writeMs === 0) yield ['instantly', (fact) => fact.fact === 'disk' && fact.writeUsMax === 0];
+    else if (writeMs !== undefined)
+      yield ['per write', (fact) => fact.fact === 'disk' && fact.writeUsMax > 0];
+  }
+  if (action.do === 'clock') {
+    const { ppm = 0, jumpMs = 0 } = action;
+    if (ppm > 0) yield ['fast', (fact) => fact.fact === 'clock' && fact.ppm > 0];
+    if (ppm < 0) yield ['slow', (fact) => fact.fact === 'clock' && fact.ppm < 0];
+    if (jumpMs > 0) yield ['forward', (fact) => fact.fact === 'clock' && fact.jumpUs > 0];
+    if (jumpMs < 0) yield ['back', (fact) => fact.fact === 'clock' && fact.jumpUs < 0];
+  }
+  if ('message' in action) {
+    const sent = message === undefined ? null : run.trace.sent(message);
+    yield [`from ${sent?.from} to ${sent?.to} `, () => sent !== null];
+  }
 }
