@@ -98,7 +98,9 @@ function listCommandsBetween(
   return run.commands.flatMap((record) => {
     const { outcome } = record;
     if (outcome === null || outcome.event < from.event || outcome.event >= until.event) return [];
-    return [{ atMs: outcome.us / 1000, did: describeCommandOutcome(run, record) }];
+    return [
+      { atMs: outcome.us / 1000, did: describeCommandOutcome(run, record, { isDetailed: true }) },
+    ];
   });
 }
 

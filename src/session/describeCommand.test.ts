@@ -96,7 +96,7 @@ const LINKS: readonly (readonly [TimedCommand, string])[] = [
       do: 'set',
       network: { delayMs: { dist: 'longTail', p50: 5, p99: 90, min: 1 } },
     },
-    'messages on all links take about 5 ms (99th percentile: 90 ms)',
+    'messages on all links take a median of 5 ms (long-tailed distribution, minimum: 1 ms, 99th percentile: 90 ms)',
   ],
   [
     { atMs: 190, do: 'set', params: { electionTimeoutMs: [200, 400], heartbeatMs: 40 } },
@@ -107,19 +107,19 @@ const LINKS: readonly (readonly [TimedCommand, string])[] = [
 const MESSAGES: readonly (readonly [TimedCommand, string])[] = [
   [
     { atMs: 1, do: 'drop', message: 'n1>n2#1' },
-    'the AppendEntries message from n1 to n2 is dropped',
+    'the AppendEntries message from n1 to n2 (n1>n2#1) is dropped',
   ],
   [
     { atMs: 1, do: 'duplicate', message: 'n1>n3#1' },
-    'the AppendEntries message from n1 to n3 is duplicated',
+    'the AppendEntries message from n1 to n3 (n1>n3#1) is duplicated',
   ],
   [
     { atMs: 1, do: 'delay', message: 'n1>n4#1', byMs: 20 },
-    'the AppendEntries message from n1 to n4 is delayed by 20 ms',
+    'the AppendEntries message from n1 to n4 (n1>n4#1) is delayed by 20 ms',
   ],
   [
     { atMs: 1, do: 'deliver', message: 'n1>n5#1' },
-    'the AppendEntries message from n1 to n5 arrives immediately',
+    'the AppendEntries message from n1 to n5 (n1>n5#1) arrives immediately',
   ],
   [
     { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
@@ -127,7 +127,7 @@ const MESSAGES: readonly (readonly [TimedCommand, string])[] = [
   ],
   [
     { atMs: 3, do: 'choose', message: 'n1>n4#1' },
-    'the AppendEntries message from n1 to n4 is released',
+    'the AppendEntries message from n1 to n4 (n1>n4#1) is released',
   ],
   [
     { atMs: 4, do: 'choose', node: 'n2', timer: 'election' },
@@ -204,6 +204,9 @@ it.each<readonly [CommandAction, string]>([
     { do: 'set', disk: { node: 'n1', stuck: false, writeMs: [1, 4] } },
     "n1's disk is working again and now takes 1–4 ms per write",
   ],
+  [{ do: 'set', disk: { node: 'n1', stuck: true } }, "n1's disk stalls"],
+  [{ do: 'set', disk: { node: 'n1', writeMs: 0 } }, "n1's disk now completes writes instantly"],
+  [{ do: 'clock', node: 'n1', ppm: 500 }, "n1's clock now runs 0.05% fast"],
   [{ do: 'heal' }, 'The network heals'],
 ])('describes the planned command %j as "%s"', (command, expected) => {
   expect(capitalizeCommand(describeCommand(command))).toBe(expected);

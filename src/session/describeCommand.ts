@@ -26,6 +26,8 @@ export interface CommandContext {
   readonly scenario?: Scenario;
   /** An exercise keeps durations in that unit, unrounded, and writes groups as sets. */
   readonly isExercise?: boolean;
+  /** Adds a message's ID, and a delay distribution's kind and minimum. */
+  readonly isDetailed?: boolean;
   /** Has the labels of timers and actions. */
   readonly algorithm?: Algorithm;
   /** The nodes that the command affected. */
@@ -106,7 +108,8 @@ function formatTimer(name: string, { algorithm }: CommandContext): string {
 /** A message's ID starts with its link: `n1>n2#14`. */
 function formatMessage(id: string, context: CommandContext): string {
   const [from = '', to = ''] = id.split(/[>#]/);
-  return `the ${context.message ?? 'message'} ${formatEnds({ from, to, oneWay: true }, context)}`;
+  const ends = formatEnds({ from, to, oneWay: true }, context);
+  return `the ${context.message ?? 'message'} ${ends}${context.isDetailed ? ` (${id})` : ''}`;
 }
 
 function formatEnds(link: Omit<CommandOf<'cut'>, 'do'>, context: CommandContext): string {
@@ -118,9 +121,12 @@ function formatEnds(link: Omit<CommandOf<'cut'>, 'do'>, context: CommandContext)
 }
 
 function formatDelay(delay: NetworkDelay, context: CommandContext): string {
-  return typeof delay === 'object' && 'dist' in delay
-    ? `about ${formatSpan(delay.p50, context)} (99th percentile: ${formatSpan(delay.p99, context)})`
-    : formatSpan(delay, context);
+  if (typeof delay !== 'object' || !('dist' in delay)) return formatSpan(delay, context);
+  const [median, p99, min] = [delay.p50, delay.p99, delay.min].map((ms) => formatSpan(ms, context));
+  const kind = delay.dist === 'longTail' ? 'long-tailed' : delay.dist;
+  return context.isDetailed
+    ? `a median of ${median} (${kind} distribution, minimum: ${min}, 99th percentile: ${p99})`
+    : `about ${median} (99th percentile: ${p99})`;
 }
 
 function describeLinkSettings(

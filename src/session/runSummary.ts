@@ -231,7 +231,7 @@ export function buildRunSummary(session: Session): Summary {
         atMs: ms(outcome?.us ?? us),
         target: outcome?.targets ?? [],
         effect: outcome?.effect ?? 'pending',
-        did: describeCommandOutcome(session, record),
+        did: describeCommandOutcome(session, record, { isDetailed: true }),
         why: describeCommandSkipReason(outcome),
       };
     }),
