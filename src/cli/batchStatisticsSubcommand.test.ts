@@ -112,7 +112,7 @@ describe('lab', () => {
     });
     const survived = await lab(['--runs', '3'], crash(['follower']));
     expect(survived.said).toBe('');
-    expect(survived.report.measures.afterFault.outageMs.max).toBe(0);
+    expect(survived.report.measures.afterFault?.outageMs.max).toBe(0);
     expect(survived.report.outcomes).toMatchObject({ leaderSurvived: 3, noLeader: 0 });
     expect(survived.report.measures.downtimeMs).toMatchObject({ p50: null, neverRecovered: 0 });
 

@@ -21,7 +21,7 @@ it('counts every send once, across checkpoints and without network duplicates', 
     const { election, other } = countMessages(run, { from, to });
     expect([...election.keys()]).toContain('RequestVote');
     expect([...other.keys()]).toEqual(['AppendEntries', 'AppendEntriesReply']);
-    const all = {};
+    const all: Record<string, number> = {};
     for (const [type, count] of [...election, ...other]) all[type] = (all[type] ?? 0) + count;
     expect(all).toEqual(countSendsBetween(run.trace, from.event, to.event - 1));
   }

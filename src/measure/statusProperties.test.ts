@@ -6,7 +6,9 @@ import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import { generateSwarmTrial } from '../fuzz/swarmFuzzing';
 import { listSeeds } from '../lib/testing/testDepth';
+import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
+import type { Session } from '../session/types';
 import { needsQuorum } from './clusterStatus';
 import { getStatus, listIntervalsSoFar, measureFromFirstFault } from './measureAtPlayhead';
 import { computeReferenceStatus } from './testing/referenceStatus';
@@ -17,12 +19,12 @@ describe.each(
   await Promise.all(algorithmRegistry.map(async ({ id, load }) => [id, (await load()).algorithm])),
 )('%s', (_id, algorithm) => {
   const scenarios = listSeeds(8).map((seed) => generateSwarmTrial(algorithm, seed).scenario);
-  const open = (scenario) => createSession(scenario, algorithm, undefined, () => []);
+  const open = (scenario: Scenario) => createSession(scenario, algorithm, undefined, () => []);
 
   it('records the status of the world after every event, in intervals that cover the run', () => {
     for (const scenario of scenarios) {
       const run = open(scenario);
-      const isIntact = !scenario.commands.some((one) => one.do === 'wipe' || one.do === 'act');
+      const isIntact = !scenario.commands?.some((one) => one.do === 'wipe' || one.do === 'act');
       const isSafe =
         isIntact && run.algorithm.leadershipRule === 'majority' && needsQuorum(run.algorithm);
       while (run.playhead.event < MAX_EVENTS && run.stepForward()) {
@@ -42,7 +44,11 @@ describe.each(
   });
 
   it('shows the same at the playhead after computing ahead', () => {
-    const read = (run) => [getStatus(run), listIntervalsSoFar(run), measureFromFirstFault(run)];
+    const read = (run: Session) => [
+      getStatus(run),
+      listIntervalsSoFar(run),
+      measureFromFirstFault(run),
+    ];
     for (const scenario of scenarios) {
       const [fresh, ahead] = [open(scenario), open(scenario)];
       ahead.seekEvent(MAX_EVENTS);

@@ -18,9 +18,14 @@ it.each(algorithmRegistry)(
     for (const variant of algorithm.variantNames.length > 0 ? algorithm.variantNames : [null]) {
       const cluster = {
         algorithm,
-        scenario: { v: 2, algorithm: id, nodes: 5, ...(variant && { params: { variant } }) },
+        scenario: {
+          v: 2 as const,
+          algorithm: id,
+          nodes: 5,
+          ...(variant && { params: { variant } }),
+        },
       };
-      expect(getDetectionParams(cluster, DETECTION_CHOICES_MS.at(-1))).not.toBeNull();
+      expect(getDetectionParams(cluster, DETECTION_CHOICES_MS.at(-1)!)).not.toBeNull();
       for (const ms of DETECTION_CHOICES_MS.filter((one) => getDetectionParams(cluster, one))) {
         const scenario = withDetection(cluster, ms);
         expect(validateScenario(scenario, algorithm, 'link'), `${variant} ${ms}`).toMatchObject({

@@ -2,11 +2,13 @@
 import { beforeEach, expect, it } from 'vitest';
 import { algorithm } from '../algorithms/raft/index';
 import { algorithm as bully } from '../algorithms/bully/index';
+import type { CommandAction } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
 import { canApplyIntent, withRecordedIntents } from './faultIntent';
 import type { Session } from './types';
 
-const open = (scenario) => createSession(scenario, algorithm, 0, () => []);
+const open = (scenario: Scenario) => createSession(scenario, algorithm, 0, () => []);
 
 let session: Session;
 const [leader, ...others] = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -71,7 +73,7 @@ it('converts a link that has not been played yet', () => {
   expect(opened.frontier.us).toBe(0);
 });
 
-it.each([
+it.each<[CommandAction, boolean]>([
   [{ do: 'crash', node: 'follower:2' }, true],
   [{ do: 'drop', message: 'n1>n2#3' }, false],
   [{ do: 'block', types: ['RequestVote'] }, false],
@@ -84,5 +86,5 @@ it('keeps the nodes that an action chose at random', () => {
   session.act({ do: 'crash', node: ['any', 'follower', 'any'] });
   const copy = open(withRecordedIntents(session));
   copy.seekUs(2_000_000);
-  expect(copy.commands[0].outcome).toEqual(session.commands[0].outcome);
+  expect(copy.commands[0]!.outcome).toEqual(session.commands[0]!.outcome);
 });

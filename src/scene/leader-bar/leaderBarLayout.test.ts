@@ -1,6 +1,7 @@
 /** Tests the leader bar's segments, time axis and markers. */
 import { describe, expect, it } from 'vitest';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
+import type { RunView } from '../../session/types';
 import {
   groupNearbyEventMarkers,
   EVENT_MARKER_MERGE_DISTANCE_PX,
@@ -12,6 +13,7 @@ import {
   layOutTimeAxis,
 } from './leaderBarLayout';
 import type { KeyEventMarkerGroup, KeyEventMarker } from './leaderBarTypes';
+import type { BarSegment } from './statusBarLayout';
 import { layOutStatusBar } from './statusBarLayout';
 
 const SECOND_US = 1_000_000;
@@ -27,28 +29,32 @@ const RUN = await runScenarioDocument({
   untilMs: 4000,
 });
 
-/** Each change is a time in seconds, the working leader, the active leaders and the stale ones. The bar has 100 px per second. */
-function layOut(changes, seconds = 4) {
-  const statusChanges = changes.map(([at, working, conflicting = [], stale = []], event) => ({
-    event,
-    us: at * SECOND_US,
-    working,
-    conflicting,
-    stale,
-  }));
+type Change = [seconds: number, working: string | null, conflicting?: string[], stale?: string[]];
+
+/** The bar has 100 px per second. */
+function layOut(changes: readonly Change[], seconds = 4) {
+  const statusChanges: RunView['statusChanges'] = changes.map(
+    ([at, working, conflicting = [], stale = []], event) => ({
+      event,
+      us: at * SECOND_US,
+      working,
+      conflicting,
+      stale,
+    }),
+  );
   const playhead = {
     event: statusChanges.filter(({ us }) => us <= seconds * SECOND_US).length,
     us: seconds * SECOND_US,
   };
   const { scenario, algorithm, world } = RUN;
   return layOutStatusBar(
-    { scenario, algorithm, world, statusChanges, playhead },
+    { scenario, algorithm, world, statusChanges, playhead } as RunView,
     4 * SECOND_US,
     400,
   );
 }
 
-const describeAll = (segments) =>
+const describeAll = (segments: readonly BarSegment[]) =>
   segments
     .toSorted((a, b) => a.x - b.x)
     .map(({ kind, nodes, x, shownWidth }) => `${kind} ${nodes} ${x}+${shownWidth}`);
@@ -71,7 +77,7 @@ it('puts ticks at round times, in whole minutes for an hour-long run', () => {
 });
 
 describe('the status bar', () => {
-  const SPLIT = [
+  const SPLIT: readonly Change[] = [
     [0, 'n5'],
     [1, null],
     [1.5, null, ['n4', 'n5']],

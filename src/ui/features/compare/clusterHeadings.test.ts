@@ -25,6 +25,7 @@ async function open(scenarios: readonly Scenario[], detectionMs?: number) {
         undefined,
         scenario.bug,
       );
+      if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
       return createSession(
         detectionMs ? withDetection({ scenario, algorithm }, detectionMs) : scenario,
         algorithm,
@@ -44,7 +45,7 @@ it('groups the five by their status, and says the same after computing ahead', a
   );
   const early = summarizeAt(400);
   expect(early.groups).toMatchObject([{ heading: 'No working leader', rule: '', size: 5 }]);
-  expect(early.clusters[0].line).toMatch(/^For 100.ms so far$/);
+  expect(early.clusters[0]?.line).toMatch(/^For 100.ms so far$/);
   const { groups, clusters, columns, settings, range } = summarizeAt(1100);
   expect(groups).toMatchObject([
     { heading: 'Two active leaders', rule: 'No majority needed', size: 3 },
@@ -55,7 +56,7 @@ it('groups the five by their status, and says the same after computing ahead', a
     'n3 leads, n5 stepped down',
     'n5 is stale and cannot act',
   ]);
-  expect(columns[1].cells.map(({ isAlarming }) => isAlarming)).toEqual([
+  expect(columns[1]?.cells.map(({ isAlarming }) => isAlarming)).toEqual([
     true,
     true,
     true,

@@ -136,7 +136,7 @@ describe('the playhead', () => {
 it.each([
   ['a leader is replaced', { do: 'pause', node: 'leader' }],
   ['too few nodes remain', { do: 'crash', node: ['leader', 'follower:1', 'follower:2'] }],
-])('settles some time after %s, but not while the fault may be undetected', (_, fault) => {
+] as const)('settles some time after %s, but not while the fault may be undetected', (_, fault) => {
   const { together, ledUs } = compare(raft(), 'bully');
   together.seekUs(ledUs + 200_000);
   together.act(fault);

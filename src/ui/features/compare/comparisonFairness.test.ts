@@ -82,7 +82,7 @@ describe('the initial leader', () => {
   });
 });
 
-it.each([
+it.each<[Partial<Scenario>[], Partial<Scenario>, number | null]>([
   [[{}], { algorithm: 'bully' }, 300],
   [[{}], { algorithm: 'etcd' }, 3000],
   [[{}], { algorithm: 'floodmax' }, null],
@@ -94,7 +94,8 @@ it.each([
     30_000,
   ],
 ])('beside %j, adding %j matches failure detection at %s ms', async (existing, added, ms) => {
-  const loadAll = (all) => Promise.all(all.map((changes) => load({ ...RAFT, ...changes })));
+  const loadAll = (all: readonly Partial<Scenario>[]) =>
+    Promise.all(all.map((changes) => load({ ...RAFT, ...changes })));
   expect(chooseDetectionMs(await loadAll(existing), await loadAll([added]))).toBe(ms);
 });
 

@@ -1,4 +1,5 @@
 /** A compared exercise shows the answer that it has alone, under a readable name. */
+import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { runCli } from '../../../cli/testing/runCli';
@@ -64,8 +65,9 @@ it('compares three ring algorithms by their messages and rounds', async () => {
   );
   expect(ledUs).toBe(0);
   together.seekUs(999);
+  const t = ((key: string) => key) as TFunction;
   const readTable = () =>
-    listAnswers(String, runs, TIME_FORMATTERS.ms).map(({ cells }) =>
+    listAnswers(t, runs, TIME_FORMATTERS.ms).map(({ cells }) =>
       cells.map(({ text }) => Number(text)),
     );
   expect(readTable()[0]).toEqual([8, 16, 16]);
