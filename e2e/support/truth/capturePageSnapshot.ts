@@ -68,6 +68,9 @@ export interface PageSnapshot {
       readonly label: string;
     })[];
     readonly crowds: readonly HorizontalPixelRange[];
+    readonly labels: readonly string[];
+    /** The lines that mark stale leaders. A short one has no label. */
+    readonly stale: readonly { readonly toX: number; readonly label: string }[];
   };
   /** The timeline's canvas drawing calls, or null while the timeline is closed. */
   readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
@@ -243,6 +246,11 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       headX: getTranslation(strip?.querySelector('.strip__head') ?? document.body)[0],
       words: strip?.getAttribute('aria-valuetext') ?? '',
       bands,
+      labels: bandLabels.map(text),
+      stale: all('.strip__stale', strip ?? document).map((mark) => ({
+        toX: getNumericAttribute(mark.querySelector('line'), 'x2'),
+        label: text(mark),
+      })),
       shownWidth: span(strip?.querySelector('clipPath rect') ?? null).width,
       crowds: all('.strip__crowd', strip ?? document).map(span),
     },

@@ -16,6 +16,8 @@ export type LeadershipUiClaim =
   | { readonly on: 'status'; readonly is: readonly string[] }
   /** What the leader bar's bands at the playhead stand for, in the same words. */
   | { readonly on: 'bands'; readonly are: readonly string[] }
+  /** There are stale leaders. If any is named, all are. */
+  | { readonly on: 'staleMark'; readonly named: readonly string[] }
   /** Whether the node is called a stale leader. */
   | { readonly on: 'stale'; readonly node: string; readonly is: boolean }
   /**
@@ -74,7 +76,7 @@ export type LeadershipUiClaim =
 const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipUiClaim['on']>([
   ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
   ...(['share', 'partitioned', 'cuts', 'step', 'asked', 'setup'] as const),
-  ...(['status', 'bands', 'stale'] as const),
+  ...(['status', 'bands', 'stale', 'staleMark'] as const),
 ]);
 
 export function isLeadershipUiClaim<T extends { readonly on: string }>(
@@ -93,6 +95,8 @@ export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
       return `the bands at the playhead: ${formatList(claim.are)}`;
     case 'stale':
       return `${claim.node} is ${claim.is ? 'a' : 'no'} stale leader`;
+    case 'staleMark':
+      return `a mark for stale leaders, naming ${formatList(claim.named)}`;
     case 'crown':
       return `the crown of ${claim.node}: ${claim.among.join(' or ')}`;
     case 'crowns':
@@ -177,6 +181,11 @@ export function checkLeadershipUiClaim(
         leadership.status.stale.includes(claim.node) === claim.is,
         `the stale leaders are ${formatList(leadership.status.stale)}`,
       );
+    case 'staleMark': {
+      const { stale } = leadership.status;
+      const isNamed = ['', stale.toSorted().join()].includes(claim.named.toSorted().join());
+      return actualUnless(stale.length > 0 && isNamed, formatList(stale));
+    }
     case 'crown': {
       const crown = leadership.crowns.get(claim.node);
       return crown !== undefined && claim.among.includes(crown) ? null : (crown ?? 'it has none');

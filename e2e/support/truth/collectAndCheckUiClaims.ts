@@ -16,6 +16,7 @@ import type { PageSnapshot } from './capturePageSnapshot';
 import { readNodeAriaLabelClaims, readClusterViewClaims } from './readClusterViewClaims';
 import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBarClaims';
 import {
+  readCaptionTimeClaims,
   readClockClaims,
   readNodePanelClaims,
   readOverviewClaims,
@@ -34,6 +35,7 @@ const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readOverviewClaims,
   readNodeStateListClaims,
   readRunSummaryClaims,
+  readCaptionTimeClaims,
   readClockClaims,
   readStageLeadershipClaims,
   readLegendClaims,

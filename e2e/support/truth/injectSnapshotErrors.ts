@@ -91,6 +91,12 @@ export function injectGeneralSnapshotErrors(
       'the band of another node',
       bands(({ tip }) => ({ label: '', tip: tip.replace(leader.id, other.id) })),
     ),
+    inject('strip', 'not clipped at all', { strip: { ...strip, shownWidth: NaN } }),
+    inject('strip', 'a label on no band', { strip: { ...strip, labels: [other.id] } }),
+    inject('strip', 'the working leader marked as stale', {
+      strip: { ...strip, stale: strip.stale.map((mark) => ({ ...mark, label: leader.id })) },
+    }),
+    inject('caption', 'an unreadable time', { caption: { ...painted.caption, when: 'NaN' } }),
     inject('strip in words', 'no stale leader', {
       strip: { ...strip, words: strip.words.replace(/\. Stale.*/, '') },
     }),

@@ -14,12 +14,13 @@ export function readStatusClaim(by: UiArea, parts: readonly string[]): UiClaim {
 const normalizeStatus = (text: string): string =>
   text.replaceAll(/ \(\w+ \d+\)/g, '').replace(' and ', ', ');
 
-export function readLeaderBarClaims({ strip }: PageSnapshot): readonly UiClaim[] {
+export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip';
   const { bands, crowds, headX, shownWidth } = strip;
   const errors: string[] = [];
   const current: string[] = [];
-  if (Math.abs(shownWidth - headX) > EDGE_PX) errors.push('the bar does not end at the playhead');
+  if (Number.isNaN(shownWidth) || Math.abs(shownWidth - headX) > EDGE_PX)
+    errors.push('the bar does not end at the playhead');
   for (const { x, width, tip, label } of bands) {
     const [, status = '', when] = /^(.*), (since|from) /.exec(tip) ?? [];
     const isCurrent = when === 'since';
@@ -32,7 +33,15 @@ export function readLeaderBarClaims({ strip }: PageSnapshot): readonly UiClaim[]
     if (when === undefined || !labels.includes(label)) errors.push(`${tip}, labeled ${label}`);
     if (isCurrent) current.push(normalizeStatus(status));
   }
+  for (const label of strip.labels)
+    if (!bands.some((band) => band.label === label)) errors.push(`${label}, on no band`);
   const claims = errors.map((text): UiClaim => ({ by, on: 'unreadable', text }));
+  for (const { toX, label } of strip.stale) {
+    // Only a mark that still holds reaches beyond the playhead.
+    if (toX <= headX + EDGE_PX) continue;
+    const named = nodes.map(({ id }) => id).filter((id) => label.split(/\W+/).includes(id));
+    claims.push({ by, on: 'staleMark', named });
+  }
   // At the bar's end, a status that has only just begun has no band yet.
   const isHidden =
     headX >= strip.box.width - EDGE_PX ||

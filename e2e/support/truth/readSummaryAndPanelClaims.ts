@@ -98,6 +98,11 @@ export function readOverviewClaims({ overview }: PageSnapshot): readonly UiClaim
   return [readStatusClaim('overview', [overview.leader, ...notes])];
 }
 
+export function readCaptionTimeClaims({ caption: { when } }: PageSnapshot): readonly UiClaim[] {
+  const isReadable = when === '' || parseFirstDisplayedTimeMs(when) !== null;
+  return isReadable ? [] : [{ by: 'caption', on: 'unreadable', text: when }];
+}
+
 export function readClockClaims({ clock, event }: PageSnapshot): readonly UiClaim[] {
   const by = 'clock';
   const ms = parseFirstDisplayedTimeMs(clock);
