@@ -2,9 +2,11 @@
  * Compare, Run many times and the CLI report the same numbers, for every algorithm.
  * @module-tag full
  */
+import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import { algorithmRegistry } from '../../algorithms/registry';
 import { runCli } from '../../cli/testing/runCli';
+import type { Algorithm } from '../../engine/protocol';
 import { generateSwarmTrial } from '../../fuzz/swarmFuzzing';
 import { runScenarioBatch } from '../../lab/batchRunner';
 import { buildScenarioForResultRow, runComparisonBatch } from '../../lab/clusterComparison';
@@ -18,9 +20,9 @@ import { listTotals } from '../features/compare/comparisonTotals';
 import { getExperimentMetrics } from '../features/experiments/experimentMetrics';
 import { TIME_FORMATTERS } from '../../i18n/timeFormatter';
 
-const t = (key: string) => key;
+const t = ((key: string) => key) as TFunction;
 
-function playTo(scenario, algorithm, ms) {
+function playTo(scenario: Scenario, algorithm: Algorithm, ms: number) {
   const run = createSession(scenario, algorithm, 0, () => []);
   run.seekUs(Math.round(1000 * ms));
   return run;
@@ -30,7 +32,7 @@ it.each(algorithmRegistry)('in random runs of $id', async ({ load }) => {
   const { algorithm } = await load();
   for (const seed of listSeeds(3)) {
     const trial = generateSwarmTrial(algorithm, seed).scenario;
-    const scenario = { ...trial, seed: String(seed), untilMs: Math.min(trial.untilMs, 20_000) };
+    const scenario = { ...trial, seed: String(seed), untilMs: Math.min(trial.untilMs!, 20_000) };
     const run = playTo(scenario, algorithm, scenario.untilMs);
     const { outageMs, twoActiveLeadersMs } = measureRun(run);
     const { rows } = runScenarioBatch(
@@ -57,17 +59,17 @@ it.each<[string, Partial<Scenario>]>([
 ])('each column of a comparison with %s has a chart that measures the same', async (id, setup) => {
   const scenario: Scenario = { v: 2, algorithm: id, nodes: 3, ...setup };
   const algorithm = await loadScenarioAlgorithm(scenario);
-  const [{ rows }] = runComparisonBatch({ scenarios: [scenario], firstSeed: 1, runs: 1 }, [
+  const { rows } = runComparisonBatch({ scenarios: [scenario], firstSeed: 1, runs: 1 }, [
     algorithm,
-  ]);
-  const { untilMs, ...endless } = buildScenarioForResultRow(scenario, rows[0]);
-  const run = playTo(endless, algorithm, rows[0].shiftMs + untilMs);
+  ])[0]!;
+  const { untilMs, ...endless } = buildScenarioForResultRow(scenario, rows[0]!);
+  const run = playTo(endless, algorithm, rows[0]!.shiftMs! + untilMs!);
   const metrics = getExperimentMetrics([{ ...buildBatchStatisticsReport(rows, 1), scenario }]);
   const totals = measureFromFirstFault(run);
   expect(totals.outageMs).toBeGreaterThan(100);
   for (const column of listTotals(t, [run], TIME_FORMATTERS.ms))
-    expect(metrics.find((one) => one.id === column.id).getValue(rows[0]), column.id).toBe(
-      totals[column.id] ?? Number(column.cells[0].text),
+    expect(metrics.find((one) => one.id === column.id)!.getValue(rows[0]!), column.id).toBe(
+      totals[column.id as keyof typeof totals] ?? Number(column.cells[0]!.text),
     );
 });
 
