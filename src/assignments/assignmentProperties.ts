@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId, Step } from '../engine/protocol';
 import { formatNameList } from '../lib/formatNameList';
-import { formatClause } from '../lib/nodeNames';
+import { formatNode } from '../lib/nodeNames';
 import { listInitiators } from '../programs/listInitiators';
 import type { ProgramNodeState } from '../programs/programHandlers';
 import { outranks } from '../properties/election/createLivenessProperty';
@@ -56,7 +56,7 @@ const defineInitiatorWins = (end: WinningId): Definition => ({
     return ({ node, leader }) =>
       leader === null || leader === winner
         ? null
-        : formatClause`${node} named ${leader === node ? 'itself' : leader} as the leader, but the ${end} initiator is ${winner}`;
+        : `${formatNode(node)} named ${formatNode(leader === node ? 'itself' : leader)} as the leader, but the ${end} initiator is ${formatNode(winner)}`;
   },
 });
 
@@ -76,7 +76,9 @@ const defineDefersTo = (end: WinningId, comparative: string): Definition => ({
       );
       // The explanation is about the node that should have won.
       const better = rivals.find((id) => !rivals.some((one) => outranks(end, rank(one), rank(id))));
-      return better ? formatClause`${node} became the leader although ${better} was up` : null;
+      return better
+        ? `${formatNode(node)} became the leader although ${formatNode(better)} was up`
+        : null;
     };
   },
 });
@@ -92,7 +94,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
           return distance > 1 && distance < candidates.length - 1;
         });
         return far
-          ? formatClause`${node} sent ${far.message.type} to ${far.to}, which is not its neighbor`
+          ? `${formatNode(node)} sent ${far.message.type} to ${formatNode(far.to)}, which is not its neighbor`
           : null;
       },
   },
@@ -110,7 +112,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         for (const { sent } of listSends(step)) pasts.set(sent, past);
         if (!isNewLeader || leader === null || past.length === candidates.length) return null;
         const unheard = candidates.filter((id) => !past.includes(id)).join(', ');
-        return formatClause`${node} named ${leader === node ? 'itself' : leader} as the leader before it could have heard from ${unheard}`;
+        return `${formatNode(node)} named ${formatNode(leader === node ? 'itself' : leader)} as the leader before it could have heard from ${formatNode(unheard)}`;
       };
     },
   },
@@ -122,7 +124,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         const before = isStart(step) ? null : (decisions.get(node) ?? null);
         decisions.set(node, leader);
         if (before === null || before === leader) return null;
-        return formatClause`${node} changed its leader from ${before} to ${leader ?? '`null`'}`;
+        return `${formatNode(node)} changed its leader from ${formatNode(before)} to ${formatNode(leader ?? '`null`')}`;
       };
     },
   },
@@ -136,7 +138,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (from !== null) woken.set(node, true);
         const [first] = from === null ? listSends(step) : [];
         return first
-          ? formatClause`${node} sent ${first.message.type} before it had received a message, although it is not an initiator`
+          ? `${formatNode(node)} sent ${first.message.type} before it had received a message, although it is not an initiator`
           : null;
       };
     },
@@ -160,15 +162,15 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
           !isStart(step) &&
           (step.before as ProgramNodeState).leader === node
         )
-          return formatClause`${node} entered term ${term} and still names itself as the leader, although it has not won that term`;
+          return `${formatNode(node)} entered term ${term} and still names itself as the leader, although it has not won that term`;
         const voters = candidates.filter(
           (id) => id === node || (terms.get(`${id}>${node}`) ?? -Infinity) >= term,
         );
         if (voters.length * 2 > candidates.length) return null;
         const others = voters.filter((id) => id !== node);
         const heard =
-          others.length === 0 ? 'from none' : formatClause`only from ${formatNameList(others)}`;
-        return formatClause`${node} named itself the leader in term ${term}, but of the other nodes in that term, it had heard ${heard}. A majority is ${Math.floor(candidates.length / 2) + 1} of the ${candidates.length} nodes`;
+          others.length === 0 ? 'from none' : `only from ${formatNode(formatNameList(others))}`;
+        return `${formatNode(node)} named itself the leader in term ${term}, but of the other nodes in that term, it had heard ${heard}. A majority is ${Math.floor(candidates.length / 2) + 1} of the ${candidates.length} nodes`;
       };
     },
   },
@@ -181,7 +183,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (!isNewLeader || leader === null) return null;
         if (leader === node) wins.set(`${node} ${term}`, true);
         if (isStart(step) || wins.get(`${leader} ${term}`)) return null;
-        return formatClause`${node} named ${leader} as its leader in term ${term}, which ${leader} had not won`;
+        return `${formatNode(node)} named ${formatNode(leader)} as its leader in term ${term}, which ${formatNode(leader)} had not won`;
       };
     },
   },
@@ -197,8 +199,8 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (listSends(step).length > 0) revealed.set(node, term);
         if (term >= before) return null;
         return isStart(step)
-          ? formatClause`${node} had sent messages in term ${before}, but restarted in term ${term}`
-          : formatClause`${node} went from term ${before} back to term ${term}`;
+          ? `${formatNode(node)} had sent messages in term ${before}, but restarted in term ${term}`
+          : `${formatNode(node)} went from term ${before} back to term ${term}`;
       };
     },
   },

@@ -5,7 +5,7 @@
  */
 import type { NodeId, Step } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
-import { capitalizeNodeName, formatClause } from '../lib/nodeNames';
+import { capitalizeNodeName, formatNode } from '../lib/nodeNames';
 import { ProgramError } from '../lib/programError';
 import { observeCalls } from '../programs/callObserver';
 import type { Access } from '../programs/callObserver';
@@ -36,7 +36,7 @@ function describeReaction(step: Step): Reaction {
   const { event, from, message, after, effects, world } = step;
   const { leader } = after as ProgramNodeState;
   const sends = effects.filter((effect) => effect.do === 'send');
-  const sent = sends.map(({ to, message: { type } }) => formatClause`${type} to ${to}`);
+  const sent = sends.map(({ to, message: { type } }) => `${type} to ${formatNode(to)}`);
   const named = leader === null ? 'no leader' : `the leader ${world.node(leader).priority}`;
   return {
     event,
@@ -126,7 +126,7 @@ export function checkIdSources(
       for (const [one, other] of pairReactions(original.get(node), twin.get(node))) {
         if (one.action === other.action) continue;
         const { number: event, us } = one.event;
-        const actual = `${capitalizeNodeName(formatClause`${node}`)} ${one.action}. In a second run, in which the ID ${oldId} was changed to ${newId}, it ${other.action} at the same point. It had received the same messages in both runs, and the changed node is not its neighbor, so it took that ID from \`node.all\` or \`node.peers\`.`;
+        const actual = `${capitalizeNodeName(formatNode(node))} ${one.action}. In a second run, in which the ID ${oldId} was changed to ${newId}, it ${other.action} at the same point. It had received the same messages in both runs, and the changed node is not its neighbor, so it took that ID from \`node.all\` or \`node.peers\`.`;
         const where = { event, atMs: us / 1000, scenario, kind: 'known' } as const;
         return { failure: { expected: REQUIREMENT, actual, property: null, ...where }, notes: [] };
       }

@@ -2,7 +2,7 @@
 import type { NodeId, NodeView, WorldView } from '../engine/protocol';
 import { formatNameList } from '../lib/formatNameList';
 import { listReachableNodes } from '../lib/graphSearch';
-import { formatClause } from '../lib/nodeNames';
+import { formatNode } from '../lib/nodeNames';
 import { findWinner } from '../properties/election/createLivenessProperty';
 import type { WinningId } from '../properties/election/createLivenessProperty';
 
@@ -105,8 +105,8 @@ export function describeExpectedAgreement(
 export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {
   const parts = groups.flat().map(({ id, belief: { leader, attempt } }) => {
     const named =
-      leader === null ? 'has no leader' : leader === id ? 'leads' : formatClause`follows ${leader}`;
-    return formatClause`${id} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
+      leader === null ? 'has no leader' : leader === id ? 'leads' : `follows ${formatNode(leader)}`;
+    return `${formatNode(id)} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
   });
   return parts.join(', ');
 }

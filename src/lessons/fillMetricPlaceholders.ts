@@ -4,6 +4,7 @@
  */
 import type { Micros, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
+import { appendTimeUnit } from '../lib/textFormats';
 import { listStarters } from '../session/describeExercise';
 import { listMetricNames, getMetricOverRange } from '../measure/released/lessonMetrics';
 import type { RunDataForGoals } from '../session/goalEvaluation';
@@ -26,8 +27,7 @@ type RunDataForText = RunDataForGoals & Pick<RunView, 'scenario' | 'commands'>;
 
 function formatRunDuration({ scenario }: RunDataForText, ms: number): string {
   if (scenario.timing !== 'textbook') return formatRoundedDuration(ms);
-  const delays = Math.round(ms * 10) / 10;
-  return `${delays} message ${delays === 1 ? 'delay' : 'delays'}`;
+  return appendTimeUnit(Math.round(ms * 10) / 10, 'message delays');
 }
 
 const formatNodes = (nodes: readonly NodeId[]): string => formatFullList(nodes) || 'nobody';

@@ -1,6 +1,6 @@
-/** Tests how nodes and times are written in sentences. */
+/** Tests how nodes are written in sentences. */
 import { expect, it } from 'vitest';
-import { capitalizeNodeName, formatClause, formatNodeNames } from './nodeNames';
+import { capitalizeNodeName, formatNode, formatNodeNames } from './nodeNames';
 
 it.each([
   [['25'], 'node 25'],
@@ -14,11 +14,9 @@ it.each([
   expect(formatNodeNames(...ids)).toBe(expected);
 });
 
-it('tells node IDs from counts, and respects what precedes them', () => {
-  const [node, peer, count] = ['3', '7', 3];
-  expect(
-    formatClause`${node} sent ${count} copies of PING(${node}) to node ${peer}. ${peer} is down`,
-  ).toBe('node 3 sent 3 copies of PING(3) to node 7. Node 7 is down');
+it('names a node at the start of a sentence, and a missing one', () => {
+  expect(formatNode('7', 'Node')).toBe('Node 7');
+  expect(formatNode(null)).toBe('no node');
 });
 
 it('capitalizes the word "node", but not a name', () => {
@@ -27,10 +25,4 @@ it('capitalizes the word "node", but not a name', () => {
     'node1 crashes',
     'n1 crashes',
   ]);
-});
-
-it('rounds times, unless they would look equal or zero', () => {
-  expect(formatClause`for ${962.847} ms`).toBe('for 962.8 ms');
-  expect(formatClause`${149.97} ms instead of ${150} ms`).toBe('149.97 ms instead of 150 ms');
-  expect(formatClause`${0.001} ms early`).toBe('0.001 ms early');
 });

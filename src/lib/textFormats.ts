@@ -1,7 +1,7 @@
 /** The formats that a placeholder can declare, as in `{{waitMs, duration}}`. */
 import { roundDecimal } from './roundDecimal';
 import { getOwnProperty } from './getOwnProperty';
-import { addNodeNoun } from './nodeNames';
+import { formatNode } from './nodeNames';
 
 /** What one simulated millisecond is called. Under textbook timing, it is a message delay or a round. */
 export type TimeUnit = 'ms' | 'rounds' | 'message delays';
@@ -19,6 +19,15 @@ export function formatDuration(ms: number, unit: TimeUnit = 'ms'): string {
   return ms < 300_000 ? `${roundDecimal(ms / 1000, 1)} s` : `${roundDecimal(ms / 60_000, 1)} min`;
 }
 
+export const formatExactTime = (us: number): string => `${us / 1000} ms`;
+
+/** Rounds to 0.1 ms, like the page's clock, unless the time would then look like 0 or one of `others`. */
+export function formatRoundedMs(ms: number, ...others: readonly number[]): string {
+  const round = (one: number): number => Math.round(one * 10) / 10;
+  const isAmbiguous = [0, ...others].some((other) => other !== ms && round(other) === round(ms));
+  return `${isAmbiguous ? ms : round(ms)} ms`;
+}
+
 /** Changes the unit in a text that was written without knowing it, such as a property checker's report. */
 export const convertDurations = (text: string, unit: TimeUnit): string =>
   text.replace(/([\d.]+) ms\b/g, (_, ms: string) => appendTimeUnit(ms, unit));
@@ -26,9 +35,9 @@ export const convertDurations = (text: string, unit: TimeUnit): string =>
 type Value = string | number;
 
 const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit) => string } = {
-  node: (ids) => addNodeNoun(String(ids)),
+  node: (ids) => formatNode(String(ids)),
   /** At the start of a sentence. */
-  Node: (ids) => addNodeNoun(String(ids), 'Node'),
+  Node: (ids) => formatNode(String(ids), 'Node'),
   duration: (ms, unit) => formatDuration(Number(ms), unit),
   /** Never in seconds: for the end of a range, and for a value that a form takes in milliseconds. */
   ms: appendTimeUnit,

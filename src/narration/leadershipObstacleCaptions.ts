@@ -15,7 +15,7 @@ import {
   describeUnclaimedLeadership,
 } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
-import { formatClause } from '../lib/nodeNames';
+import { formatNode } from '../lib/nodeNames';
 import { findWorkingLeader, listClaimants } from './workingLeader';
 
 /**
@@ -186,12 +186,12 @@ function describeVotes(run: RunView): TranslatablePhrase | null {
       const counts = formatNameList(
         all.map(
           (one) =>
-            formatClause`${one.node} has ${one.yes} ${one.yes === 1 ? 'vote' : 'votes'} (needs ${one.needed})`,
+            `${formatNode(one.node)} has ${one.yes} ${one.yes === 1 ? 'vote' : 'votes'} (needs ${one.needed})`,
         ),
       );
       return createNarrationPhrase('votesOfEach', { counts });
     }
-    const counts = formatNameList(all.map((one) => formatClause`${one.node} has ${one.yes}`));
+    const counts = formatNameList(all.map((one) => `${formatNode(one.node)} has ${one.yes}`));
     return createNarrationPhrase('votesOfMany', { needed, counts });
   }
   const values = { node, count: yes, needed };

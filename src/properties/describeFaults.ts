@@ -1,6 +1,7 @@
 /** Names the faults of a run, as reasons why a property's assumptions did not hold. */
 import type { NodeId } from '../engine/protocol';
-import { formatClause, formatNodeNames } from '../lib/nodeNames';
+import { formatNode, formatNodeNames } from '../lib/nodeNames';
+import { formatRoundedMs } from '../lib/textFormats';
 import type { FaultStats, NodeStall, PropertyAssumptionStatus } from './types';
 
 /**
@@ -21,13 +22,13 @@ export function describeWipe(
 }
 
 const describeStall = ({ node, isDisk }: NodeStall): string =>
-  isDisk ? formatClause`the disk of ${node} was stalled` : formatClause`${node} was paused`;
+  isDisk ? `the disk of ${formatNode(node)} was stalled` : `${formatNode(node)} was paused`;
 
 /** Names the longest pause or disk stall, or returns '' if there was none. */
 export function describeLongestPause({ longestPause, pauseUsMax }: FaultStats): string {
   return longestPause === null
     ? ''
-    : formatClause`${describeStall(longestPause)} for ${pauseUsMax / 1000} ms`;
+    : `${describeStall(longestPause)} for ${formatRoundedMs(pauseUsMax / 1000)}`;
 }
 
 /**

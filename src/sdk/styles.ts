@@ -12,6 +12,7 @@ import type {
   Texts,
 } from '../engine/protocol';
 import { mapValues } from '../lib/mapValues';
+import { formatExactTime } from '../lib/textFormats';
 
 export type Variables = ReturnType<Presentation['variables']>;
 export type Badge = ReturnType<Presentation['badge']>;
@@ -66,7 +67,7 @@ export function listVariables(
 
 /** Formats a time for the Node panel. */
 export const formatMs = (us: number | null | undefined): string | null =>
-  us === null || us === undefined ? null : `${us / 1000} ms`;
+  us === null || us === undefined ? null : formatExactTime(us);
 
 /** `leaderTimeout` becomes "leader timeout", and `heartbeat` becomes "heartbeat timer". */
 function formatTimerName(name: string): string {

@@ -13,7 +13,7 @@ import type {
 } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { getOwnProperty } from '../lib/getOwnProperty';
-import { formatClause } from '../lib/nodeNames';
+import { formatNode } from '../lib/nodeNames';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { Scenario } from '../scenario/types';
 import { appendTimeUnit, formatDuration } from '../lib/textFormats';
@@ -63,8 +63,8 @@ export function formatTarget(target: string): string {
 function formatTargets(targets: CommandTargets, { formatNodes }: CommandContext): string {
   const list = [targets].flat();
   if (list.some((one) => formatTarget(one) !== one))
-    return formatFullList(list.map((one) => formatClause`${formatTarget(one)}`));
-  return formatNodes?.(list) ?? formatClause`${formatFullList(list)}`;
+    return formatFullList(list.map((one) => formatNode(formatTarget(one))));
+  return formatNodes?.(list) ?? formatNode(formatFullList(list));
 }
 
 const isPlural = (targets: CommandTargets): boolean =>

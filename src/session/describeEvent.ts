@@ -4,7 +4,7 @@
  */
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from './eventConditionKinds';
 import type { RunDataForConditions } from './eventConditionKinds';
-import { formatClause } from '../lib/nodeNames';
+import { formatNode } from '../lib/nodeNames';
 
 /**
  * Describes an event by what happened, such as `n5 becomes the leader`. Falls back to the event's
@@ -20,15 +20,15 @@ export function describeEventAt(run: RunDataForConditions, event: number): strin
     for (const node of world.ids) {
       const filter = { nodes: [node], type: '', rule: '' };
       if (find(run, filter, event, event + 1) === event)
-        descriptions.push(formatClause`${node} ${does}`);
+        descriptions.push(`${formatNode(node)} ${does}`);
     }
   }
   if (descriptions.length > 0) return descriptions.join(', ');
   const sent = trace.messageOf(event);
   const { actor, timer } = trace.event(event);
-  if (sent >= 0) return formatClause`${trace.sent(sent).to} receives ${trace.sent(sent).type}`;
+  if (sent >= 0) return `${formatNode(trace.sent(sent).to)} receives ${trace.sent(sent).type}`;
   if (actor === null) return 'a command is executed';
   return timer === null
-    ? formatClause`${actor} takes a step`
-    : formatClause`the ${timer.name} timer fires on ${actor}`;
+    ? `${formatNode(actor)} takes a step`
+    : `the ${timer.name} timer fires on ${formatNode(actor)}`;
 }

@@ -3,9 +3,10 @@
  * compares trace hashes, so it detects any difference that the hash covers.
  */
 import { Kernel } from '../engine/kernel';
-import type { StepEffect, Step, Micros } from '../engine/protocol';
+import type { StepEffect, Step } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/packedTrace';
+import { formatExactTime } from '../lib/textFormats';
 import type { TraceView } from './types';
 
 /** A run that can be compared with another. */
@@ -37,8 +38,6 @@ export interface RecordedRun {
   readonly lines: readonly string[];
 }
 
-const formatMs = (us: Micros): string => `${us / 1000} ms`;
-
 function formatTimerName(name: string, key: string): string {
   return key === '' ? name : `${name} ${key}`;
 }
@@ -54,7 +53,7 @@ function formatEffect(effect: StepEffect): string | null {
       return `sends ${type} to ${effect.to} ${JSON.stringify(fields)}`;
     }
     case 'setTimer':
-      return `sets timer ${formatTimerName(effect.name, effect.key)} for ${formatMs(effect.us)}`;
+      return `sets timer ${formatTimerName(effect.name, effect.key)} for ${formatExactTime(effect.us)}`;
     case 'persist':
       return 'writes to disk';
     case 'becomes':
@@ -81,7 +80,7 @@ function formatStep(step: Step, trace: TraceView): string {
   const effects = step.effects.map(formatEffect).filter((text) => text !== null);
   const who = step.node === null ? '' : `${step.node} `;
   const did = effects.length === 0 ? 'nothing' : effects.join(', ');
-  return `${formatMs(step.event.us)} ${who}${formatEvent(step, trace)}: ${did}`;
+  return `${formatExactTime(step.event.us)} ${who}${formatEvent(step, trace)}: ${did}`;
 }
 
 /** Runs to the end, or for at most `eventsMax` events, and records each hash and step. */

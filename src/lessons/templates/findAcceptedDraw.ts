@@ -1,7 +1,7 @@
 /** Draws the scenes of a template, and repeats the draw until one is accepted. */
 import type { NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/groupBy';
-import { formatClause } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
 import type { FormerRelease } from '../../scenario/formerReleases';
 import { withFormerAlgorithm } from '../../scenario/formerReleases';
 import type { Goal, Result } from '../../scenario/types';
@@ -84,7 +84,7 @@ export function drawScenes(
   const drawn = drawScenario(base, vary, `${key}/${pool}/${number}`);
   const renamed = scenes.map((scene) => renameInScene(scene, drawn.rename));
   if (drawn.missing.size > 0)
-    return formatClause`the scene refers to ${[...drawn.missing][0]}, but too few nodes were drawn to include it`;
+    return `the scene refers to ${formatNode([...drawn.missing][0])}, but too few nodes were drawn to include it`;
   const checked = validateScenario(drawn.scenario, algorithm, 'link');
   if (!checked.ok)
     return `the scenario is invalid (${checked.problems[0]?.path}: ${checked.problems[0]?.problem})`;

@@ -6,7 +6,8 @@
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
 import { getGraphSize } from '../../lib/graphSearch';
-import { formatClause } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
+import { formatRoundedMs } from '../../lib/textFormats';
 import { createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { Violation, Checker, FaultStats, Property, CheckerRunInfo } from '../types';
 import { FaultFreePeriodTracker } from './faultFreePeriodTracker';
@@ -106,7 +107,7 @@ function createChecker(
     remark: ({ params, us: lastUs }, _faultStats, us = lastUs) =>
       period.isPastLimit(us, params)
         ? ''
-        : formatClause`the time limit of ${options.timeLimitUs(params, graph) / 1000} ms has not passed since the start or the last fault`,
+        : `the time limit of ${formatRoundedMs(options.timeLimitUs(params, graph) / 1000)} has not passed since the start or the last fault`,
   });
 }
 
@@ -137,10 +138,10 @@ export function createLivenessProperty(
 }
 
 const formatBelief = ({ id, belief: { leader } }: NodeView): string => {
-  if (leader === null) return formatClause`${id} has no leader`;
+  if (leader === null) return `${formatNode(id)} has no leader`;
   return leader === id
-    ? formatClause`${id} considers itself the leader`
-    : formatClause`${id} follows ${leader}`;
+    ? `${formatNode(id)} considers itself the leader`
+    : `${formatNode(id)} follows ${formatNode(leader)}`;
 };
 
 export function createEventualLeaderProperty(options: LivenessPropertyOptions): Property {
@@ -194,7 +195,7 @@ export function createIdWinsProperty(
     const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === best));
     if (wrong === undefined) return null;
     const problem = wrong === best ? 'does not consider itself the leader' : formatBelief(wrong);
-    const why = formatClause`${best.id} has the ${winner} ID of all live nodes, but ${problem}`;
+    const why = `${formatNode(best.id)} has the ${winner} ID of all live nodes, but ${problem}`;
     return { why, nodes: [...new Set([best.id, wrong.id])] };
   };
   const claim = `Once faults stop, the live node with the ${winner} ID becomes the only leader within the time limit.`;
@@ -205,7 +206,7 @@ export function createLeaderStabilityProperty(options: LivenessPropertyOptions):
   const forbid: Requirement['forbid'] = (fact, live) =>
     fact.fact === 'belief' && live.includes(fact.node)
       ? {
-          why: formatClause`${fact.node} changed its leader or term after the time limit`,
+          why: `${formatNode(fact.node)} changed its leader or term after the time limit`,
           nodes: [fact.node],
         }
       : null;

@@ -12,7 +12,8 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { hasEdge, listReachableNodes } from '../../lib/graphSearch';
-import { formatClause } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
+import { formatRoundedMs } from '../../lib/textFormats';
 import { createRewindableValue, createRewindableMap } from '../rewindableState';
 import type { Rewindable } from '../rewindableState';
 
@@ -68,7 +69,7 @@ function describeCutLinks(world: WorldView, live: readonly NodeId[]): string {
   const cut = cuts.find(({ from, to }) => hasEdge(world.topology, from, to)) ?? cuts[0];
   if (cut === undefined) return '';
   return world.groups.some((group) => live.every((id) => group.includes(id)))
-    ? formatClause`the network link from ${cut.from} to ${cut.to} is down`
+    ? `the network link from ${formatNode(cut.from)} to ${formatNode(cut.to)} is down`
     : 'the network is partitioned';
 }
 
@@ -86,7 +87,7 @@ function findOngoingFault(
   const down = servers.find(
     ({ up, kind }) => !up && !(model.needsServerMajority && hasMajority(kind)),
   );
-  if (down !== undefined) return formatClause`${down.id} is down`;
+  if (down !== undefined) return `${formatNode(down.id)} is down`;
   const needed = [...live, ...servers.filter(({ up }) => up)];
   const cut = describeCutLinks(
     world,
@@ -102,9 +103,9 @@ function findOngoingFault(
   }
   if (world.holding.length > 0) return 'events are on hold';
   for (const { id, paused, diskStuck, clock } of needed) {
-    if (paused) return formatClause`${id} is paused`;
-    if (diskStuck) return formatClause`the disk of ${id} is stalled`;
-    if (clock.ppm !== 0) return formatClause`the clock of ${id} drifts`;
+    if (paused) return `${formatNode(id)} is paused`;
+    if (diskStuck) return `the disk of ${formatNode(id)} is stalled`;
+    if (clock.ppm !== 0) return `the clock of ${formatNode(id)} drifts`;
   }
   return '';
 }
@@ -210,7 +211,7 @@ export class FaultFreePeriodTracker {
     } else if (sentUs === undefined) {
       this.glitch.now = { us, why: 'a message from before the last fault arrived' };
     } else if (us - sentUs > this.model.maxDelayUs(params)) {
-      this.glitch.now = { us, why: formatClause`a message took ${(us - sentUs) / 1000} ms` };
+      this.glitch.now = { us, why: `a message took ${formatRoundedMs((us - sentUs) / 1000)}` };
     }
   }
 
@@ -222,7 +223,7 @@ export class FaultFreePeriodTracker {
       } else if (effect.do === 'persist' && effect.writeUs > this.model.maxDelayUs(params)) {
         this.glitch.now = {
           us: us + effect.writeUs,
-          why: formatClause`a disk write took ${effect.writeUs / 1000} ms`,
+          why: `a disk write took ${formatRoundedMs(effect.writeUs / 1000)}`,
         };
       }
     }

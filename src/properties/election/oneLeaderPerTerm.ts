@@ -1,6 +1,6 @@
 /** The generic safety property for algorithms with terms. */
 import type { NodeId } from '../../engine/protocol';
-import { formatClause } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
 import { defineProperty } from '../defineProperty';
 import { createRewindableMap } from '../rewindableState';
 import type { Property } from '../types';
@@ -23,7 +23,7 @@ export function createOneLeaderPerTermProperty(serverKinds: readonly string[]): 
         if (fact.fact !== 'belief' || fact.leader !== fact.node || fact.attempt === null) continue;
         const first = leaders.get(fact.attempt) ?? fact.node;
         if (first !== fact.node) {
-          const why = formatClause`${first} and ${fact.node} both became the leader in term ${fact.attempt}`;
+          const why = `${formatNode(first)} and ${formatNode(fact.node)} both became the leader in term ${fact.attempt}`;
           return { why, nodes: [first, fact.node] };
         }
         leaders.set(fact.attempt, first);

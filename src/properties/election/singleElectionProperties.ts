@@ -5,7 +5,7 @@
  */
 import type { GraphSize, Method, NodeId, Step, WorldView } from '../../engine/protocol';
 import { getGraphSize } from '../../lib/graphSearch';
-import { formatClause } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
 import { defineProperty } from '../defineProperty';
 import type { Outcome, PropertyDefinition } from '../defineProperty';
 import { createRewindableList, createRewindableValue } from '../rewindableState';
@@ -69,17 +69,20 @@ export function createRightWinnerProperty({
         const { node, leader } = fact;
         const belief =
           node === leader
-            ? formatClause`${node} became the leader`
-            : formatClause`${node} follows ${leader}`;
+            ? `${formatNode(node)} became the leader`
+            : `${formatNode(node)} follows ${formatNode(leader)}`;
         const best = (among === 'all' ? candidates : initiators.items).reduce(
           (a, b) => (getScore(world, b) > getScore(world, a) ? b : a),
           leader,
         );
         winner.now ??= leader;
         if (best !== leader)
-          return { why: formatClause`${belief}, although ${best} should win`, nodes: [node, best] };
+          return {
+            why: `${formatNode(belief)}, although ${formatNode(best)} should win`,
+            nodes: [node, best],
+          };
         if (winner.now === leader) return true;
-        const why = formatClause`${belief}, although ${winner.now} had won`;
+        const why = `${formatNode(belief)}, although ${formatNode(winner.now)} had won`;
         return { why, nodes: [node, winner.now] };
       }
       return true;
@@ -101,8 +104,8 @@ function findTreeDefect(
   // A crashed node's state is gone, so its part of the tree cannot be checked.
   for (let node = start; node !== root && world.node(node).up;) {
     const parent = getParent(world.node(node).state);
-    if (parent === null) return formatClause`${node} has no parent`;
-    if (visited.has(node)) return formatClause`the parents of ${start} form a cycle`;
+    if (parent === null) return `${formatNode(node)} has no parent`;
+    if (visited.has(node)) return `the parents of ${formatNode(start)} form a cycle`;
     visited.add(node);
     node = parent;
   }
@@ -132,7 +135,7 @@ export function createSpanningTreeProperty({
       for (const node of world.candidates) {
         const defect = findTreeDefect(world, node, root, getParent);
         if (defect === '') continue;
-        const why = formatClause`${root} considers its tree complete, but ${defect}`;
+        const why = `${formatNode(root)} considers its tree complete, but ${defect}`;
         return { why, nodes: [root, node] };
       }
       return true;
@@ -206,7 +209,7 @@ export function createTerminationProperty(description: Description): Property {
     check(_election, { candidates, node }) {
       const undecided = candidates.filter((id) => node(id).up && node(id).belief.leader === null);
       if (undecided.length === 0) return true;
-      const why = formatClause`no messages remain, but ${undecided[0]} knows no leader`;
+      const why = `no messages remain, but ${formatNode(undecided[0])} knows no leader`;
       return { why, nodes: undecided };
     },
   });

@@ -3,7 +3,7 @@
  * are lost and no node pauses. The check uses what actually happened in the run.
  */
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { listParamSets } from '../../../properties/paramHistory';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
@@ -103,7 +103,7 @@ function trackCallTimeouts(step: Step, memory: AssumptionMemory): void {
   const { stage } = before as GarciaMolinaState;
   const isOpen = stage !== null && stage !== 'asking';
   if (isTimeout(step, 'callWait') && isOpen && event.us < (memory.deadlines.get(node) ?? 0))
-    memory.earlyTimeout.now = formatClause`${node} gave up on a call early`;
+    memory.earlyTimeout.now = `${formatNode(node)} gave up on a call early`;
   trackDeadline(step, node, 'callWait', memory);
 }
 
@@ -114,14 +114,14 @@ function trackOkTimeouts(step: Step, memory: AssumptionMemory): void {
   const { deadlines, earlyTimeout } = memory;
   const isEarly = isTimeout(step, 'okWait') && step.event.us < (deadlines.get(node) ?? 0);
   if (isEarly && before.status === 'electing')
-    earlyTimeout.now = formatClause`${node} timed out early while waiting for an OK`;
+    earlyTimeout.now = `${formatNode(node)} timed out early while waiting for an OK`;
   // Wrongly suspecting the leader is harmless unless the `shortcut` option is on. Without that
   // option, the leader receives ELECTION too and replies.
   if (isTimeout(step, 'pingWait') && (step.params as Params).shortcut) {
     const { leader, awaitingPong } = before;
     const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
     if (isWrong && (!awaitingPong || step.byHand))
-      earlyTimeout.now = formatClause`${node} suspected a coordinator that was still alive`;
+      earlyTimeout.now = `${formatNode(node)} suspected a coordinator that was still alive`;
   }
   trackDeadline(step, node, 'okWait', memory);
 }

@@ -4,7 +4,8 @@
  * report.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
@@ -50,11 +51,11 @@ function checkCalledAllNodes(
   const isAnnouncing = after.c === node && getRecipients(step, 'NewCoordinator').length > 0;
   if (!isNew && !(isAnnouncing && before.stage === 'halting')) return null;
   if (after.h !== node)
-    return formatClause`${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`;
+    return `${formatNode(node)} became the coordinator without halting itself (h = ${formatNode(after.h ?? 'none')})`;
   const calledNodes = called.get(node) ?? [];
   const uncalledNode = step.world.candidates.find((id) => id !== node && !calledNodes.includes(id));
   if (uncalledNode === undefined) return null;
-  const why = formatClause`${node} became the coordinator without calling ${uncalledNode}`;
+  const why = `${formatNode(node)} became the coordinator without calling ${formatNode(uncalledNode)}`;
   return { why, nodes: [node, uncalledNode] };
 }
 
@@ -63,7 +64,7 @@ function checkYieldsToHigherNode(step: Step, { node, before, after }: Transition
   const hasHigherReply =
     before.stage === 'higher' && isExpectedReply(step, before, 'AreYouThereReply');
   if (!hasHigherReply || (after.stage === null && after.s === before.s)) return null;
-  return formatClause`${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`;
+  return `${formatNode(node)} continued its election even though ${formatNode(step.from)} replied to AreYouThere`;
 }
 
 /**
@@ -77,15 +78,17 @@ function checkObeysHaltingNode(step: Step, { node, before, after }: Transition):
   const mayAccept =
     isDeliveryOf(step, 'NewCoordinator') && before.h === from && before.s === 'ELECTION';
   if (isNew && !(mayAccept && after.c === from))
-    return formatClause`${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`;
+    return `${formatNode(node)} accepted ${formatNode(after.c)} as coordinator without having been halted by that node`;
   const becomesNormal = after.s === 'NORMAL' && before.s !== 'NORMAL' && after.c !== node;
   const mayBecomeNormal =
     isDeliveryOf(step, 'Ready') && before.c === from && before.s === 'REORGANIZATION';
   if (becomesNormal && !mayBecomeNormal)
-    return formatClause`${node} entered the NORMAL state without a task from its coordinator`;
+    return `${formatNode(node)} entered the NORMAL state without a task from its coordinator`;
   if (!isDeliveryOf(step, 'Halt')) return null;
   const yields = after.s === 'ELECTION' && after.h === from && after.c === null;
-  return yields ? null : formatClause`${node} received Halt from ${from ?? ''} but did not stop`;
+  return yields
+    ? null
+    : `${formatNode(node)} received Halt from ${formatNode(from)} but did not stop`;
 }
 
 /** The type of a reply is the type of its call followed by `Reply`. */
@@ -97,7 +100,7 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): RuleVi
   const { from } = step;
   if (type === undefined || from === null) return null;
   if (!getRecipients(step, `${type}Reply`).includes(from)) {
-    const why = formatClause`${node} did not reply to ${from}`;
+    const why = `${formatNode(node)} did not reply to ${formatNode(from)}`;
     return { why, nodes: [node, from] };
   }
   if (type !== 'AreYouNormal') return null;
@@ -107,7 +110,7 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): RuleVi
     return normal !== (before.s === 'NORMAL');
   });
   return isMisreported
-    ? formatClause`${node} misreported its state in reply to AreYouNormal`
+    ? `${formatNode(node)} misreported its state in reply to AreYouNormal`
     : null;
 }
 
@@ -115,13 +118,13 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): RuleVi
 function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): RuleViolation {
   const higher = getRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
   if (higher !== undefined) {
-    const why = formatClause`${node} sent Halt to ${higher}, which has a higher ID`;
+    const why = `${formatNode(node)} sent Halt to ${formatNode(higher)}, which has a higher ID`;
     return { why, nodes: [node, higher] };
   }
   const notified = [...getRecipients(step, 'NewCoordinator'), ...getRecipients(step, 'Ready')];
   const unhaltedNode = notified.find((to) => !after.up.includes(to));
   if (unhaltedNode === undefined) return null;
-  const why = formatClause`${node} acted as coordinator of ${unhaltedNode} without halting it first`;
+  const why = `${formatNode(node)} acted as coordinator of ${formatNode(unhaltedNode)} without halting it first`;
   return { why, nodes: [node, unhaltedNode] };
 }
 
@@ -130,7 +133,7 @@ function checkElectsIfNotNormal(step: Step, { node, before }: Transition): RuleV
   if (!isExpectedReply(step, before, 'AreYouNormalReply')) return null;
   const { normal } = step.message as unknown as AreYouNormalReply;
   if (normal || step.effects.some((effect) => effect.do === 'attempt')) return null;
-  return formatClause`${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`;
+  return `${formatNode(node)} learned that ${formatNode(step.from)} is not in the NORMAL state but did not start an election`;
 }
 
 /** Returns the timer that must be running in this state, so that the node never waits forever. */
@@ -146,7 +149,7 @@ function checkTimerIsRunning(step: Step, { node, after }: Transition): RuleViola
   // Under textbook timing, only a pending call has a timer.
   if (after.stage === null && (step.params as Params).waitsToStart) return null;
   if (step.world.node(node).timers.some(({ name }) => name === expectedTimer)) return null;
-  return formatClause`${node} will wait forever because its ${expectedTimer} timer is not running`;
+  return `${formatNode(node)} will wait forever because its ${expectedTimer} timer is not running`;
 }
 
 /** A node must wait for the full call timeout before giving up, unless the timer is fired manually. */
@@ -162,7 +165,7 @@ function checkFullTimeoutElapsed(
   if (!isEnd || !isOpen || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  return formatClause`${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
+  return `${formatNode(node)} gave up on a call after only ${formatRoundedMs(waitedUs / 1000, pending.waitUs / 1000)} instead of ${formatRoundedMs(pending.waitUs / 1000, waitedUs / 1000)}`;
 }
 
 function trackPendingCalls(

@@ -3,7 +3,7 @@
  * a time bound (B2, and B8 for the Garcia-Molina variant). Each side of a partition follows its own highest node (B5).
  */
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
@@ -115,7 +115,7 @@ function describeLastingDisagreement(
   if (leaders.length === 2) {
     return `${formatClaimants(leaders)} remain coordinators, and neither is aware of the other`;
   }
-  return formatClause`${found.node} ${describeLeaderBelief(found.node, found.believedLeader)}, even though ${found.highest} is the highest live node`;
+  return `${formatNode(found.node)} ${describeLeaderBelief(found.node, found.believedLeader)}, even though ${formatNode(found.highest)} is the highest live node`;
 }
 
 export const agreement = defineProperty({
@@ -153,7 +153,7 @@ export const agreement = defineProperty({
     const found = waitsToStart ? findDisagreement(world, run.candidates, run, false) : null;
     if (found === null) return '';
     const { node, believedLeader, highest } = found;
-    return formatClause`the nodes have not settled on ${highest}, the highest live node: ${node} ${describeLeaderBelief(node, believedLeader)}`;
+    return `the nodes have not settled on ${formatNode(highest)}, the highest live node: ${formatNode(node)} ${describeLeaderBelief(node, believedLeader)}`;
   },
 });
 
@@ -189,7 +189,7 @@ function isOverdue(world: WorldView, nowUs: Micros, memory: ConvergenceMemory): 
 
 function describeLeaderBelief(node: NodeId, believedLeader: NodeId | null): string {
   if (believedLeader === node) return 'considers itself the coordinator';
-  return believedLeader === null ? 'has no coordinator' : formatClause`follows ${believedLeader}`;
+  return believedLeader === null ? 'has no coordinator' : `follows ${formatNode(believedLeader)}`;
 }
 
 function describeNonConvergence(
@@ -201,7 +201,7 @@ function describeNonConvergence(
   if (found === null) return '';
   const waitedUs = nowUs - memory.faultUs.now;
   const { node, believedLeader, highest } = found;
-  return formatClause`${node} ${describeLeaderBelief(node, believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a new fault, even though ${highest} is up and has the highest ID`;
+  return `${formatNode(node)} ${describeLeaderBelief(node, believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a new fault, even though ${formatNode(highest)} is up and has the highest ID`;
 }
 
 function convergesInTime(step: Step, memory: ConvergenceMemory, facts: readonly Fact[]): Outcome {

@@ -4,7 +4,8 @@
  * announcement arrives. In the Garcia-Molina variant, nodes never disagree on the coordinator (B7).
  */
 import type { Fact, Micros, NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import { readNodeTransition } from '../../../properties/stepAccessors';
@@ -65,7 +66,9 @@ function findLongestOverlap(leaders: readonly ActiveLeader[], step: Step): Overl
 }
 
 function describeOverlap({ pair, us, atUs }: Overlap, limitUs: Micros): string {
-  return formatClause`${pair[0]} and ${pair[1]} were both coordinators for at least ${us / 1000} ms, starting at ${(atUs - us) / 1000} ms. One of them should have stepped down within the delay bound (${limitUs / 1000} ms)`;
+  const timesMs = [us, atUs - us, limitUs].map((one) => one / 1000);
+  const [overlap, start, limit] = timesMs.map((ms) => formatRoundedMs(ms, ...timesMs));
+  return `${formatNode(pair[0])} and ${formatNode(pair[1])} were both coordinators for at least ${overlap}, starting at ${start}. One of them should have stepped down within the delay bound (${limit})`;
 }
 
 export const briefOverlap = defineProperty({
@@ -126,7 +129,7 @@ export const sameCoordinator = defineProperty({
     });
     if (other === undefined) return true;
     const otherCoordinator = getGarciaMolinaState(step.world, other).c ?? 'no node';
-    const why = formatClause`${node} recognizes ${after.c === node ? 'itself' : (after.c ?? 'no node')} as coordinator, but ${other} recognizes ${otherCoordinator === other ? 'itself' : otherCoordinator}`;
+    const why = `${formatNode(node)} recognizes ${formatNode(after.c === node ? 'itself' : (after.c ?? 'no node'))} as coordinator, but ${formatNode(other)} recognizes ${formatNode(otherCoordinator === other ? 'itself' : otherCoordinator)}`;
     return { why, nodes: [node, other] };
   },
   findUnmetAssumption,

@@ -3,7 +3,7 @@
  * textbook variant, and B10 for the Garcia-Molina variant.
  */
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
@@ -82,7 +82,7 @@ function checkMessageCounts(counts: MessageCounts, run: CheckerRunInfo): Outcome
   const expected = { ELECTION: (m * (m + 1)) / 2, OK: (m * (m - 1)) / 2, COORDINATOR: n - 2 };
   for (const type of ['ELECTION', 'OK', 'COORDINATOR'] as const) {
     if (counts[type] === expected[type]) continue;
-    const why = formatClause`the election took ${counts[type]} ${type} messages instead of ${expected[type]} (elections were held by ${counts.began.join(', ')})`;
+    const why = `the election took ${counts[type]} ${type} messages instead of ${expected[type]} (elections were held by ${formatNode(counts.began.join(', '))})`;
     return { why, nodes: counts.began };
   }
   return true;

@@ -3,7 +3,8 @@
  * inspects states and messages, and does not trust the rule IDs that handlers report.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
@@ -24,7 +25,7 @@ function checkNoWinAfterOk(
   const from = answered.get(node);
   const isNew = after.leader === node && before.leader !== node;
   if (!isNew || from === undefined) return null;
-  const why = formatClause`${node} declared itself coordinator even though ${from}, which has a higher ID, had replied OK`;
+  const why = `${formatNode(node)} declared itself coordinator even though ${formatNode(from)}, which has a higher ID, had replied OK`;
   return { why, nodes: [node, from] };
 }
 
@@ -55,7 +56,7 @@ function checkFullTimeoutElapsed(
   if (!isNew || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  return formatClause`${node} declared itself coordinator after waiting only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
+  return `${formatNode(node)} declared itself coordinator after waiting only ${formatRoundedMs(waitedUs / 1000, pending.waitUs / 1000)} instead of ${formatRoundedMs(pending.waitUs / 1000, waitedUs / 1000)}`;
 }
 
 /**
@@ -86,7 +87,7 @@ function checkTimerIsRunning(step: Step, { node, after }: Transition): RuleViola
   const wait = getExpectedTimer(after);
   if (wait === null) return null;
   if (step.world.node(node).timers.some(({ name }) => name === wait.timer)) return null;
-  return formatClause`${node} is waiting for ${wait.what} with no timeout`;
+  return `${formatNode(node)} is waiting for ${wait.what} with no timeout`;
 }
 
 /** A node that replies OK must start its own election, unless a leader has just been announced. */
@@ -100,7 +101,7 @@ function checkTakesOverElection(step: Step, { node, before, after }: Transition)
   const sinceUs = step.world.node(node).clock.localUs - (before.announcedUs ?? 0);
   const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
   if (isSettled) return null;
-  const why = formatClause`${node} replied OK to ${from} but did not take over the election`;
+  const why = `${formatNode(node)} replied OK to ${formatNode(from)} but did not take over the election`;
   return { why, nodes: [node, from] };
 }
 
@@ -108,13 +109,13 @@ function checkTakesOverElection(step: Step, { node, before, after }: Transition)
 function checkRecipients(step: Step, { node }: Transition, rank: Rank): RuleViolation {
   const asked = getRecipients(step, 'ELECTION').find((to) => rank(to) < rank(node));
   if (asked !== undefined)
-    return formatClause`${node} sent ELECTION to ${asked}, which has a lower ID`;
+    return `${formatNode(node)} sent ELECTION to ${formatNode(asked)}, which has a lower ID`;
   const answered = getRecipients(step, 'OK');
   const wrong = answered.find((to) => rank(to) > rank(node));
   if (wrong !== undefined)
-    return formatClause`${node} replied OK to ${wrong}, which has a higher ID`;
+    return `${formatNode(node)} replied OK to ${formatNode(wrong)}, which has a higher ID`;
   if (answered.length > 0 && !isDeliveryOf(step, 'ELECTION'))
-    return formatClause`${node} sent OK to ${answered.join(', ')} without having received ELECTION`;
+    return `${formatNode(node)} sent OK to ${formatNode(answered.join(', '))} without having received ELECTION`;
   return null;
 }
 
@@ -130,14 +131,14 @@ function checkRejectsLowerCoordinator(
   const { from } = step;
   if (!isDeliveryOf(step, 'COORDINATOR') || from === null || rank(from) > rank(node)) return null;
   if (after.leader === from) {
-    const why = formatClause`${node} accepted ${from} as coordinator even though ${from} has a lower ID`;
+    const why = `${formatNode(node)} accepted ${formatNode(from)} as coordinator even though ${formatNode(from)} has a lower ID`;
     return { why, nodes: [node, from] };
   }
   const holdsElection = after.status !== 'normal';
   const wonAtOnce = after.leader === node && getRecipients(step, 'COORDINATOR').includes(from);
   if (holdsElection || wonAtOnce) return null;
   const state = before.status === 'normal' ? 'did not start an election' : 'abandoned its election';
-  const why = formatClause`${node} received COORDINATOR from ${from}, which has a lower ID, but ${state}`;
+  const why = `${formatNode(node)} received COORDINATOR from ${formatNode(from)}, which has a lower ID, but ${state}`;
   return { why, nodes: [node, from] };
 }
 

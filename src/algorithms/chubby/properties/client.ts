@@ -1,5 +1,5 @@
 /** Chubby's client property: a client that cannot trust its session makes no calls (C5). */
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { findFirstSentType, getClientTransition, getLocalTime, hasClients } from './stateAccessors';
 
@@ -18,6 +18,6 @@ export const noCallsInJeopardy = defineProperty({
     const { node, after } = transition;
     const { status, leaseEnd } = after;
     if (status === 'safe' && leaseEnd !== null && getLocalTime(step, node) < leaseEnd) return true;
-    return formatClause`${node} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
+    return `${formatNode(node)} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
   },
 });

@@ -3,7 +3,8 @@
  * protection against late writes (C7).
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
 import type { RewindableValue } from '../../../properties/rewindableState';
@@ -61,9 +62,9 @@ function describeWrongGrant({ node, before, after }: NodeTransition<ReplicaState
   if (!isOwn || after.role !== 'master' || is.holder === null || was.holder === is.holder)
     return '';
   if (was.holder !== null)
-    return formatClause`${node} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
+    return `${formatNode(node)} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
   if (is.generation > was.generation) return '';
-  return formatClause`${node} reuses generation ${is.generation} for a new lock grant`;
+  return `${formatNode(node)} reuses generation ${is.generation} for a new lock grant`;
 }
 
 export const increasingGenerations = defineProperty({
@@ -91,7 +92,7 @@ export const increasingGenerations = defineProperty({
       if (first === undefined) clientOf.set(generation, to);
       const nodes = [transition.node, to];
       if (first !== undefined && first !== to) {
-        const why = formatClause`generation ${generation} is granted to ${to} after it was granted to ${first}`;
+        const why = `generation ${generation} is granted to ${formatNode(to)} after it was granted to ${formatNode(first)}`;
         return { why, nodes };
       }
       const order = checkGenerationOrder(spans, transition.after.ballot, generation);
@@ -162,7 +163,7 @@ export const waitsForLockDelay = defineProperty({
     if (!isGrant || !isActiveMaster(after) || after.stable.database.holder === null) return true;
     const waitedUs = maxNow - (began ?? maxNow);
     if (waitedUs >= (step.params as Params).lockDelayUs) return true;
-    return formatClause`${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
+    return `${formatNode(node)} grants the lock only ${formatRoundedMs(waitedUs / 1000)} after the previous holder’s session expired`;
   },
 });
 
@@ -205,7 +206,7 @@ export const noLateWrites = defineProperty({
     // By then the original session and its lock-delay may have ended, and the client may have a
     // new session.
     mistaken.now ??= session !== sessionOf.get(generation);
-    const why = formatClause`a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
+    const why = `a write from ${formatNode(step.from ?? 'a client')} arrived after the lock had been granted again`;
     return { why, nodes: [transition.node, ...(step.from === null ? [] : [step.from])] };
   },
   findUnmetAssumption({ params, released, mistaken }, faultStats, world) {

@@ -3,7 +3,8 @@
  * without a lease (C8), and timely election (C6).
  */
 import type { Micros, NodeId, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
@@ -38,11 +39,11 @@ export const oneMasterPerEpoch = defineProperty({
     const transition = getReplicaTransition(step);
     if (transition === null || !isActiveMaster(transition.after)) return true;
     const { epoch } = transition.after.stable.database;
-    const name = formatClause`${transition.node} (ballot ${transition.after.ballot})`;
+    const name = `${formatNode(transition.node)} (ballot ${transition.after.ballot})`;
     const first = masterOf.get(epoch);
     if (first === undefined) masterOf.set(epoch, name);
     if (first === undefined || first === name) return true;
-    return formatClause`${name} is the master in epoch ${epoch}, which already belonged to ${first}`;
+    return `${name} is the master in epoch ${epoch}, which already belonged to ${first}`;
   },
 });
 
@@ -96,7 +97,7 @@ export const noServiceAfterLease = defineProperty({
     const { node, after } = transition;
     if (hasValidLease(after, getLocalTime(step, node))) return true;
     const reply = findFirstSentType(step, CLIENT_REPLY_TYPES);
-    return reply === null || formatClause`${node} sends ${reply} without a valid lease`;
+    return reply === null || `${formatNode(node)} sends ${reply} without a valid lease`;
   },
 });
 
@@ -140,7 +141,7 @@ export const eventualMaster = createFailoverProperty<Params>({
   findTimingProblem: explainTimingFailure,
   getTimeLimitUs: ({ leaseUs, backoffUs }) => LEASES_TO_ELECT * (leaseUs + backoffUs[1]),
   formatViolation: (ms) =>
-    formatClause`there has been no master for ${ms} ms, even though a majority is running and connected`,
+    `there has been no master for ${formatRoundedMs(ms)}, even though a majority is running and connected`,
   manualControlTexts: {
     holding: 'messages or timers are being held manually',
     scheduled: 'messages or timers were scheduled manually',

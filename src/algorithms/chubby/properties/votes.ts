@@ -1,6 +1,6 @@
 /** The rules of the vote, checked from the messages alone: one vote at a time (C9), and a majority for every lease (C10). */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { Params } from '../protocol/types';
@@ -30,7 +30,7 @@ export const oneVoteAtATime = defineProperty({
       if (!isVote && message.type !== 'RENEW_ACK') continue;
       const [now, last] = [decidedUs.get(node) ?? 0, promises.get(node)];
       if (isVote && last !== undefined && last.to !== to && now < last.untilUs)
-        return formatClause`${node} votes for ${to} while it is still promised to ${last.to}`;
+        return `${formatNode(node)} votes for ${formatNode(to)} while it is still promised to ${formatNode(last.to)}`;
       promises.set(node, { to, untilUs: now + (params as Params).leaseUs });
     }
     return true;
@@ -66,6 +66,6 @@ export const majorityForEveryLease = defineProperty({
     }
     const isExtended = after.leaseEnd !== null && after.leaseEnd !== before?.leaseEnd;
     if (!isExtended || voters.size * 2 > total) return true;
-    return formatClause`${node} takes a lease with only ${voters.size} of ${total} votes`;
+    return `${formatNode(node)} takes a lease with only ${voters.size} of ${total} votes`;
   },
 });

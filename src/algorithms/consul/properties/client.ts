@@ -3,7 +3,8 @@
  * elected (K6), and at most one believes it is the leader (K7).
  */
 import type { AnyMessage, Micros, NodeId, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -59,9 +60,9 @@ export const leaderHasSession = defineProperty({
     const { careful, ttlUs } = step.params as Params;
     if (after.role !== 'leader' || !careful) return true;
     const last = granted.get(node);
-    if (last === undefined) return formatClause`${node} is acting as leader without a session`;
+    if (last === undefined) return `${formatNode(node)} is acting as leader without a session`;
     if (now - last < ttlUs) return true;
-    return formatClause`${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
+    return `${formatNode(node)} is still acting as leader ${formatRoundedMs((now - last) / 1000)} after sending its last successful session request`;
   },
 });
 

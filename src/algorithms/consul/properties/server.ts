@@ -3,7 +3,8 @@
  * lock-delay (K3) and increasing fencing tokens (K4).
  */
 import type { LayerState, Micros, NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { emptyList, sliceList } from '../../../lib/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
@@ -30,7 +31,7 @@ export const consistentDatabases = defineProperty({
     const known = databases.get(applied);
     if (known === undefined) databases.set(applied, text);
     if (known === undefined || known === text) return true;
-    return formatClause`${transition.node}’s database after ${applied} entries differs from the one previously seen at that point`;
+    return `${formatNode(transition.node)}’s database after ${applied} entries differs from the one previously seen at that point`;
   },
 });
 
@@ -81,7 +82,7 @@ export const noEarlyExpiry = defineProperty({
         continue;
       const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
       if (waitedUs >= 2 * (step.params as Params).ttlUs) continue;
-      return formatClause`${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
+      return `${formatNode(node)} invalidated session ${session} after only ${formatRoundedMs(waitedUs / 1000)}`;
     }
     return true;
   },
@@ -131,7 +132,7 @@ export const lockDelay = defineProperty({
       return true;
     const { lockDelayUs } = step.params as Params;
     if (since === undefined || now - since >= lockDelayUs) return true;
-    return formatClause`${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;
+    return `${formatNode(node)} accepted an Acquire from ${formatNode(step.from)} only ${formatRoundedMs((now - since) / 1000)} into the lock-delay`;
   },
 });
 
@@ -157,7 +158,7 @@ export const increasingTokens = defineProperty({
       if (first === undefined) sessionOf.set(token, session);
       const nodes = [transition.node, to];
       if (first !== undefined && first !== session) {
-        const why = formatClause`token ${token} was issued to both session ${first} and session ${session}`;
+        const why = `token ${token} was issued to both session ${first} and session ${session}`;
         return { why, nodes };
       }
       if (lockedAt <= newest.now.lockedAt) continue;

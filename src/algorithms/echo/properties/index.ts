@@ -1,6 +1,6 @@
 /** The properties of the echo algorithm with extinction. */
 import { hasEdge } from '../../../lib/graphSearch';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {
   createMessageCountProperty,
@@ -31,7 +31,7 @@ const echoAfterAllAnswers = defineProperty({
       (id) => hasEdge(world.topology, id, node) && !received.get(`${id}>${node}#${wave}`),
     );
     if (silent === undefined) return true;
-    const why = formatClause`${node} echoed wave ${wave} without a message of that wave from ${silent}`;
+    const why = `${formatNode(node)} echoed wave ${wave} without a message of that wave from ${formatNode(silent)}`;
     return { why, nodes: [node, silent] };
   },
 });

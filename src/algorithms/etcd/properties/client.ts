@@ -3,7 +3,7 @@
  * that a leader is eventually elected (K6), and that at most one believes it leads (K7).
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -46,9 +46,9 @@ export const leaderIsFirst = defineProperty({
     const found = findNewLeader(step);
     if (found === null) return true;
     const { node, reply } = found;
-    if (reply === null) return formatClause`${node} became the leader without checking the queue`;
+    if (reply === null) return `${formatNode(node)} became the leader without checking the queue`;
     if (reply.before === 0) return true;
-    return formatClause`${node} became the leader although key ${reply.before} precedes its own`;
+    return `${formatNode(node)} became the leader although key ${reply.before} precedes its own`;
   },
 });
 
@@ -66,7 +66,7 @@ export const leaderHasKey = defineProperty({
     const { node, reply } = found;
     if (!(step.params as Params).checkKey) unchecked.now = true;
     if (reply?.mine === true) return true;
-    return formatClause`${node} became the leader although its key had been deleted`;
+    return `${formatNode(node)} became the leader although its key had been deleted`;
   },
   findUnmetAssumption: ({ unchecked }) =>
     unchecked.now ? 'a candidate did not check its own key' : '',
@@ -96,7 +96,7 @@ function recordUnawareClient(unaware: UnawareClient, step: Step): void {
 }
 
 const describeUnawareClient = ({ now }: UnawareClient): string =>
-  now === null ? '' : formatClause`the application on ${now} did not watch session.Done()`;
+  now === null ? '' : `the application on ${formatNode(now)} did not watch session.Done()`;
 
 const isSessionDone = (world: WorldView, client: NodeId): boolean =>
   (world.node(client).state as ClientState).isDone;
@@ -114,7 +114,7 @@ export const stepsDownOnSessionEnd = defineProperty({
     recordUnawareClient(unaware, step);
     const transition = findClientLosingSession(step);
     if (transition === null || transition.after.role !== 'leader') return true;
-    return formatClause`${transition.node} is still acting as leader although its session has ended`;
+    return `${formatNode(transition.node)} is still acting as leader although its session has ended`;
   },
   findUnmetAssumption: ({ unaware }) => describeUnawareClient(unaware),
 });

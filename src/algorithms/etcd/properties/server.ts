@@ -3,7 +3,8 @@
  * (K3) and guarded writes (K4).
  */
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { getListItem } from '../../../lib/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
@@ -49,7 +50,7 @@ export const consistentDatabases = defineProperty({
     const { node, before, after } = transition;
     if (after.applied === before.applied) return true;
     if (after.applied > before.applied && after.database.revision < before.database.revision) {
-      return formatClause`${node} went back to revision ${after.database.revision}`;
+      return `${formatNode(node)} went back to revision ${after.database.revision}`;
     }
     const problem = findDatabaseInconsistency(after.database);
     if (problem !== '') return `on ${node}, ${problem}`;
@@ -57,7 +58,7 @@ export const consistentDatabases = defineProperty({
     const first = known.get(after.applied);
     if (first === undefined) known.set(after.applied, line);
     if (first === undefined || first === line) return true;
-    return formatClause`${node}’s database after entry ${after.applied} differs from the one previously seen at that entry`;
+    return `${formatNode(node)}’s database after entry ${after.applied} differs from the one previously seen at that entry`;
   },
 });
 
@@ -115,7 +116,7 @@ export const noEarlyExpiry = defineProperty({
       // be the last log entry.
       const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
       if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
-      return formatClause`${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;
+      return `${formatNode(node)} revoked lease ${lease} only ${formatRoundedMs((now - fromUs) / 1000, ttlUs / 1000)} after renewing it for ${formatRoundedMs(ttlUs / 1000, (now - fromUs) / 1000)}`;
     }
     recordRenewals(renewed, transition, step);
     return true;
@@ -161,7 +162,7 @@ export const guardedWrites = defineProperty({
         const { done, rev } = message;
         const isKnown = hasKey(before.database, rev) || hasKey(after.database, rev);
         if (!done || isKnown || rev > before.database.revision) continue;
-        const why = formatClause`${node} accepted a write from ${to} although the key with create revision ${rev} had been deleted`;
+        const why = `${formatNode(node)} accepted a write from ${formatNode(to)} although the key with create revision ${rev} had been deleted`;
         return { why, nodes: [node, to] };
       }
     }

@@ -1,7 +1,7 @@
 /** The properties of FloodMax. */
 import type { WorldView } from '../../../engine/protocol';
 import { findDistances, getGraphSize } from '../../../lib/graphSearch';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {
   createMessageCountProperty,
@@ -56,7 +56,7 @@ const roundInvariant = defineProperty({
     const nearby = [...distances].filter(([, hops]) => hops <= after.rounds);
     const highest = Math.max(...nearby.map(([id]) => world.node(id).priority));
     if (after.maxId === highest) return true;
-    return formatClause`${node} has maximum ${after.maxId} after round ${after.rounds}, but the highest ID within that many hops is ${highest}`;
+    return `${formatNode(node)} has maximum ${after.maxId} after round ${after.rounds}, but the highest ID within that many hops is ${highest}`;
   },
 });
 

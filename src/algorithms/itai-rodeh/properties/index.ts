@@ -1,6 +1,6 @@
 /** The properties of the Itai-Rodeh election. */
 import type { WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {
   createTerminationProperty,
@@ -31,7 +31,7 @@ const uniqueLeader = defineProperty({
       .map(world.node)
       .find(({ id, up, role }) => id !== winner && up && role !== 'passive');
     if (rival === undefined) return true;
-    const why = formatClause`${winner} became the leader although ${rival.id} had not dropped out`;
+    const why = `${formatNode(winner)} became the leader although ${formatNode(rival.id)} had not dropped out`;
     return { why, nodes: [winner, rival.id] };
   },
 });

@@ -3,7 +3,8 @@
  * liveness (K6), and at most one leader at a time (K7).
  */
 import type { Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
@@ -63,7 +64,7 @@ export const waitsForExpiry = defineProperty({
     if (!sendsUpdate || read.holder === null || read.holder === after.identity) return true;
     const waitedUs = now - first.us;
     if (waitedUs >= (step.params as Params).leaseUs) return true;
-    return formatClause`${node} took over the lease from ${read.holder} after only ${waitedUs / 1000} ms`;
+    return `${formatNode(node)} took over the lease from ${formatNode(read.holder)} after only ${formatRoundedMs(waitedUs / 1000)}`;
   },
 });
 
@@ -97,10 +98,10 @@ export const stepsDownInTime = defineProperty({
     if (!after.leading) return true;
     const last = accepted.get(node);
     if (last === undefined)
-      return formatClause`${node} is acting as leader without having written to the Lease object`;
+      return `${formatNode(node)} is acting as leader without having written to the Lease object`;
     const { retryPeriodUs, renewDeadlineUs } = step.params as Params;
     if (now - last < retryPeriodUs + renewDeadlineUs) return true;
-    return formatClause`${node} is still acting as leader ${(now - last) / 1000} ms after its last renewal`;
+    return `${formatNode(node)} is still acting as leader ${formatRoundedMs((now - last) / 1000)} after its last renewal`;
   },
 });
 
@@ -194,5 +195,5 @@ export const eventualLeader = createFailoverProperty<Params>({
   },
   getTimeLimitUs: computeElectionTimeLimit,
   formatViolation: (ms) =>
-    formatClause`there was no leader for at least ${ms} ms although the API server was reachable`,
+    `there was no leader for at least ${formatRoundedMs(ms)} although the API server was reachable`,
 });

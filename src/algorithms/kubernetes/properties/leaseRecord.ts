@@ -2,7 +2,7 @@
  * Properties of the stored Lease record: writes use compare-and-swap (K1), and `leaderTransitions`
  * counts changes of holder (K4).
  */
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
 import type { Update } from '../protocol/types';
@@ -67,7 +67,7 @@ export const countsTransitions = defineProperty({
     const expected = previous === null ? 0 : previous.leaderTransitions + (same ? 0 : 1);
     const nodes = [transition.node, ...(step.from === null ? [] : [step.from])];
     if (count !== expected) {
-      const why = formatClause`${String(current.holder)} was stored with leaderTransitions ${count} instead of ${expected}`;
+      const why = `${formatNode(String(current.holder))} was stored with leaderTransitions ${count} instead of ${expected}`;
       return { why, nodes };
     }
     if (count < minCount.now) return { why: `leaderTransitions decreased to ${count}`, nodes };
@@ -77,7 +77,7 @@ export const countsTransitions = defineProperty({
     if (first === undefined) holderByCount.set(count, current.holder);
     if (count >= firstUnusedCount.now) firstUnusedCount.now = count + 1;
     if (first === undefined || first === current.holder) return true;
-    const why = formatClause`${current.holder} and ${first} both held the lease with leaderTransitions ${count}`;
+    const why = `${formatNode(current.holder)} and ${formatNode(first)} both held the lease with leaderTransitions ${count}`;
     return { why, nodes };
   },
 });

@@ -1,6 +1,6 @@
 /** The properties of Ω: eventual leadership, and the timeout rule that leads to it. */
 import type { Micros } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createLivenessProperty } from '../../../properties/election/createLivenessProperty';
 import { readNodeTransition } from '../../../properties/stepAccessors';
@@ -23,7 +23,7 @@ const eventualLeadership = createLivenessProperty(
       const { id } = live.reduce((best, node) => (node.priority > best.priority ? node : best));
       const other = live.find(({ belief }) => belief.leader !== id);
       if (other === undefined) return null;
-      const why = formatClause`${id} is the live node with the highest ID, but ${other.id} trusts ${other.belief.leader ?? 'no node'}`;
+      const why = `${formatNode(id)} is the live node with the highest ID, but ${formatNode(other.id)} trusts ${formatNode(other.belief.leader)}`;
       return { why, nodes: [...new Set([id, other.id])] };
     },
   },
@@ -39,7 +39,7 @@ const eventualLeadership = createLivenessProperty(
       );
       return slow === undefined
         ? ''
-        : formatClause`the timeout of ${slow} is too long for the time limit`;
+        : `the timeout of ${formatNode(slow)} is too long for the time limit`;
     },
   },
 );
@@ -58,8 +58,8 @@ const timeoutGrows = defineProperty({
     const wasWrong = before.suspected.some((id) => !after.suspected.includes(id));
     if (Math.sign(after.timeoutUs - before.timeoutUs) === (wasWrong ? 1 : 0)) return true;
     return wasWrong
-      ? formatClause`${node} withdrew a suspicion without increasing its timeout`
-      : formatClause`${node} changed its timeout without withdrawing a suspicion`;
+      ? `${formatNode(node)} withdrew a suspicion without increasing its timeout`
+      : `${formatNode(node)} changed its timeout without withdrawing a suspicion`;
   },
 });
 

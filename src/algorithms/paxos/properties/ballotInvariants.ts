@@ -3,7 +3,7 @@
  * value, and no different value can be chosen in a ballot below an accepted one.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
@@ -31,9 +31,9 @@ function checkPromises(step: Step, node: NodeId, announced: AnnouncedBallots): s
     const ballot = Number(message['b']);
     const before = announced.get(node) ?? 0;
     if (ballot <= before)
-      return formatClause`${node} promises ballot ${ballot} after ballot ${before}`;
+      return `${formatNode(node)} promises ballot ${ballot} after ballot ${before}`;
     if (getPersistedPromisedBallot(step, node) < ballot)
-      return formatClause`${node} promises ballot ${ballot} before writing it to disk`;
+      return `${formatNode(node)} promises ballot ${ballot} before writing it to disk`;
     announced.set(node, ballot);
   }
   return null;
@@ -43,12 +43,12 @@ function checkAcceptances(step: Step, node: NodeId, announced: AnnouncedBallots)
   for (const { slot, ballot } of getAcceptedProposals(step)) {
     const before = announced.get(node) ?? 0;
     if (ballot < before)
-      return formatClause`${node} accepts ballot ${ballot} after promising ballot ${before}`;
+      return `${formatNode(node)} accepts ballot ${ballot} after promising ballot ${before}`;
     if (
       getPersistedAcceptedBallot(step, node, slot) < ballot ||
       getPersistedPromisedBallot(step, node) < ballot
     )
-      return formatClause`${node} accepts ballot ${ballot} before writing it to disk`;
+      return `${formatNode(node)} accepts ballot ${ballot} before writing it to disk`;
     announced.set(node, ballot);
   }
   return null;
@@ -67,7 +67,7 @@ export const keepsPromises = defineProperty({
     const { maxBal } = (after as SingleState | MultiState).stable;
     const minBallot = announced.get(node) ?? 0;
     if (maxBal < minBallot)
-      return formatClause`${node}’s promised ballot has dropped from ${minBallot} to ${maxBal}`;
+      return `${formatNode(node)}’s promised ballot has dropped from ${minBallot} to ${maxBal}`;
     return checkPromises(step, node, announced) ?? checkAcceptances(step, node, announced) ?? true;
   },
 });
@@ -91,13 +91,13 @@ export const oneValuePerBallot = defineProperty({
       const first = proposedValues.get(key);
       if (first === undefined) proposedValues.set(key, value);
       else if (first !== value)
-        return formatClause`${node} proposes ${formatValue(value)} in ballot ${ballot}, which was already used to propose ${formatValue(first)}`;
+        return `${formatNode(node)} proposes ${formatValue(value)} in ballot ${ballot}, which was already used to propose ${formatValue(first)}`;
     }
     for (const message of getSentMessages(step, 'Prepare')) {
       const ballot = Number(message['b']);
       const first = ballotOwners.get(ballot);
       if (first !== undefined)
-        return formatClause`${node} starts ballot ${ballot}, which ${first === node ? 'it' : first} has already started`;
+        return `${formatNode(node)} starts ballot ${ballot}, which ${formatNode(first === node ? 'it' : first)} has already started`;
       ballotOwners.set(ballot, node);
     }
     return true;
@@ -154,7 +154,7 @@ export const noConflictingAccept = defineProperty({
         if (countPossibleAcceptors(step, candidates, now) < getMajoritySize(candidates)) continue;
         left.push(now);
         if (other.ballot >= ballot || other.value === value) continue;
-        return formatClause`${node} accepts ${formatValue(value)} in ballot ${ballot} while ${formatValue(other.value)} can still be chosen in ballot ${other.ballot}`;
+        return `${formatNode(node)} accepts ${formatValue(value)} in ballot ${ballot} while ${formatValue(other.value)} can still be chosen in ballot ${other.ballot}`;
       }
       open.set(slot, left);
     }

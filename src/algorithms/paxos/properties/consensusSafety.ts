@@ -3,7 +3,7 @@
  * chosen values.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import { createChosenValueTracker, trackChosenValues } from './chosenValueTracker';
@@ -47,13 +47,13 @@ export const agreement = defineProperty({
       const first = memory.learned.get(slot);
       if (first === undefined) memory.learned.set(slot, { node, value });
       if (first === undefined || first.value === value) continue;
-      const why = formatClause`${node} learns ${formatValue(value)}${formatSlotSuffix(slot)}, but ${first.node} learned ${formatValue(first.value)}`;
+      const why = `${formatNode(node)} learns ${formatValue(value)}${formatSlotSuffix(slot)}, but ${formatNode(first.node)} learned ${formatValue(first.value)}`;
       return { why, nodes: [node, first.node] };
     }
     for (const { slot, ballot, value } of trackChosenValues(step, memory)) {
       const first = memory.chosen.get(slot);
       if (first === undefined || first === value) continue;
-      return formatClause`two values are chosen${formatSlotSuffix(slot)}: first ${formatValue(first)}, and now ${formatValue(value)} in ballot ${ballot}`;
+      return `two values are chosen${formatSlotSuffix(slot)}: first ${formatValue(first)}, and now ${formatValue(value)} in ballot ${ballot}`;
     }
     return true;
   },
@@ -87,7 +87,7 @@ export const validity = defineProperty({
     for (const { slot, value } of trackChosenValues(step, memory)) {
       const isNoop = value === null && slot > 0;
       if (isNoop || (value !== null && memory.requested.get(value) === true)) continue;
-      const why = formatClause`${formatValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`;
+      const why = `${formatValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`;
       return { why, nodes: [] };
     }
     return true;
@@ -108,9 +108,8 @@ export const learnsOnlyChosenValues = defineProperty({
     for (const { slot, value } of getLearnedValues(step)) {
       const chosen = memory.chosen.get(slot);
       if (chosen === value) continue;
-      const actual =
-        chosen === undefined ? 'no value has been' : formatClause`${formatValue(chosen)} was`;
-      return formatClause`${step.node} learns that ${formatValue(value)} was chosen${formatSlotSuffix(slot)}, but in fact ${actual} chosen`;
+      const actual = chosen === undefined ? 'no value has been' : `${formatValue(chosen)} was`;
+      return `${formatNode(step.node)} learns that ${formatValue(value)} was chosen${formatSlotSuffix(slot)}, but in fact ${actual} chosen`;
     }
     return true;
   },

@@ -4,7 +4,7 @@
  * durability (R9).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { isLeaderElectedAfterCommit } from '../../../properties/isLeaderElectedAfterCommit';
@@ -88,7 +88,7 @@ function lacksEntry({ log }: LeadershipWithLog, { index, entry }: CommittedEntry
 
 function describeLostEntry({ node, term }: LeadershipWithLog, lost: CommittedEntry): Outcome {
   const what = `entry ${lost.index} from term ${lost.entry.term}`;
-  const why = formatClause`${node} became the leader of term ${term} without ${what}, which was committed in term ${lost.by.term}`;
+  const why = `${formatNode(node)} became the leader of term ${term} without ${what}, which was committed in term ${lost.by.term}`;
   return { why, nodes: [node] };
 }
 
@@ -192,7 +192,7 @@ export const stateMachineSafety = defineProperty({
     if (transition === null) return true;
     const { node, before, after } = transition;
     const key = findMisappliedKey(transition);
-    if (key !== null) return formatClause`${node}'s value for key ${key} does not match its log`;
+    if (key !== null) return `${formatNode(node)}'s value for key ${key} does not match its log`;
     for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
       const entry = getEntry(after.stable.log, index);
       if (entry === undefined) {
@@ -202,7 +202,7 @@ export const stateMachineSafety = defineProperty({
       const first = applied.get(index);
       if (first === undefined) applied.set(index, { entry, node });
       else if (!isSameEntry(first.entry, entry)) {
-        const why = formatClause`${node} and ${first.node} applied different commands at index ${index}`;
+        const why = `${formatNode(node)} and ${formatNode(first.node)} applied different commands at index ${index}`;
         return { why, nodes: [first.node, node] };
       }
     }
@@ -224,9 +224,9 @@ export const appliesOnlyCommitted = defineProperty({
     const { node, before, after } = transition;
     const { commitIndex, lastApplied, stable } = after;
     if (commitIndex < before.commitIndex)
-      return formatClause`${node} decreased its commitIndex from ${before.commitIndex} to ${commitIndex}`;
+      return `${formatNode(node)} decreased its commitIndex from ${before.commitIndex} to ${commitIndex}`;
     if (lastApplied <= commitIndex && commitIndex <= stable.log.length) return true;
-    return formatClause`${node} has inconsistent indexes: lastApplied ${lastApplied}, commitIndex ${commitIndex}, log length ${stable.log.length}`;
+    return `${formatNode(node)} has inconsistent indexes: lastApplied ${lastApplied}, commitIndex ${commitIndex}, log length ${stable.log.length}`;
   },
 });
 
@@ -243,7 +243,7 @@ export const commitsOnlyOwnTerm = defineProperty({
     const { commitIndex, stable } = transition.after;
     const term = getEntry(stable.log, commitIndex)?.term;
     if (term === undefined || term === stable.currentTerm) return true;
-    return formatClause`${transition.node}, the leader of term ${stable.currentTerm}, committed entry ${commitIndex} from term ${term} by counting replicas`;
+    return `${formatNode(transition.node)}, the leader of term ${stable.currentTerm}, committed entry ${commitIndex} from term ${term} by counting replicas`;
   },
 });
 
@@ -265,12 +265,12 @@ export const durableCommit = defineProperty({
       hasOrCompacted(getDurableState(step, node).log, index, entry),
     );
     if (!holders.includes(transition.node))
-      return formatClause`${transition.node} committed entry ${index} before writing it to its own disk`;
+      return `${formatNode(transition.node)} committed entry ${index} before writing it to its own disk`;
     const quorum = countQuorum(transition.after.members, holders);
     // Accept a majority of the configuration from before or after the step, because a commit can
     // make the leader append a new one.
     if (isMajority(quorum) || isMajority(countQuorum(transition.before.members, holders)))
       return true;
-    return formatClause`${transition.node} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;
+    return `${formatNode(transition.node)} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;
   },
 });

@@ -3,7 +3,7 @@
  * only for up-to-date logs (R10).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
@@ -38,8 +38,8 @@ export const electionSafety = defineProperty({
     if (first === undefined || first === leader.node) return true;
     const why =
       leader.before.role === 'leader'
-        ? formatClause`${first} was elected leader in term ${term}, but ${leader.node} also leads in that term`
-        : formatClause`${first} and ${leader.node} were both elected leader in term ${term}`;
+        ? `${formatNode(first)} was elected leader in term ${term}, but ${formatNode(leader.node)} also leads in that term`
+        : `${formatNode(first)} and ${formatNode(leader.node)} were both elected leader in term ${term}`;
     return { why, nodes: [first, leader.node] };
   },
 });
@@ -67,7 +67,7 @@ export const oneVotePerTerm = defineProperty({
     const term = after.stable.currentTerm;
     const durableTerm = durableTerms.get(node) ?? 0;
     const minTerm = Math.max(durableTerm, before.stable.currentTerm);
-    if (term < minTerm) return formatClause`${node}'s term decreased from ${minTerm} to ${term}`;
+    if (term < minTerm) return `${formatNode(node)}'s term decreased from ${minTerm} to ${term}`;
 
     const disk = getDurableState(step, node);
     const replies = getSentMessages(step, 'RequestVoteReply');
@@ -95,7 +95,7 @@ function recordVote(
   const first = votes.get(key);
   if (first === undefined) votes.set(key, candidate);
   if (first === undefined || first === candidate) return true;
-  const why = formatClause`${voter} voted for both ${first} and ${candidate} in term ${term}`;
+  const why = `${formatNode(voter)} voted for both ${formatNode(first)} and ${formatNode(candidate)} in term ${term}`;
   return { why, nodes: [voter, first, candidate] };
 }
 
@@ -132,7 +132,7 @@ export const electionRestriction = defineProperty({
     );
     const quorum = countQuorum(after.members, yes);
     if (isMajority(quorum)) return true;
-    return formatClause`${node} became the leader of term ${term} with only ${quorum.have} of ${quorum.voters} votes`;
+    return `${formatNode(node)} became the leader of term ${term} with only ${quorum.have} of ${quorum.voters} votes`;
   },
 });
 
@@ -147,6 +147,6 @@ function checkCandidateLog(step: Step, { node, before, after }: Transition): Out
   const ownTerm = getLastTerm(log);
   if (lastLogTerm === ownTerm ? lastLogIndex >= log.length : lastLogTerm > ownTerm) return true;
   const candidateLog = `term ${lastLogTerm}, index ${lastLogIndex}`;
-  const why = formatClause`${node} voted for ${candidate} (${candidateLog}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
+  const why = `${formatNode(node)} voted for ${formatNode(candidate)} (${candidateLog}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
   return { why, nodes: [node, candidate] };
 }

@@ -5,7 +5,8 @@
  */
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import {
   findLargestLiveGroup,
@@ -136,7 +137,7 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Fa
         (getOwnProperty(matchIndex, id) ?? 0) > getState(world, id).stable.log.length,
     );
     if (voter !== undefined) {
-      return formatClause`${voter} lost entries that it had acknowledged, and was not removed and added again`;
+      return `${formatNode(voter)} lost entries that it had acknowledged, and was not removed and added again`;
     }
   }
   return '';
@@ -267,7 +268,7 @@ function findOverdueRequest(
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.node(node).params as RaftParams;
   if (!isEstablished || isDone || waitedUs <= electionTimeoutUsMax) return null;
-  const why = formatClause`${node} has still not committed entry ${index} after ${waitedUs / 1000} ms`;
+  const why = `${formatNode(node)} has still not committed entry ${index} after ${formatRoundedMs(waitedUs / 1000)}`;
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
 }
 
@@ -286,7 +287,7 @@ function trackLeaderships(memory: Memory, step: Step, facts: readonly Fact[]): v
     if (!isSettled || quietSince.now >= from) continue;
     if (deposed.now !== null || explainUnstableCluster(step.world, servers) !== '') continue;
     const ms = (us - from) / 1000;
-    const why = formatClause`${fact.node} was deposed after ${ms} ms as the leader of term ${fact.attempt}, although no fault occurred in that time`;
+    const why = `${formatNode(fact.node)} was deposed after ${formatRoundedMs(ms)} as the leader of term ${fact.attempt}, although no fault occurred in that time`;
     deposed.now = createViolation(step, why, [fact.node]);
   }
 }
@@ -330,7 +331,7 @@ export const liveness = defineProperty({
     );
     const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
     if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {
-      const why = formatClause`there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
+      const why = `there has been no leader for ${formatRoundedMs(waitedUs / 1000)}, although a majority is up and connected`;
       return { event: world.events - 1, us: world.us, why, nodes: [] };
     }
     return findOverdueRequest(memory, world, since);

@@ -2,7 +2,7 @@
  * Raft's log properties: a leader only appends (R2), and Log Matching (R3). Both check only the
  * entries that a step changed in one log.
  */
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import { SAFETY_ASSUMPTIONS } from './safetyAssumptions';
@@ -31,7 +31,7 @@ export const leaderAppendOnly = defineProperty({
     const kept = getCommonPrefixLength(before.stable.log, after.stable.log);
     if (kept === before.stable.log.length) return true;
     const term = after.stable.currentTerm;
-    return formatClause`${node} overwrote or deleted its entry ${kept + 1} while it was the leader of term ${term}`;
+    return `${formatNode(node)} overwrote or deleted its entry ${kept + 1} while it was the leader of term ${term}`;
   },
 });
 
@@ -69,7 +69,7 @@ export const logMatching = defineProperty({
     for (let index = same + 1; index <= log.length; index++) {
       const entry = getEntry(log, index);
       if (entry === undefined) {
-        if (!isCompacted(log, index)) return formatClause`${node} has no entry at index ${index}`;
+        if (!isCompacted(log, index)) return `${formatNode(node)} has no entry at index ${index}`;
         prevTerm = null;
         continue;
       }
@@ -81,7 +81,7 @@ export const logMatching = defineProperty({
           (prevTerm !== null && first.prevTerm !== null && first.prevTerm !== prevTerm));
       if (first === undefined) known.set(key, { command: entry.command, prevTerm, node });
       if (first !== undefined && isMismatch) {
-        const why = formatClause`${node} and ${first.node} both have entry ${index} from term ${entry.term}, but their logs are not identical up to that entry`;
+        const why = `${formatNode(node)} and ${formatNode(first.node)} both have entry ${index} from term ${entry.term}, but their logs are not identical up to that entry`;
         return { why, nodes: [node, first.node] };
       }
       prevTerm = entry.term;

@@ -3,7 +3,7 @@
  * the majorities of consecutive configurations overlap (R18).
  */
 import type { NodeId } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { ActiveConfiguration, Configuration, Log, RaftParams } from '../protocol/types';
@@ -91,7 +91,7 @@ export const usesLatestConfiguration = defineProperty({
     const expected = getExpectedMembers(log, index, all, members);
     if (after.members.index === index && serializeConfiguration(after.members) === expected)
       return true;
-    return formatClause`${node} is not using the latest configuration in its log (entry ${index})`;
+    return `${formatNode(node)} is not using the latest configuration in its log (entry ${index})`;
   },
 });
 
@@ -141,10 +141,10 @@ export const safeMembershipChange = defineProperty({
     const { currentTerm, log } = after.stable;
     if (getEntry(log, members.index)?.term !== currentTerm) return true;
     if (before.members.index > after.commitIndex)
-      return formatClause`${node} changed the membership before the previous change was committed`;
+      return `${formatNode(node)} changed the membership before the previous change was committed`;
     if (getEntry(log, after.commitIndex)?.term !== currentTerm)
-      return formatClause`${node} changed the membership before committing an entry in term ${currentTerm}`;
+      return `${formatNode(node)} changed the membership before committing an entry in term ${currentTerm}`;
     const how = explainUnsafeChange(before.members, members);
-    return how === '' || formatClause`${node} changed the membership ${how}`;
+    return how === '' || `${formatNode(node)} changed the membership ${how}`;
   },
 });

@@ -3,7 +3,7 @@
  * stops at the run's first fault.
  */
 import type { Fact, NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
@@ -73,7 +73,7 @@ function checkElectionMessages(step: Step, counts: Counts): Outcome {
   if (first !== undefined) {
     if (requests.length === others)
       return countElectionMessages(counts, first.message.term, step.node ?? '');
-    const why = formatClause`${step.node} sent RequestVote to ${requests.length} of the ${others} other servers`;
+    const why = `${formatNode(step.node)} sent RequestVote to ${requests.length} of the ${others} other servers`;
     return { why, nodes: [] };
   }
   const request = getHandledMessage(step, 'RequestVote');
@@ -81,7 +81,7 @@ function checkElectionMessages(step: Step, counts: Counts): Outcome {
   const replies = getSentMessages(step, 'RequestVoteReply').length;
   if (replies === 0 && mayIgnoreVoteRequests(step)) return true;
   if (replies === 1 || isWriting(step)) return countElectionMessages(counts, request.term, null);
-  return { why: formatClause`${step.node} replied ${replies} times to one RequestVote`, nodes: [] };
+  return { why: `${formatNode(step.node)} replied ${replies} times to one RequestVote`, nodes: [] };
 }
 
 function checkHeartbeatRound(step: Step, { others, hasCountedHeartbeats }: Counts): Outcome {
@@ -90,7 +90,7 @@ function checkHeartbeatRound(step: Step, { others, hasCountedHeartbeats }: Count
   if (sent === 0) return true; // The timer was fired manually on a server that is not the leader.
   hasCountedHeartbeats.now = true;
   if (sent === others) return true;
-  const why = formatClause`${step.node} sent ${sent} heartbeats to ${others} followers`;
+  const why = `${formatNode(step.node)} sent ${sent} heartbeats to ${others} followers`;
   return { why, nodes: [] };
 }
 
@@ -98,7 +98,7 @@ function checkAppendEntriesReplies(step: Step): Outcome {
   if (getHandledMessage(step, 'AppendEntries') === null || isWriting(step)) return true;
   const replies = getSentMessages(step, 'AppendEntriesReply').length;
   if (replies === 1) return true;
-  const why = formatClause`${step.node} replied ${replies} times to one AppendEntries`;
+  const why = `${formatNode(step.node)} replied ${replies} times to one AppendEntries`;
   return { why, nodes: [] };
 }
 

@@ -3,7 +3,7 @@
  * or gets no reply.
  */
 import type { WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -90,7 +90,7 @@ export const noStaleReads = defineProperty({
       const minIndex = commitIndexAtRequest.get(`${node} ${id}`) ?? 0;
       commitIndexAtRequest.delete(`${node} ${id}`);
       if (index >= minIndex) continue;
-      return formatClause`${node} served a stale read of key ${key}: it had applied only ${index} of ${minIndex} committed entries`;
+      return `${formatNode(node)} served a stale read of key ${key}: it had applied only ${index} of ${minIndex} committed entries`;
     }
     return true;
   },

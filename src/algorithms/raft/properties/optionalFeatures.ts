@@ -1,6 +1,6 @@
 /** Raft properties of the optional election features: PreVote (R15) and CheckQuorum (R16). */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
 import type { RaftParams } from '../protocol/types';
@@ -35,7 +35,7 @@ export const preVote = defineProperty({
       if (message.granted) granted.set(`${message.term} ${node} ${to}`, true);
     }
     if (getHandledMessage(step, 'PreVote') !== null && !isVoterUnchanged(transition))
-      return formatClause`${node} changed its state in response to a PreVote`;
+      return `${formatNode(node)} changed its state in response to a PreVote`;
 
     const [request] = getSentMessages(step, 'RequestVote');
     if (request === undefined || !(step.params as RaftParams).preVote) return true;
@@ -44,7 +44,7 @@ export const preVote = defineProperty({
     const yes = candidates.filter((id) => id === node || granted.get(`${term} ${id} ${node}`));
     const quorum = countQuorum(before.members, yes);
     if (isMajority(quorum)) return true;
-    return formatClause`${node} started term ${term} with only ${quorum.have} of ${quorum.voters} pre-votes`;
+    return `${formatNode(node)} started term ${term} with only ${quorum.have} of ${quorum.voters} pre-votes`;
   },
 });
 
@@ -130,7 +130,7 @@ export const checkQuorum = defineProperty({
     const { electionTimeoutUsMin, tickUs } = step.params as RaftParams;
     const timeLimitUs = 2 * (electionTimeoutUsMin + (tickUs ?? 0)) + writeUsMax;
     if (nowUs - known.sinceUs <= timeLimitUs) return true;
-    return formatClause`${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
+    return `${formatNode(node)} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
   },
   findUnmetAssumption({ wereWritesHeld, wasDiskSet }, faultStats, world) {
     if (faultStats.byHand > 0 || wereWritesHeld.now)

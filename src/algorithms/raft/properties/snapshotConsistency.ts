@@ -2,7 +2,7 @@
  * Raft's snapshot property (R19), checked by replaying the applied entries and comparing the result
  * with the snapshot.
  */
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
@@ -64,6 +64,6 @@ export const snapshotConsistency = defineProperty({
       serializeSorted(snapshot.machine) === serializeSorted(expected.machine) &&
       snapshot.members.voters.join() === voters.join();
     if (isConsistent) return true;
-    return formatClause`${node}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
+    return `${formatNode(node)}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
   },
 });

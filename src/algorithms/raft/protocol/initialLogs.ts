@@ -1,7 +1,7 @@
 /** Finds initial logs that satisfy Log Matching, but that no sequence of elections can have produced. */
 import type { InitialState, NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { getMajoritySize } from '../../shared/quorum';
 import { getInitialMembers } from './configuration';
 import type { ClusterEnv } from './configuration';
@@ -68,7 +68,7 @@ export function explainImpossibleLogs(initial: InitialState, cluster: ClusterEnv
       const elected = takeBefore(log, term);
       const { length } = elections.get(term) ?? elected;
       if (length !== elected.length)
-        return formatClause`A term has only one leader, but term ${term} starts at index ${elected.length + 1} on ${node} and at index ${length + 1} on another server.`;
+        return `A term has only one leader, but term ${term} starts at index ${elected.length + 1} on ${formatNode(node)} and at index ${length + 1} on another server.`;
       elections.set(term, elected);
     }
   }

@@ -3,7 +3,7 @@ import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
 import { formatTag } from '../protocol/forwarding';
 import type { AttemptTag, Params, State, Tag } from '../protocol/types';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 
 type RuleStep = RuleCaptionContext<State, Params>;
 
@@ -49,7 +49,7 @@ export function describeAcknowledgedMessage({ message, before }: RuleStep): Rule
     what:
       'id' in token
         ? `ELECTION(${token.id})`
-        : formatClause`the list started by ${token.initiator}`,
+        : `the list started by ${formatNode(token.initiator)}`,
   };
 }
 

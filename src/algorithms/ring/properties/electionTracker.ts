@@ -3,7 +3,7 @@
  * during the run: the ring is intact, no message is lost, and any acknowledgments arrive in time.
  */
 import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import type { FaultStats, CheckerRunInfo } from '../../../properties/types';
@@ -63,7 +63,7 @@ function describeUnfinishedElection(step: Step, candidates: readonly NodeId[]): 
     return state !== null && isParticipant(state as State);
   });
   if (participant === undefined) return '';
-  return formatClause`${participant} was still a participant in an earlier election`;
+  return `${formatNode(participant)} was still a participant in an earlier election`;
 }
 
 function trackStart(step: Step, tracker: Tracker): void {
@@ -76,7 +76,7 @@ function trackStart(step: Step, tracker: Tracker): void {
   const isAnnounced = counts.now.announced > 0;
   if (isAnnounced || isParticipant(transition.before)) hasOverlap.now = true;
   if (isAnnounced && lateStart.now === '')
-    lateStart.now = formatClause`${transition.node} started an election while an announcement was circulating`;
+    lateStart.now = `${formatNode(transition.node)} started an election while an announcement was circulating`;
 }
 
 function trackMessages(step: Step, { inFlight, counts, unfinishedElection }: Tracker): void {
@@ -102,7 +102,7 @@ export function track(step: Step, tracker: Tracker): void {
   const { run, unfinishedElection, shortAckTimeout } = tracker;
   unfinishedElection.now ??= describeUnfinishedElection(step, run.candidates);
   if (isShortAckTimeout(step) && shortAckTimeout.now === '')
-    shortAckTimeout.now = formatClause`the first ACK timeout of ${step.node} expired early`;
+    shortAckTimeout.now = `the first ACK timeout of ${formatNode(step.node)} expired early`;
   trackStart(step, tracker);
   trackMessages(step, tracker);
 }
@@ -153,7 +153,7 @@ export function findUnmetAssumption(
   const params = run.params as Params;
   return (
     describeFault(faultStats, params) ||
-    (down === undefined ? '' : formatClause`${down} is down, so the ring is broken`) ||
+    (down === undefined ? '' : `${formatNode(down)} is down, so the ring is broken`) ||
     (areAllLinksUp ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
     unfinishedElection.now ||

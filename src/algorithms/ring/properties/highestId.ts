@@ -1,5 +1,5 @@
 /** What the `highest-id` variant adds: it recovers from faults (G6), forwards nothing twice (G7) and has an exact cost (G8). */
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { checkPropertyOnlyIf } from '../../../properties/conditionalProperties';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createLivenessProperty } from '../../../properties/election/createLivenessProperty';
@@ -34,8 +34,8 @@ const findNodeWithoutLiveLeader: ClusterStateCheck = (live) => {
   const { leader } = lost.belief;
   const why =
     leader === null
-      ? formatClause`${lost.id} has no leader after the time limit`
-      : formatClause`${lost.id} still follows ${leader}, which is not a live leader`;
+      ? `${formatNode(lost.id)} has no leader after the time limit`
+      : `${formatNode(lost.id)} still follows ${formatNode(leader)}, which is not a live leader`;
   return { why, nodes: leaderless.map(({ id }) => id) };
 };
 
@@ -92,7 +92,7 @@ export const forwardsOnce = defineProperty({
     if (getSentMessages(step).length === 0 && initiator !== node) return true;
     if (!earlier.includes(key)) received.set(node, [...earlier, key].slice(-RECENT_MESSAGES));
     else if (getSentMessages(step).length > 0)
-      return formatClause`${node} forwarded the ${type} message started by ${String(initiator)} a second time`;
+      return `${formatNode(node)} forwarded the ${type} message started by ${formatNode(String(initiator))} a second time`;
     return true;
   },
 });

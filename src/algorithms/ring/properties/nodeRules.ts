@@ -4,7 +4,7 @@
  * `check` function describes the violation, or returns null if there is none.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { CheckerRunInfo } from '../../../properties/types';
 import {
@@ -56,7 +56,7 @@ function checkAnnouncement(step: Step, transition: Transition, rank: Rank): stri
     transition.before.leader === transition.node && transition.after.leader === transition.node;
   if (announced === undefined || isAlreadyLeader || hasOwnMessageReturned(step, transition, rank))
     return null;
-  return formatClause`${transition.node} announced a coordinator before its own message had returned`;
+  return `${formatNode(transition.node)} announced a coordinator before its own message had returned`;
 }
 
 /** In the list variant, the announced leader must be the top-ranked node on the list. */
@@ -70,7 +70,7 @@ function checkListWinner(step: Step, { node }: Transition, rank: Rank): string |
     winner === 'max' ? rank(member) > rank(leader) : rank(member) < rank(leader),
   );
   if (better === undefined) return null;
-  return formatClause`${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`;
+  return `${formatNode(node)} announced ${formatNode(leader)} as coordinator even though ${formatNode(better)} is on the list and outranks it`;
 }
 
 /** In the `highest-id` variant, a node announces exactly the ID that it has received. */
@@ -79,7 +79,7 @@ function checkAnnouncedId(step: Step, { node }: Transition): string | null {
   if (getParams(step).variant !== 'highest-id' || received === null) return null;
   const announced = getSentMessages(step).find(isAnnouncement);
   if (announced === undefined || announced['id'] === received['id']) return null;
-  return formatClause`${node} announced ID ${Number(announced['id'])} even though it received ID ${Number(received['id'])}`;
+  return `${formatNode(node)} announced ID ${Number(announced['id'])} even though it received ID ${Number(received['id'])}`;
 }
 
 /**
@@ -98,7 +98,7 @@ function checkBecomesLeader(step: Step, transition: Transition, rank: Rank): str
   if (isNamed || isAlone || hasOwnMessageReturned(step, transition, rank)) return null;
   // Skip a timeout that the user fired manually. It appears as a command without a message.
   if (step.event.kind === 'command' && message === null) return null;
-  return formatClause`${node} became the coordinator before its ID had returned`;
+  return `${formatNode(node)} became the coordinator before its ID had returned`;
 }
 
 export const winRequiresFullLap = defineProperty({
@@ -133,7 +133,7 @@ function checkDiscardsWorseId(step: Step, { node, before }: Transition, rank: Ra
     const id = Number(message['id']);
     const isWorse = winner === 'max' ? id < own : id > own;
     if (message.type !== type || !isWorse) continue;
-    return formatClause`${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`;
+    return `${formatNode(node)} forwarded ID ${id} even though its own ID, ${own}, outranks it`;
   }
   return null;
 }
@@ -147,7 +147,7 @@ function checkKeepsBetterId(step: Step, { node }: Transition): string | null {
   if (sent === undefined) return null;
   const [before, after] = [Number(received['id']), Number(sent['id'])];
   if (winner === 'max' ? after >= before : after <= before) return null;
-  return formatClause`${node} replaced ID ${before} with ID ${after}, which loses to it`;
+  return `${formatNode(node)} replaced ID ${before} with ID ${after}, which loses to it`;
 }
 
 /**
@@ -160,7 +160,7 @@ function checkNoExtraMessages(step: Step, { node, before, after }: Transition): 
   const receivedCount = getReceivedMessage(step) !== null || isResend ? 1 : 0;
   const sentCount = getSentMessages(step).length;
   if (sentCount <= receivedCount) return null;
-  return formatClause`${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`;
+  return `${formatNode(node)} sent more ring messages (${sentCount}) than it received (${receivedCount})`;
 }
 
 export const forwardingRules = defineProperty({

@@ -1,6 +1,7 @@
 /** Properties of a fault-free election: it has the right winner (G2), finishes in time (G3) and sends few messages (G4). */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import type { CheckerRunInfo } from '../../../properties/types';
@@ -43,20 +44,20 @@ function describeViolation(
   const leaderless = findLeaderless(world, run);
   const leader = getLeader(first);
   if (leader === null || leaderless !== undefined) {
-    return formatClause`${prefix}the election stalled, leaving ${leaderless} without a coordinator`;
+    return `${prefix}the election stalled, leaving ${formatNode(leaderless)} without a coordinator`;
   }
   const dissenter = live.find((id) => getLeader(id) !== leader);
   if (dissenter !== undefined) {
     const nameLeader = (id: NodeId | undefined, choice: NodeId | null): NodeId | null =>
       choice === id ? 'itself' : choice;
-    return formatClause`${prefix}the election ended without agreement: ${first} recognizes ${nameLeader(first, leader)} as coordinator, but ${dissenter} recognizes ${nameLeader(dissenter, getLeader(dissenter))}`;
+    return `${prefix}the election ended without agreement: ${formatNode(first)} recognizes ${formatNode(nameLeader(first, leader))} as coordinator, but ${formatNode(dissenter)} recognizes ${formatNode(nameLeader(dissenter, getLeader(dissenter)))}`;
   }
   // A winner that crashes while it is being announced has still won.
   const eligible = contenders.filter((id) => isUp(id) || id === leader);
   const expected = findBest(run, eligible);
   return expected === leader
     ? ''
-    : formatClause`${leader} was elected instead of ${expected ?? 'a candidate'}`;
+    : `${formatNode(leader)} was elected instead of ${formatNode(expected ?? 'a candidate')}`;
 }
 
 const remarkIfIdle = ({ lastStartUs }: Tracker): string =>
@@ -133,7 +134,7 @@ export const terminates = defineProperty({
       return up && state !== null && isParticipant(state as State);
     });
     if (busy === undefined) return null;
-    const why = formatClause`${busy} is waiting for a result, although no node has become a candidate for ${(world.us - since) / 1000} ms`;
+    const why = `${formatNode(busy)} is waiting for a result, although no node has become a candidate for ${formatRoundedMs((world.us - since) / 1000)}`;
     return { event: world.events - 1, us: world.us, why, nodes: [busy] };
   },
   findUnmetAssumption,

@@ -1,6 +1,6 @@
 /** At most one leader is active. The variants claim this under very different assumptions. */
 import type { NodeView, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { describeLongestPause, describeWipe } from '../../../properties/describeFaults';
@@ -16,7 +16,7 @@ function hasOneActiveLeader(world: WorldView, canAct: (node: NodeView) => boolea
   });
   const [first, second] = nodes;
   if (first === undefined || second === undefined) return true;
-  return { why: formatClause`${first} and ${second} are both active leaders`, nodes };
+  return { why: `${formatNode(first)} and ${formatNode(second)} are both active leaders`, nodes };
 }
 
 const describeDrift = ({ slowestPpm, fastestPpm }: FaultStats): string =>

@@ -1,6 +1,6 @@
 /** The properties of NEW_LEADER, ACK and COMMIT, checked against the messages that the nodes really send. */
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeWipe } from '../../../properties/describeFaults';
 import { createRewindableMap } from '../../../properties/rewindableState';
@@ -37,9 +37,9 @@ export const oneCommitPerEpoch = defineProperty({
     const first = committers.get(epoch);
     committers.set(epoch, node);
     if (first === undefined) return true;
-    if (first === node) return formatClause`${node} committed epoch ${epoch} twice`;
+    if (first === node) return `${formatNode(node)} committed epoch ${epoch} twice`;
     return {
-      why: formatClause`${first} and ${node} both committed epoch ${epoch}`,
+      why: `${formatNode(first)} and ${formatNode(node)} both committed epoch ${epoch}`,
       nodes: [first, node],
     };
   },
@@ -59,11 +59,11 @@ export const oneAckPerEpoch = defineProperty({
     const previous = latest.get(node) ?? 0;
     latest.set(node, epoch);
     if (epoch <= previous)
-      return formatClause`${node} gave an ACK for epoch ${epoch} after one for epoch ${previous}`;
+      return `${formatNode(node)} gave an ACK for epoch ${epoch} after one for epoch ${previous}`;
     const stored = world.node(node).durable as MajorityState['stable'];
     return (
       stored.epoch === epoch ||
-      formatClause`${node} gave an ACK for epoch ${epoch} that was not on its disk`
+      `${formatNode(node)} gave an ACK for epoch ${epoch} that was not on its disk`
     );
   },
 });
@@ -94,7 +94,7 @@ export const keepsPromise = defineProperty({
     if (!isGranted || last?.epoch !== previous || last.leader === from) return true;
     return (
       localUs - last.localUs >= (params as MajorityParams).leaseUs ||
-      formatClause`${node} gave ${from} an ACK less than a lease after it confirmed ${last.leader}`
+      `${formatNode(node)} gave ${formatNode(from)} an ACK less than a lease after it confirmed ${formatNode(last.leader)}`
     );
   },
 });
@@ -110,5 +110,5 @@ export const stepsDownUnconfirmed = defineProperty({
     node === null ||
     world.candidates.length === 1 ||
     world.node(node).belief.leader !== node ||
-    formatClause`${node} kept leading after its lease had ended`,
+    `${formatNode(node)} kept leading after its lease had ended`,
 });

@@ -1,5 +1,5 @@
 /** The rule that keeps a crash from starting an election at every node. */
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { WatchState } from '../protocol/types';
 
@@ -19,7 +19,7 @@ export const takesOverInTurn = defineProperty({
     if (watches === null || watches === leader) return true;
     return (
       world.candidates.every((id) => world.node(id).priority <= world.node(watches).priority) ||
-      formatClause`${node} took over from ${watches}, which was not its leader`
+      `${formatNode(node)} took over from ${formatNode(watches)}, which was not its leader`
     );
   },
 });

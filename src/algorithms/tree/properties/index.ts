@@ -1,7 +1,7 @@
 /** The properties of the election in a tree. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { hasEdge } from '../../../lib/graphSearch';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {
   createMessageCountProperty,
@@ -42,7 +42,7 @@ const tokenAfterWakeup = defineProperty({
       (id) => hasEdge(world.topology, id, node) && !received.get(`${id}>${node}`),
     );
     if (silent === undefined) return true;
-    const why = formatClause`${node} sent a token without a WAKEUP from ${silent}`;
+    const why = `${formatNode(node)} sent a token without a WAKEUP from ${formatNode(silent)}`;
     return { why, nodes: [node, silent] };
   },
 });

@@ -1,7 +1,8 @@
 /** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { getListItem } from '../../../lib/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
@@ -65,14 +66,14 @@ function checkDecision(transition: Transition, all: readonly NodeId[], rank: Ran
     return one.zxid === vote.zxid && one.peerEpoch === vote.peerEpoch;
   }).length;
   if (after.vote.leader !== vote.leader)
-    return formatClause`${node} voted for ${vote.leader} but decided on ${after.vote.leader}`;
+    return `${formatNode(node)} voted for ${formatNode(vote.leader)} but decided on ${formatNode(after.vote.leader)}`;
   if (count < getMajoritySize(all))
-    return formatClause`${node} decided on ${vote.leader} with only ${count} of ${all.length} votes`;
+    return `${formatNode(node)} decided on ${formatNode(vote.leader)} with only ${count} of ${all.length} votes`;
   const better = [...known, getInitialVote(transition)].find((one) =>
     isBetterVote(one, vote, rank),
   );
   if (better === undefined) return true;
-  return formatClause`${node} decided on ${vote.leader} despite knowing of a better vote for ${better.leader}`;
+  return `${formatNode(node)} decided on ${formatNode(vote.leader)} despite knowing of a better vote for ${formatNode(better.leader)}`;
 }
 
 export const electedByQuorum = defineProperty({
@@ -90,7 +91,7 @@ export const electedByQuorum = defineProperty({
         ({ round }) => round !== after.round,
       );
       if (old === undefined) return true;
-      return formatClause`${node} counted a vote from round ${old.round} in round ${after.round}`;
+      return `${formatNode(node)} counted a vote from round ${old.round} in round ${after.round}`;
     }
     const decided = getDecision(step);
     if (decided === null || !isDecidedByOwnCount(step, decided)) return true;
@@ -131,13 +132,13 @@ export const joinsOnlyConfirmedLeader = defineProperty({
     if (leader === node) {
       const round = vote?.round ?? 0;
       if (round === before.round) return true;
-      return formatClause`${node} considers itself elected based on a vote from round ${round}`;
+      return `${formatNode(node)} considers itself elected based on a vote from round ${round}`;
     }
     if (received.get(key(`${leader} leads`)) !== true)
-      return formatClause`${node} follows ${leader}, which has not confirmed that it is the leader`;
+      return `${formatNode(node)} follows ${formatNode(leader)}, which has not confirmed that it is the leader`;
     const named = candidates.filter((id) => received.get(key(`${id} for ${leader}`))).length;
     if (named >= getMajoritySize(candidates)) return true;
-    return formatClause`${node} follows ${leader}, which was named by only ${named} of the servers`;
+    return `${formatNode(node)} follows ${formatNode(leader)}, which was named by only ${named} of the servers`;
   },
 });
 
@@ -157,12 +158,12 @@ export const waitsForBetterVotes = defineProperty({
         (effect) => effect.do === 'setTimer' && effect.name === 'finalize' && effect.us >= waits,
       );
       if (isSet) return true;
-      return formatClause`${node} did not wait ${waits / 1000} ms for better votes`;
+      return `${formatNode(node)} did not wait ${formatRoundedMs(waits / 1000)} for better votes`;
     }
     if (getDecision(step) === null || !isDecidedByOwnCount(step, transition)) return true;
     const hasTimerFired = step.event.kind === 'timer' && step.event.timer?.name === 'finalize';
     if (before.finalizing && (hasTimerFired || step.byHand || step.event.kind === 'command'))
       return true;
-    return formatClause`${node} decided without waiting for better votes`;
+    return `${formatNode(node)} decided without waiting for better votes`;
   },
 });

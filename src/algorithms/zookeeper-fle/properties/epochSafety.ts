@@ -1,6 +1,6 @@
 /** Properties F1 to F4: epochs and their leaders, checked over the whole run history. */
 import type { NodeId } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import { getMajoritySize } from '../../../properties/stepAccessors';
@@ -24,7 +24,7 @@ export const oneLeaderPerEpoch = defineProperty({
     const first = leaders.get(after.epoch);
     if (first === undefined) leaders.set(after.epoch, node);
     if (first === undefined || first === node) return true;
-    const why = formatClause`${node} became the leader in epoch ${after.epoch}, in which ${first} was already the leader`;
+    const why = `${formatNode(node)} became the leader in epoch ${after.epoch}, in which ${formatNode(first)} was already the leader`;
     return { why, nodes: [first, node] };
   },
 });
@@ -46,9 +46,9 @@ export const epochsNeverDecrease = defineProperty({
     if (before?.accepted === accepted && before.current === current) return true;
     kept.set(node, { accepted, current });
     if (before !== undefined && (accepted < before.accepted || current < before.current))
-      return formatClause`${node} has gone back to epoch ${Math.min(accepted, current)}`;
+      return `${formatNode(node)} has gone back to epoch ${Math.min(accepted, current)}`;
     if (current <= accepted) return true;
-    return formatClause`${node} is in epoch ${current}, but has only accepted epoch ${accepted}`;
+    return `${formatNode(node)} is in epoch ${current}, but has only accepted epoch ${accepted}`;
   },
 });
 
@@ -71,11 +71,11 @@ export const oneAckPerEpoch = defineProperty({
       const first = acked.get(key);
       acked.set(key, effect.to);
       if (first === effect.to)
-        return formatClause`${node} acknowledged epoch ${epoch} to ${first} a second time`;
+        return `${formatNode(node)} acknowledged epoch ${epoch} to ${formatNode(first)} a second time`;
       if (first !== undefined)
-        return formatClause`${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
+        return `${formatNode(node)} acknowledged epoch ${epoch} to ${formatNode(effect.to)} after already acknowledging it to ${formatNode(first)}`;
       if (getDurableState(step.world, node).acceptedEpoch < epoch)
-        return formatClause`${node} acknowledged epoch ${epoch} before writing it to disk`;
+        return `${formatNode(node)} acknowledged epoch ${epoch} before writing it to disk`;
     }
     return true;
   },
@@ -97,6 +97,6 @@ export const activatedByQuorum = defineProperty({
       (id) => getDurableState(step.world, id).currentEpoch >= after.epoch,
     ).length;
     if (have >= getMajoritySize(candidates)) return true;
-    return formatClause`${node} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;
+    return `${formatNode(node)} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;
   },
 });

@@ -3,7 +3,8 @@
  * below the timeouts. These assumptions are checked against the recorded run.
  */
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -114,7 +115,7 @@ export const eventualStableLeader = defineProperty({
       const isQuiet = quietSince.now < from && us > from;
       if (stepDownViolation.now !== null || !isQuiet) continue;
       if (findConnectivityProblem(step.world, candidates) !== '') continue;
-      const why = formatClause`${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
+      const why = `${formatNode(fact.node)} stepped down in epoch ${fact.attempt} after ${formatRoundedMs((us - from) / 1000)} without any fault`;
       stepDownViolation.now = createViolation(step, why, [fact.node]);
     }
     return true;
@@ -130,7 +131,7 @@ export const eventualStableLeader = defineProperty({
       ),
     );
     if (waitedUs <= longest) return null;
-    const why = formatClause`there was no leader for at least ${waitedUs / 1000} ms although a majority was up and connected`;
+    const why = `there was no leader for at least ${formatRoundedMs(waitedUs / 1000)} although a majority was up and connected`;
     return { event: world.events - 1, us: world.us, why, nodes: [] };
   },
   findUnmetAssumption({ candidates }, faultStats, world) {

@@ -1,6 +1,6 @@
 /** Properties F8 to F11: committed transactions are durable, and all logs agree. */
 import type { NodeId } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { getListItem } from '../../../lib/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
@@ -57,7 +57,7 @@ function checkLeaderHasCommit(
   const { zxid, by } = committed;
   if (!isLeaderElectedAfterCommit(leadership, committed, isStillLeading)) return true;
   if (countEntriesUpToZxid(leadership.log, zxid) >= 0) return true;
-  const why = formatClause`${leadership.node} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
+  const why = `${formatNode(leadership.node)} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
   return { why, nodes: [leadership.node] };
 }
 
@@ -146,7 +146,7 @@ export const totalOrder = defineProperty({
       const first = records.get(zxid);
       if (first === undefined) records.set(zxid, { command, after, node });
       else if (first.command !== command || first.after !== after) {
-        const why = formatClause`transaction ${formatZxid(zxid)} differs between the logs of ${node} and ${first.node}`;
+        const why = `transaction ${formatZxid(zxid)} differs between the logs of ${formatNode(node)} and ${formatNode(first.node)}`;
         return { why, nodes: [first.node, node] };
       }
     }
@@ -173,14 +173,14 @@ export const commitsAreFinal = defineProperty({
     const length = countEntriesUpToZxid(log, after.committed);
     const hasDecreased = step.event.kind !== 'restart' && after.committed < before.committed;
     if (length < 0 || hasDecreased)
-      return formatClause`${node} committed transaction ${formatZxid(Math.max(before.committed, after.committed))}, but it is missing from the log`;
+      return `${formatNode(node)} committed transaction ${formatZxid(Math.max(before.committed, after.committed))}, but it is missing from the log`;
     const known = Math.max(0, countEntriesUpToZxid(log, before.committed));
     for (let index = known + 1; index <= length; index++) {
       const { zxid } = getListItem(log, index - 1) as LogEntry;
       const first = committed.get(index);
       if (first === undefined) committed.set(index, { zxid, node });
       else if (first.zxid !== zxid) {
-        const why = formatClause`${node} committed transaction ${formatZxid(zxid)} at index ${index}, where ${first.node} committed ${formatZxid(first.zxid)}`;
+        const why = `${formatNode(node)} committed transaction ${formatZxid(zxid)} at index ${index}, where ${formatNode(first.node)} committed ${formatZxid(first.zxid)}`;
         return { why, nodes: [first.node, node] };
       }
     }
@@ -215,6 +215,6 @@ export const committedByQuorum = defineProperty({
       (id) => countEntriesUpToZxid(getStoredLog(id), after.committed) >= 0,
     ).length;
     if (have >= getMajoritySize(candidates)) return true;
-    return formatClause`${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
+    return `${formatNode(node)} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
   },
 });

@@ -4,7 +4,7 @@
  * assumptions hold (Z8).
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -34,7 +34,7 @@ export const readsQueueBeforeLeading = defineProperty({
     const { node, before, after } = transition;
     const begins = becomesLeader(step) || (after.leads && !before.leads);
     if (!begins || didReadOwnZnodeFirst(step, node)) return true;
-    return formatClause`${node} became the leader without reading that its znode is first in the queue`;
+    return `${formatNode(node)} became the leader without reading that its znode is first in the queue`;
   },
 });
 
@@ -52,9 +52,9 @@ export const stepsDownOnSessionLoss = defineProperty({
     if (transition === null) return true;
     const { node, after } = transition;
     if (!after.leads && !claimsLeadership(step, node)) return true;
-    if (after.session === null) return formatClause`${node} is acting as leader without a session`;
+    if (after.session === null) return `${formatNode(node)} is acting as leader without a session`;
     if (after.link === 'connected' || !(step.params as Params).careful) return true;
-    return formatClause`${node} is acting as leader while disconnected`;
+    return `${formatNode(node)} is acting as leader while disconnected`;
   },
 });
 

@@ -3,7 +3,7 @@
  * fencing tokens increase (Z6), and deleting a znode notifies only its successor (Z4).
  */
 import type { Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
@@ -64,7 +64,7 @@ export const serversAgreeOnQueue = defineProperty({
     const known = queues.get(zxid);
     if (known === undefined) queues.set(zxid, queue);
     if (known === undefined || known === queue) return true;
-    return formatClause`After ${zxid} transactions, ${String(step.node)} has the queue (${queue}), but another server had (${known})`;
+    return `After ${zxid} transactions, ${formatNode(step.node)} has the queue (${queue}), but another server had (${known})`;
   },
 });
 
@@ -80,7 +80,7 @@ export const oneZnodePerSession = defineProperty({
     for (const [place, { session, node, owner }] of nodes.entries()) {
       const other = nodes.findIndex((one) => one.session === session);
       if (other === place) continue;
-      const why = formatClause`${owner}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
+      const why = `${formatNode(owner)}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
       return { why, nodes: [owner] };
     }
     return true;
@@ -102,7 +102,7 @@ export const fencingTokensIncrease = defineProperty({
     if (first === null || tree.zxid < zxid) return true;
     newest.now = [tree.zxid, Math.max(token, first.czxid)];
     if (first.czxid >= token) return true;
-    const why = formatClause`${first.owner} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
+    const why = `${formatNode(first.owner)} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
     return { why, nodes: [first.owner] };
   },
 });
@@ -147,7 +147,7 @@ export const notifiesOnlySuccessor = defineProperty({
       if (after.tree.nodes.some((one) => one.node === node)) continue;
       const notified = findNotifiedWatchers(step, node);
       if (notified.length <= 1) continue;
-      const why = formatClause`Deleting ${owner}’s znode ${node} notified several candidates (${notified.join(', ')})`;
+      const why = `Deleting ${formatNode(owner)}’s znode ${node} notified several candidates (${notified.join(', ')})`;
       return { why, nodes: notified };
     }
     return true;

@@ -1,6 +1,6 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
 import type { Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import { findSentMessages, readWorkloadParams } from '../../../properties/stepAccessors';
@@ -37,9 +37,9 @@ const noSpontaneousRestart = defineProperty({
       const since = requestedAt.get(fact.node);
       const nodes = [fact.node];
       if (since === undefined)
-        return { why: formatClause`${fact.node} is running although nothing restarted it`, nodes };
+        return { why: `${formatNode(fact.node)} is running although nothing restarted it`, nodes };
       if (fact.us - since < spawnUs)
-        return { why: formatClause`${fact.node} came back sooner than a restart allows`, nodes };
+        return { why: `${formatNode(fact.node)} came back sooner than a restart allows`, nodes };
     }
     for (const node of listRestartedNodes(step)) {
       if (requestedAt.get(node) === undefined) requestedAt.set(node, step.event.us);
@@ -59,7 +59,7 @@ const onlyLeaderRestartsWorkers = defineProperty({
     if (node === null || workers.length === 0) return true;
     const leader = elect ? world.node(node).belief.leader : candidates[0];
     if (leader === node) return true;
-    const why = formatClause`${node} restarted ${workers.join(', ')} although it believes ${leader ?? 'no worker'} is the leader`;
+    const why = `${formatNode(node)} restarted ${formatNode(workers.join(', '))} although it believes ${formatNode(leader ?? 'no worker')} is the leader`;
     return { why, nodes: [node, ...workers] };
   },
 });
@@ -113,7 +113,7 @@ const apiServerRestartsInTime = defineProperty({
       // Any fault may have delayed the worker, so the deadline counts from the last one.
       const fromUs = Math.max(since, worksSince.get(worker) ?? 0, faultStats.lastFaultUs ?? 0);
       if (world.us - fromUs <= boundUs + faultStats.writeUsMax) continue;
-      const why = formatClause`${api} is still down although ${worker} has had time to restart it`;
+      const why = `${formatNode(api)} is still down although ${formatNode(worker)} has had time to restart it`;
       return { event: world.events - 1, us: world.us, why, nodes: [api, worker] };
     }
     return null;
@@ -130,7 +130,7 @@ const workersRelayOrders = defineProperty({
     const forwarded = findSentMessages<Messages['Switch']>(step, 'Switch');
     const isUnchanged = forwarded.every(({ message }) => message.serve === order['serve']);
     if (isUnchanged && isRuleApplied(step, 'app:OR6') === forwarded.length > 0) return true;
-    return formatClause`${node} did not carry out the order from ${step.from}`;
+    return `${formatNode(node)} did not carry out the order from ${formatNode(step.from)}`;
   },
 });
 

@@ -3,7 +3,7 @@
  * without a charge (PAY5), and only a server that believes it leads accepts orders (PAY6).
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause, describeWipe } from '../../../properties/describeFaults';
 import { createRewindableValue } from '../../../properties/rewindableState';
@@ -101,7 +101,7 @@ export const noFalseConfirmation = defineProperty({
   holds(step) {
     for (const { message } of findSent(step, 'Paid')) {
       if (countChargesAtAllBanks(step.world, message.invoice) > 0) continue;
-      return formatClause`${step.node} reported invoice ${message.invoice} as paid, but the bank never charged it`;
+      return `${formatNode(step.node)} reported invoice ${message.invoice} as paid, but the bank never charged it`;
     }
     return true;
   },
@@ -117,6 +117,6 @@ export const onlyLeaderAcceptsOrders = defineProperty({
     if (node === null || findSent(step, 'Lookup').length === 0) return true;
     const { leader } = step.world.node(node).belief;
     if (leader === node) return true;
-    return formatClause`${node} accepted an order although it believes ${leader ?? 'no server'} is the leader`;
+    return `${formatNode(node)} accepted an order although it believes ${formatNode(leader ?? 'no server')} is the leader`;
   },
 });

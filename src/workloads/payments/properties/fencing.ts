@@ -1,6 +1,6 @@
 /** Fencing properties: a request with a token lower than one already accepted never takes effect. */
 import type { Step } from '../../../engine/protocol';
-import { formatClause } from '../../../lib/nodeNames';
+import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import { readNodeTransition } from '../../../properties/stepAccessors';
@@ -51,7 +51,7 @@ function defineFencing(
       const previous = maxToken.now;
       maxToken.now = Math.max(previous ?? token, token);
       if (previous === null || token >= previous) return true;
-      return formatClause`${step.node} accepted token ${token} after it had accepted token ${previous}`;
+      return `${formatNode(step.node)} accepted token ${token} after it had accepted token ${previous}`;
     },
   });
 }

@@ -3,7 +3,8 @@
  * round trips.
  */
 import type { Micros, NodeId } from '../../../../engine/protocol';
-import { formatClause } from '../../../../lib/nodeNames';
+import { formatNode } from '../../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../../lib/textFormats';
 import { defineProperty } from '../../../../properties/defineProperty';
 import { describeLongestPause } from '../../../../properties/describeFaults';
 import { createRewindableValue } from '../../../../properties/rewindableState';
@@ -54,7 +55,7 @@ export const acquiresLease = defineProperty({
     if (wasAcquired.now || firstRequestUs.now === null) return null;
     const waitedUs = world.us - firstRequestUs.now;
     if (waitedUs <= 4 * getMaxDelayUs(run, faultStats)) return null;
-    const why = formatClause`no node has acquired the lease ${waitedUs / 1000} ms after ${requesters.now.join(', ')} first requested it`;
+    const why = `no node has acquired the lease ${formatRoundedMs(waitedUs / 1000)} after ${formatNode(requesters.now.join(', '))} first requested it`;
     return { event: world.events - 1, us: world.us, why, nodes: requesters.now };
   },
   findUnmetAssumption({ run, requesters }, faultStats, world) {
@@ -62,7 +63,7 @@ export const acquiresLease = defineProperty({
     if (disturbance !== '') return disturbance;
     if (world.holding.length > 0) return 'messages or timers are being held manually';
     if (requesters.now.length > 1)
-      return formatClause`${requesters.now.join(', ')} competed for the lease`;
+      return `${formatNode(requesters.now.join(', '))} competed for the lease`;
     const delayUs = getMaxDelayUs(run, faultStats);
     const proposer = world.node(requesters.now[0] ?? run.candidates[0] ?? '');
     const [minRetryUs] = (proposer.params as LeaseParams).retryUs;

@@ -4,7 +4,8 @@
  * after its lease expires.
  */
 import type { Fact, NodeId, Step } from '../../../../engine/protocol';
-import { formatClause } from '../../../../lib/nodeNames';
+import { formatNode } from '../../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../../lib/textFormats';
 import { defineProperty } from '../../../../properties/defineProperty';
 import { describeLongestPause, describeWipe } from '../../../../properties/describeFaults';
 import { createRewindableValue } from '../../../../properties/rewindableState';
@@ -39,7 +40,7 @@ function trackAssumptions(step: Step, memory: AssumptionMemory): void {
   if (event.kind === 'restart') memory.hasRestarted.now = true;
   const name = event.timer?.name ?? '';
   if (event.kind === 'timer' && byHand && ACCEPTOR_TIMERS.includes(name)) {
-    memory.earlyTimerReason.now = formatClause`an acceptor timer on ${node ?? ''} expired early`;
+    memory.earlyTimerReason.now = `an acceptor timer on ${formatNode(node)} expired early`;
   }
   const { leaseUs, retryUs } = step.params as LeaseParams;
   memory.maxLeaseUs.now = Math.max(memory.maxLeaseUs.now, leaseUs);
@@ -59,8 +60,10 @@ function findUnmetAssumption(memory: AssumptionMemory, faultStats: FaultStats): 
   const neededUs = maxLeaseUs.now + maxRetryUs.now;
   if (restartWaitUs !== null && restartWaitUs >= neededUs) return '';
   const found =
-    restartWaitUs === null ? 'does not wait' : formatClause`waits only ${restartWaitUs / 1000} ms`;
-  return formatClause`a restarted acceptor ${found}, but a lease plus the retry timeout can last ${neededUs / 1000} ms`;
+    restartWaitUs === null
+      ? 'does not wait'
+      : `waits only ${formatRoundedMs(restartWaitUs / 1000)}`;
+  return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${formatRoundedMs(neededUs / 1000)}`;
 }
 
 export const singleHolder = defineProperty({
@@ -83,7 +86,7 @@ export const singleHolder = defineProperty({
         other === transition.node ? null : findRunningLeaseTimer(step.world, other);
       if (otherTimer === null) continue;
       const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
-      const why = formatClause`${transition.node} and ${other} both hold the lease for another ${leftUs / 1000} ms`;
+      const why = `${formatNode(transition.node)} and ${formatNode(other)} both hold the lease for another ${formatRoundedMs(leftUs / 1000)}`;
       return { why, nodes: [transition.node, other] };
     }
     return true;

@@ -3,7 +3,8 @@
  * inspect timers, states and messages, and do not trust the rule IDs that handlers report.
  */
 import type { Micros, NodeId, Step, WorldView } from '../../../../engine/protocol';
-import { formatClause } from '../../../../lib/nodeNames';
+import { formatNode } from '../../../../lib/nodeNames';
+import { formatRoundedMs } from '../../../../lib/textFormats';
 import { defineProperty } from '../../../../properties/defineProperty';
 import { describeWipe } from '../../../../properties/describeFaults';
 import { createRewindableMap } from '../../../../properties/rewindableState';
@@ -34,7 +35,7 @@ function checkTimerStartsBeforePropose(step: Step, { node }: Transition): string
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
     if (effect.do !== 'send' || effect.message.type !== 'Propose') continue;
     if (startedUs === effect.message['forUs']) return null;
-    return formatClause`${node} sends Propose before starting its lease timer`;
+    return `${formatNode(node)} sends Propose before starting its lease timer`;
   }
   return null;
 }
@@ -51,9 +52,9 @@ function checkLeaseEndsWithTimer(step: Step, { node, before, after }: Transition
     event.timer?.name === 'lease' &&
     event.timer.key === before.held?.timer;
   if (isEnd && after.held === before.held)
-    return formatClause`${node} still holds the lease after its lease timer has expired`;
+    return `${formatNode(node)} still holds the lease after its lease timer has expired`;
   if (after.held === before.held || findRunningLeaseTimer(world, node) !== null) return null;
-  return formatClause`${node} acquires the lease while its lease timer is not running`;
+  return `${formatNode(node)} acquires the lease while its lease timer is not running`;
 }
 
 export const leaseEndsWithTimer = defineProperty({
@@ -100,7 +101,7 @@ export const waitsAfterRestart = defineProperty({
     const dueUs = until.get(node);
     const answer = REPLY_TYPES.find((type) => findSentMessage(step, type) !== null);
     if (dueUs === undefined || answer === undefined || localUs >= dueUs) return true;
-    return formatClause`${node} sends a ${answer} ${(dueUs - localUs) / 1000} ms before its restart wait ends`;
+    return `${formatNode(node)} sends a ${answer} ${formatRoundedMs((dueUs - localUs) / 1000)} before its restart wait ends`;
   },
 });
 
@@ -110,19 +111,19 @@ export const waitsAfterRestart = defineProperty({
  */
 function checkPromiseKept(step: Step, { node, before, after }: Transition): string | null {
   if (step.event.kind === 'restart') return null;
-  if (after.promised < before.promised) return formatClause`${node} lowers its promised ballot`;
+  if (after.promised < before.promised) return `${formatNode(node)} lowers its promised ballot`;
   const asked = getHandledMessage(step, 'Prepare') ?? getHandledMessage(step, 'Propose');
   const answer = findSentMessage(step, 'PrepareReply') ?? findSentMessage(step, 'ProposeReply');
   if (asked !== null && answer !== null && Number(asked['b']) < before.promised)
-    return formatClause`${node} agrees to a ballot lower than the one it promised`;
+    return `${formatNode(node)} agrees to a ballot lower than the one it promised`;
   if (findSentMessage(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b']))
-    return formatClause`${node} accepts a ballot without promising it`;
+    return `${formatNode(node)} accepts a ballot without promising it`;
   if (before.accepted === null || after.accepted === before.accepted) return null;
   const isReplaced = getHandledMessage(step, 'Propose') !== null;
   const isReleased = getHandledMessage(step, 'Release')?.['b'] === before.accepted.ballot;
   const isOver = step.event.kind === 'timer' && step.event.timer?.name === 'accepted';
   if (isReplaced || isReleased || isOver) return null;
-  return formatClause`${node} discards an accepted proposal before it expires`;
+  return `${formatNode(node)} discards an accepted proposal before it expires`;
 }
 
 /** An acceptor must keep an accepted proposal for at least the proposed duration. */
@@ -133,7 +134,7 @@ function checkGrantDuration(step: Step, { node }: Transition): string | null {
     (one) =>
       one.do === 'setTimer' && one.name === 'accepted' && one.us >= Number(proposal['forUs']),
   );
-  return isKept ? null : formatClause`${node} grants the lease for less time than was proposed`;
+  return isKept ? null : `${formatNode(node)} grants the lease for less time than was proposed`;
 }
 
 export const keepsPromisesAndGrants = defineProperty({
@@ -171,9 +172,9 @@ export const uniqueBallots = defineProperty({
       const b = findSentMessage(step, type)?.['b'];
       if (typeof b !== 'number') continue;
       if (candidates[getBallotProposerPosition(b) - 1] !== node)
-        return formatClause`${node} uses another proposer’s ballot`;
+        return `${formatNode(node)} uses another proposer’s ballot`;
       const key = `${type} ${node} ${getBallotRestartCounter(b)}`;
-      if (b <= (highest.get(key) ?? 0)) return formatClause`${node} reuses one of its ballots`;
+      if (b <= (highest.get(key) ?? 0)) return `${formatNode(node)} reuses one of its ballots`;
       highest.set(key, b);
     }
     return true;
@@ -234,13 +235,13 @@ export const requiresMajority = defineProperty({
     recordReply('ProposeReply', step, memory);
     const b = findSentMessage(step, 'Propose')?.['b'];
     if (typeof b === 'number' && count('PrepareReply', b) < needed)
-      return formatClause`${node} sends Propose although it needs ${needed} positive replies and has only ${count('PrepareReply', b)}`;
+      return `${formatNode(node)} sends Propose although it needs ${needed} positive replies and has only ${count('PrepareReply', b)}`;
     const { held } = after;
     const isInitialState = step.event.kind === 'start';
     if (held !== null && held !== before.held && !isInitialState) {
       const accepted = count('ProposeReply', held.ballot);
       if (accepted < needed)
-        return formatClause`${node} acquires the lease although it needs ${needed} acceptances and has only ${accepted}`;
+        return `${formatNode(node)} acquires the lease although it needs ${needed} acceptances and has only ${accepted}`;
     }
     trackNewRound(step, node, memory);
     return true;

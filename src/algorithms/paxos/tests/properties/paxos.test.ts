@@ -198,3 +198,20 @@ describe('mutant detection', () => {
     );
   });
 });
+
+it('does not call a value a node', () => {
+  const findings = checkProperties(
+    createScenario({
+      nodes: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
+      params: { proposers: ['a', 'c'], proposeAtMs: [0, 400] },
+      commands: [
+        { atMs: 0, do: 'partition', groups: [['a', 'b'], ['c']] },
+        { atMs: 100, do: 'crash', node: ['a', 'b'] },
+        { atMs: 200, do: 'wipe', node: 'b' },
+        { atMs: 300, do: 'heal' },
+        { atMs: 300, do: 'restart', node: 'b' },
+      ],
+    }),
+  );
+  expect(findings.get('P1')?.breach?.why).toContain('first value a, and now value c');
+});
