@@ -247,6 +247,17 @@ export default defineConfig({
       files: [...getModuleGlobs(['render', 'i18n', 'cli']), 'bench/**'],
       rules: restrictSyntax(EVERYWHERE, NO_MATH_RANDOM),
     },
+    {
+      files: ['src/ui/**/*.{ts,tsx}', 'src/main.tsx'],
+      excludeFiles: ['src/ui/app/browserHistory.ts'],
+      rules: {
+        'no-restricted-globals': ['error', { name: 'history', message: 'Use app.router.' }],
+        'no-restricted-properties': [
+          'error',
+          { object: 'window', property: 'history', message: 'Use app.router.' },
+        ],
+      },
+    },
     { files: ['src/cli/**'], rules: { 'no-console': 'off' } },
     {
       files: getModuleGlobs(['narration', 'scene', 'lessons']),

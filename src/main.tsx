@@ -20,7 +20,6 @@ import { createRoot } from 'react-dom/client';
 import { narrationTexts } from './narration/narrationTexts';
 import { setProgramPolicy } from './scenario/programPolicy';
 import { createSession } from './session/createSession';
-import { AppContext } from './ui/state/context/appContext';
 import { showStartupError } from './ui/app/startupErrorScreen';
 import { bindShortcuts } from './ui/features/shortcuts/bindShortcuts';
 import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/lazyComponents';
@@ -64,15 +63,15 @@ async function boot(): Promise<void> {
   const algorithm = await loadAlgorithmWithProperties(DEFAULT_SCENARIO.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${DEFAULT_SCENARIO.algorithm}`);
   const session = createSession(DEFAULT_SCENARIO, algorithm);
-  const { app, start } = composeApp(session);
+  const scorm = isScormPackage ? await import('./ui/app/startScormPlayer') : null;
+  const { app, start } = composeApp(session, scorm?.SCORM_MODES);
   setProgramPolicy(async (...program) =>
     (await import('./ui/features/program-consent/pageProgramPolicy')).pageProgramPolicy(
       app,
       ...program,
     ),
   );
-  if (isScormPackage)
-    return (await import('./ui/app/startScormPlayer')).startScormPlayer(app, root);
+  if (scorm !== null) return scorm.startScormPlayer(app, root);
   await start();
   bindShortcuts(app);
   bindFileDropAndPaste(app);
@@ -81,9 +80,7 @@ async function boot(): Promise<void> {
   initDefaultPanel(app);
   createRoot(root).render(
     <StrictMode>
-      <AppContext value={app}>
-        <MainPage />
-      </AppContext>
+      <MainPage router={app.router} />
     </StrictMode>,
   );
   prefetchLazyModulesWhenIdle(app);

@@ -95,7 +95,7 @@ export function LessonPanelSlot(): ReactNode {
   useLayoutFlag('lesson-editor', isShown && !isCovered && isEditing);
   if (!isShown) return null;
   const close = (): void =>
-    isEditing ? stores.lesson.setState({ writing: false }) : app.mode.send({ type: 'closeLesson' });
+    isEditing ? stores.lesson.setState({ writing: false }) : app.router.returnToSimulate();
   return (
     <aside
       className={isEditing ? 'panel panel--writing' : 'panel panel--lesson'}

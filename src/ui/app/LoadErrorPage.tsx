@@ -18,7 +18,7 @@ const MAX_PROBLEMS_SHOWN = 4;
 
 export function LoadErrorPage({ trouble }: { readonly trouble: LoadError }): ReactNode {
   const { t } = useTranslation();
-  const { runAccess } = useApp();
+  const { runAccess, router } = useApp();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), [trouble]);
   const hiddenCount = trouble.problems.length - MAX_PROBLEMS_SHOWN;
@@ -43,13 +43,13 @@ export function LoadErrorPage({ trouble }: { readonly trouble: LoadError }): Rea
         <Button variant="primary" onPress={() => void runAccess.openStart()}>
           {t('trouble.start')}
         </Button>
-        {runAccess.hasWork() && (
-          <Button variant="outlined" onPress={() => void runAccess.keepWork()}>
+        {router.hasWork() && (
+          <Button variant="outlined" onPress={() => void router.keepWork()}>
             {t('trouble.keep')}
           </Button>
         )}
       </div>
-      {runAccess.hasWork() && <p className="trouble__kept">{t('trouble.kept')}</p>}
+      {router.hasWork() && <p className="trouble__kept">{t('trouble.kept')}</p>}
     </section>
   );
 }

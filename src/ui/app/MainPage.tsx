@@ -45,14 +45,31 @@ import { ToastNotices } from '../features/notices/ToastNotices';
 import { LessonPanelSlot, DetailsPanelDock, DetailsPanelTab } from './DetailsPanelDock';
 import { Button } from '../components/Button';
 import { isScormPackage } from '../lib/detectHosting';
-import type { IndexView } from '../lib/pageUrl';
+import type { IndexView } from '../lib/route';
 import { RunToolbar } from './RunToolbar';
 import { TopBar } from './TopBar';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
 import { openProgramEditor } from '../state/actions/editorActions';
 import { useLayoutFlag } from '../lib/useLayoutFlag';
+import type { App } from '../state/context/appContext';
+import type { AppId } from '../state/context/routerTypes';
 
-export function MainPage({ topBar }: { readonly topBar?: ReactNode }): ReactNode {
+interface MainPageProps {
+  readonly router: App['router'];
+  readonly topBar?: ReactNode;
+}
+
+export function MainPage({ router, topBar }: MainPageProps): ReactNode {
+  const id = useStore(router.shown);
+  return (
+    <AppContext value={router.apps[id]}>
+      <ShownPage id={id} topBar={topBar} />
+    </AppContext>
+  );
+}
+
+/** The layouts that several pages use have `id` as their key, so that they keep no state of another `App`. */
+function ShownPage({ id, topBar }: { readonly id: AppId; readonly topBar: ReactNode }): ReactNode {
   const app = useApp();
   const comparison = useComparison();
   const loadError = useStore(pageStore, (state) => state.loadError);
@@ -73,6 +90,7 @@ export function MainPage({ topBar }: { readonly topBar?: ReactNode }): ReactNode
           ) : isCompared ? (
             <LazyBoundary>
               <LazyComparisonPage
+                key={id}
                 lessonPanel={<LessonPanelSlot />}
                 presentationControls={<PresentationControls />}
               />
@@ -84,7 +102,7 @@ export function MainPage({ topBar }: { readonly topBar?: ReactNode }): ReactNode
           ) : isCode ? (
             <CodePageSlot />
           ) : (
-            <SingleRunLayout trouble={loadError} />
+            <SingleRunLayout key={id} trouble={loadError} />
           )}
         </div>
         <OpenDialog isSidePanel={false} />

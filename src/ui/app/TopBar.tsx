@@ -22,12 +22,13 @@ import { useCurrentPage } from '../state/context/currentMode';
 import type { PageId } from '../state/modes/modeTransitions';
 import { ScenarioTitle } from './ScenarioTitle';
 import { pageStore } from '../state/stores/globalUiStore';
+import type { Route } from '../lib/route';
 
-const PAGES: readonly (readonly [PageId, LucideIcon])[] = [
-  ['simulate', CirclePlay],
-  ['learn', GraduationCap],
-  ['code', Code],
-  ['teach', Presentation],
+const PAGES: readonly (readonly [PageId, LucideIcon, Route])[] = [
+  ['simulate', CirclePlay, { kind: 'start' }],
+  ['learn', GraduationCap, { kind: 'index', view: 'learn' }],
+  ['code', Code, { kind: 'code' }],
+  ['teach', Presentation, { kind: 'index', view: 'teach' }],
 ];
 
 export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactNode {
@@ -47,10 +48,10 @@ export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactN
         </span>
       </p>
       <nav aria-label={t('app.pages')}>
-        {PAGES.map(([page, Icon]) => (
+        {PAGES.map(([page, Icon, route]) => (
           <PageLink
             key={page}
-            fragment={page === 'simulate' ? '' : `#${page}`}
+            to={route}
             aria-current={page === current ? 'page' : undefined}
             onFollow={() => void modes.showPage(page)}
           >

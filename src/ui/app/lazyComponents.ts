@@ -3,7 +3,7 @@
  * retried on the next use and does not affect the run.
  */
 import type { App } from '../state/context/appContext';
-import { loadLinkCodec } from '../state/persistence/openAndSaveRuns';
+import { loadLinkCodec } from '../state/persistence/openRuns';
 import { loadLessonEditor } from '../features/lesson-editor/lazyLessonEditorLauncher';
 import { loadComparisonPage } from '../features/compare/comparisonLauncher';
 import { createLazyComponent } from '../components/createLazyComponent';

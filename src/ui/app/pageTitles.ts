@@ -7,7 +7,6 @@ export interface PageTitles {
   readonly tab: string | undefined;
 }
 
-/** Until a lesson shows one of its scenes, the open run is the one from before the lesson. */
 export function getPageTitles({ name }: Scenario, lesson: ActiveLesson | null): PageTitles {
   return lesson === null
     ? { heading: name, tab: name }

@@ -5,33 +5,35 @@ import { startScormSession } from '../features/scorm/scormSession';
 import { bindShortcuts } from '../features/shortcuts/bindShortcuts';
 import { pageActionList } from '../state/actions/pageActions';
 import type { App } from '../state/context/appContext';
-import { AppContext } from '../state/context/appContext';
 import type { DialogId } from '../state/stores/globalUiStore';
 import { pageStore } from '../state/stores/globalUiStore';
 import { showNotice } from '../state/stores/noticeStore';
 import { MainPage } from './MainPage';
+import { createUnavailableModes } from '../state/context/unavailableModes';
 
 /** The other actions of the group `page` lead away from the activity. */
 const PAGE_ACTIONS = new Set(['undo', 'redo', 'done', 'glossary', 'escape']);
 const DIALOGS: readonly DialogId[] = ['submit', 'glossary', 'legend', 'rules', 'solution'];
 
 /** The inspector has a few links to features whose code the package lacks. */
-function refuseOtherFeatures({ modes }: App): void {
-  const refuse = async (): Promise<void> =>
-    showNotice({ key: 'scorm.notIncluded', values: {}, tone: 'info', way: null });
-  for (const name of Object.keys(modes)) Reflect.set(modes, name, refuse);
+const refuse = (): void =>
+  showNotice({ key: 'scorm.notIncluded', values: {}, tone: 'info', way: null });
+
+export const SCORM_MODES = createUnavailableModes(refuse);
+
+function refuseOtherDialogs(): void {
   pageStore.subscribe(({ dialog }) => {
     if (dialog === null || DIALOGS.includes(dialog)) return;
     pageStore.setState({ dialog: null });
-    void refuse();
+    refuse();
   });
 }
 
 export async function startScormPlayer(app: App, root: HTMLElement): Promise<void> {
-  refuseOtherFeatures(app);
+  refuseOtherDialogs();
   // Submit must be able to say that the connection is lost.
   const preloads = [import('./DialogHost'), import('../features/scorm/SubmitDialog')];
-  const problem = await Promise.all([startScormSession(app), ...preloads]).then(
+  const problem = await Promise.all([startScormSession(app.router), ...preloads]).then(
     () => null,
     ({ message }: Error) => message,
   );
@@ -45,9 +47,5 @@ export async function startScormPlayer(app: App, root: HTMLElement): Promise<voi
     app,
     pageActionList.filter(({ id, group }) => group !== 'page' || PAGE_ACTIONS.has(id)),
   );
-  return createRoot(root).render(
-    <AppContext value={app}>
-      <MainPage topBar={<ScormBar />} />
-    </AppContext>,
-  );
+  return createRoot(root).render(<MainPage router={app.router} topBar={<ScormBar />} />);
 }

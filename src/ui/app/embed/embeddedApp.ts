@@ -9,9 +9,8 @@ import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { RunInShareLink } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import type { App, AppModeHandlers } from '../../state/context/appContext';
+import type { App } from '../../state/context/appContext';
 import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoop';
-import type { RunOpenSaveApi } from '../../state/context/runOpenSaveApiTypes';
 import type { UrlSync } from '../../state/player/urlSync';
 import type { RunControls } from '../../state/player/runControls';
 import { createRunControls } from '../../state/player/runControls';
@@ -24,6 +23,7 @@ import { skipStartupEvents } from '../../state/player/seekToStart';
 import { createRunStores } from '../../state/stores/createRunStores';
 import { applyScenarioViewSettings } from '../../state/stores/scenarioViewSettings';
 import { createModeStore } from '../../state/modes/modeStore';
+import { createUnavailableModes } from '../../state/context/unavailableModes';
 
 export interface EmbeddedApp {
   readonly app: App;
@@ -50,31 +50,18 @@ const throwUnsupported = (): never => {
   throw new Error('An embedded view cannot open a different run.');
 };
 
-const DISABLED_RUN_ACCESS: RunOpenSaveApi = {
+const DISABLED_RUN_ACCESS: App['runAccess'] = {
   openStart: throwUnsupported,
   openScenario: throwUnsupported,
   openAtPosition: throwUnsupported,
   load: throwUnsupported,
   openLink: throwUnsupported,
   openFile: throwUnsupported,
-  cancelOpen: throwUnsupported,
-  keepWork: throwUnsupported,
-  hasWork: () => false,
+  loadComparison: throwUnsupported,
   content: throwUnsupported,
   link: throwUnsupported,
-  prepareLinks: throwUnsupported,
   getUrlFragmentSync: () => null,
   saveFile: throwUnsupported,
-};
-
-const DISABLED_MODES: AppModeHandlers = {
-  showPage: throwUnsupported,
-  followLink: throwUnsupported,
-  resumeLesson: throwUnsupported,
-  openLessonEditor: throwUnsupported,
-  togglePresentation: throwUnsupported,
-  compareAllFive: throwUnsupported,
-  openSpeakerNotes: throwUnsupported,
 };
 
 const noop = (): void => undefined;
@@ -143,7 +130,10 @@ export function createEmbeddedApp(
     gestures: createGestureState(),
     runAccess: DISABLED_RUN_ACCESS,
     mode: createModeStore(session, stores),
-    modes: DISABLED_MODES,
+    modes: createUnavailableModes(throwUnsupported),
+    get router(): never {
+      return throwUnsupported();
+    },
   };
   return { app, link };
 }

@@ -18,6 +18,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { noticeStore } from '../../state/stores/noticeStore';
 import { composeApp } from '../composeApp';
+import { getShownApp } from '../../state/context/currentMode';
 
 const SITE = 'https://example.org/conclave/';
 
@@ -27,6 +28,7 @@ export const stored = new FakeStorage();
 const hostedFiles = new Map<string, string>();
 
 export interface Tab {
+  /** The `App` that is shown now. */
   readonly app: App;
   /** The history entries, without the site. The last one is the current URL. */
   readonly urls: () => readonly string[];
@@ -145,7 +147,9 @@ async function loadPage(entries: HistoryEntry[], sessionStorage: FakeStorage): P
     vi.clearAllTimers();
   };
   return {
-    app,
+    get app() {
+      return getShownApp(app);
+    },
     urls: () => entries.map(({ url }) => url.slice(SITE.length)),
     goTo: (next) => {
       setUrl(next, true);

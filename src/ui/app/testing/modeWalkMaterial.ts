@@ -2,7 +2,7 @@
 import { decodeShareLink } from '../../../scenario/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { encodeJsonFragment } from '../../../scenario/urlFragmentCodec';
-import { splitLabFragment } from '../../lib/pageUrl';
+import { parseRunRoute } from '../../lib/route';
 
 /** `run` includes exercises, which differ only in their time unit. */
 export type ModeName =
@@ -72,7 +72,7 @@ export function createLessonLink(lesson: object): string {
 
 /** Returns null if the fragment is not a share link. */
 export function readLinkedRun(fragment: string): (Scenario & { isCompared: boolean }) | null {
-  const link = decodeShareLink(splitLabFragment(fragment).run);
+  const link = decodeShareLink(parseRunRoute(fragment).fragment);
   if (!link.ok) return null;
   const { document, beside } = link.value;
   return { ...(document as unknown as Scenario), isCompared: beside !== undefined };

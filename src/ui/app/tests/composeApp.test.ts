@@ -5,12 +5,11 @@ import { decodeShareLink, encodeShareLink } from '../../../scenario/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import * as comparisonLauncher from '../../features/compare/comparisonLauncher';
-import { openRunsSideBySide } from '../../features/compare/startComparison';
-import { leaveLesson, openLesson } from '../../features/lesson/lessonController';
+import { openLesson } from '../../features/lesson/lessonController';
 import { openScenarioOrLessonFile } from '../../features/share/openScenarioOrLessonFile';
 import { openProgramEditor } from '../../state/actions/editorActions';
 import type { App } from '../../state/context/appContext';
-import { getComparison } from '../../state/context/currentMode';
+import { getComparison, getCurrentPage, getShownApp } from '../../state/context/currentMode';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { addBreakpoint } from '../../state/stores/breakpointStore';
@@ -73,7 +72,7 @@ describe('the stored run', () => {
       await settle();
       expect(stored.getItem('conclave.work')).toBe(work);
       expect(urls()).toEqual([url]);
-      await app.runAccess.keepWork();
+      await app.router.keepWork();
       await settle();
       expect(app.session.toScenario().commands).toMatchObject([{ node: 'n1' }]);
       expect(urls()).toEqual([url, expect.stringMatching(/^#s=/)]);
@@ -96,7 +95,7 @@ describe('the stored run', () => {
     const { app } = await openTab();
     openLesson(app, await loadLesson(), 'week', 0);
     await settle();
-    crash(app, 'n2');
+    crash(getShownApp(app), 'n2');
     await settle();
     await app.runAccess.openStart();
     await settle();
@@ -108,7 +107,7 @@ describe('the stored run', () => {
     const { app, close } = await openTab(await createRunLink(BULLY));
     openLesson(app, await loadLesson(), 'week', 0);
     await settle();
-    leaveLesson(app);
+    app.router.returnToSimulate();
     await settle();
     close();
     expect(stored.getItem('conclave.work')).toBe(work);
@@ -176,23 +175,30 @@ describe('the URL', () => {
     const run = createSession(BULLY, (await loadAlgorithmWithProperties('bully'))!).toLink();
     const link = encodeShareLink({ ...run, beside: [run] });
     if (!link.ok) throw new Error('The link cannot be written');
-    const { launchComparison } = comparisonLauncher;
+    const { loadComparison } = comparisonLauncher;
     let finishLoading = (): void => undefined;
-    vi.spyOn(comparisonLauncher, 'launchComparison').mockImplementationOnce(async (...request) => {
+    vi.spyOn(comparisonLauncher, 'loadComparison').mockImplementationOnce(async (...request) => {
       await new Promise<void>((resolve) => (finishLoading = resolve));
-      await launchComparison(...request);
+      return loadComparison(...request);
     });
-    const { app, urls } = await openTab(link.value);
-    expect([app.mode.getState().kind, urls()]).toEqual(['run', [link.value]]);
+    const { app, urls, goTo } = await openTab();
+    await goTo(link.value);
+    app.controls.eventForward();
+    await settle();
+    expect([app.session.scenario, urls().at(-1)]).toEqual([DEFAULT_SCENARIO, link.value]);
     finishLoading();
     await settle();
     expect(app.mode.getState().kind).toBe('comparison');
-    expect(urls().map((url) => decodeShareLink(url))).toMatchObject([{ value: { beside: [{}] } }]);
+    expect(
+      urls()
+        .slice(1)
+        .map((url) => decodeShareLink(url)),
+    ).toMatchObject([{ value: { beside: [{}] } }]);
   });
 
   it('drops only the lesson when the lesson closes, and keeps it in the history', async () => {
     const { app, urls } = await openTab('?course=7&lesson=week.json');
-    leaveLesson(app);
+    app.router.returnToSimulate();
     await settle();
     expect(urls()).toEqual(['?course=7&lesson=week.json', expect.stringMatching(/^\?course=7#s=/)]);
   });
@@ -215,7 +221,7 @@ describe('the URL', () => {
     const { app, goTo, urls } = await openTab(link);
     await goTo('#s=abc');
     await goTo('#l=abc');
-    await app.runAccess.keepWork();
+    await app.router.keepWork();
     expect([urls().at(-1), app.mode.getState().kind]).toEqual([link, 'lesson']);
     await goTo('#s=abc');
     await goTo(link);
@@ -225,7 +231,10 @@ describe('the URL', () => {
 
 it('shows the title of homework, not of the previous run, while it asks for the ID', async () => {
   const { app } = await openTab(await createRunLink({ ...BULLY, name: 'Earlier run' }));
-  const readTitles = () => getPageTitles(app.session.scenario, app.stores.lesson.getState().active);
+  const readTitles = () => {
+    const { session, stores } = getShownApp(app);
+    return getPageTitles(session.scenario, stores.lesson.getState().active);
+  };
   expect(readTitles()).toEqual({ heading: 'Earlier run', tab: 'Earlier run' });
   const template = await loadLesson();
   openLesson(app, template, 'week', 0, {}, { template, purpose: 'homework', key: null });
@@ -234,14 +243,56 @@ it('shows the title of homework, not of the previous run, while it asks for the 
   expect(readTitles()).toEqual({ heading: undefined, tab: 'Week 1' });
 });
 
+describe('navigation', () => {
+  it.each(['#learn=bully', '#assignment=ring', '#teach'])(
+    'to %s and back leaves the run of Simulate and its redo history alone',
+    async (url) => {
+      const tab = await openTab();
+      const { app } = tab;
+      crash(app);
+      app.controls.undo();
+      await settle();
+      const { revision, playhead } = app.session;
+      await tab.goTo(url);
+      await tab.goBack();
+      expect(getCurrentPage(tab.app)).toBe('simulate');
+      expect([app.session.revision, app.session.playhead]).toEqual([revision, playhead]);
+      expect(app.controls.canRedo()).toBe(true);
+    },
+  );
+
+  it('gives a new program the settings and faults of Simulate', async () => {
+    const tab = await openTab(await createRunLink(BULLY));
+    crash(tab.app);
+    await tab.app.modes.showPage('code');
+    expect(getCurrentPage(tab.app)).toBe('code');
+    expect(tab.app.session.toScenario()).toMatchObject({ nodes: 3, commands: [{ node: 'n1' }] });
+  });
+
+  it.each([LESSON, 'broken'])(
+    'drops a slow lesson once the user has moved on (%#)',
+    async (text) => {
+      const tab = await openTab();
+      let respond = (_: Response): void => expect.unreachable();
+      vi.stubGlobal('fetch', () => new Promise((resolve) => (respond = resolve)));
+      await tab.goTo('?lesson=slow.json');
+      await tab.app.modes.navigate({ kind: 'code' });
+      respond(new Response(text));
+      await settle();
+      expect([getCurrentPage(tab.app), tab.urls().at(-1)]).toEqual(['code', '#code']);
+      expect([pageStore.getState().loadError, stored.getItem('conclave.lessons')]).toEqual([
+        null,
+        null,
+      ]);
+    },
+  );
+});
+
 describe('leaving a mode', () => {
   const compare = (app: App): Promise<void> =>
-    openRunsSideBySide(
-      app,
-      [{ scenario: app.session.scenario, algorithm: app.session.algorithm }],
-      true,
-      'open',
-    );
+    comparisonLauncher.launchComparison(app, [
+      { scenario: app.session.scenario, algorithm: app.session.algorithm },
+    ]);
   const OPENERS: { readonly [kind: string]: (app: App) => unknown } = {
     run: (app) => app.runAccess.openScenario(BULLY, 'start'),
     exercise: (app) => app.runAccess.openScenario({ ...BULLY, timing: 'textbook' }, 'start'),
@@ -265,10 +316,10 @@ describe('leaving a mode', () => {
   });
 
   it.each(pairs)('leaves nothing of the %s mode behind in the %s mode', async (from, to) => {
-    const { app } = await openTab();
-    const { stores, mode, session } = app;
-    await OPENERS[from]!(app);
+    const tab = await openTab();
+    await OPENERS[from]!(tab.app);
     await settle();
+    let { stores, mode } = tab.app;
     expect(mode.getState().kind).toBe(from);
     const dispose = vi.fn();
     mode.onLeave(dispose);
@@ -281,8 +332,9 @@ describe('leaving a mode', () => {
     showNotice({ key: 'old', values: {}, tone: 'alert', way: null });
     showNotice({ key: 'update', values: {}, tone: 'info', way: null, isPageWide: true });
 
-    await OPENERS[to]!(app);
+    await OPENERS[to]!(tab.app);
     await settle();
+    ({ stores, mode } = tab.app);
     expect(mode.getState().kind).toBe(to);
     expect(dispose).toHaveBeenCalledTimes(1);
     expect(stores.view.getState()).toMatchObject({
@@ -296,25 +348,53 @@ describe('leaving a mode', () => {
     expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(
       from === 'lesson' && to !== 'program' ? ['update', 'lesson.madeRoom'] : ['update'],
     );
-    expect(getComparison(app) !== null).toBe(to === 'comparison');
+    expect(getComparison(tab.app) !== null).toBe(to === 'comparison');
     expect(stores.lesson.getState().active !== null).toBe(to === 'lesson');
-    expect(session.scenario.untilMs).toBe(to === 'lesson' ? 20 : undefined);
+    expect(tab.app.session.scenario.untilMs).toBe(to === 'lesson' ? 20 : undefined);
   });
 
   it('keeps the run of Simulate through a comparison on Code', async () => {
     const { app } = await openTab();
     crash(app);
     await app.modes.showPage('code');
-    await app.runAccess.openScenario(BULLY, 'start', { cause: 'revise' });
-    await compare(app);
-    app.mode.send({ type: 'closeComparison' });
+    const { code } = app.router.apps;
+    await code.runAccess.openScenario(BULLY, 'start', { cause: 'revise' });
+    await compare(code);
+    code.mode.send({ type: 'closeComparison' });
     await app.modes.showPage('simulate');
     await settle();
-    expect(app.mode.getState().kind).toBe('run');
+    expect(getShownApp(app).mode.getState().kind).toBe('run');
     expect(app.session.toScenario()).toMatchObject({
       algorithm: 'raft',
       commands: [{ node: 'n1' }],
     });
+  });
+
+  it.each([
+    ['violation', 'violation'],
+    ['overview', null],
+  ] as const)(
+    'reopens a story after a comparison only if it was shown (%s)',
+    async (panel, after) => {
+      const { app } = await openTab();
+      await OPENERS['counterexample']!(app);
+      app.stores.view.setState({ panel });
+      await compare(app);
+      getComparison(app)!.leave();
+      expect(app.mode.getState().kind).toBe('counterexample');
+      expect(app.stores.view.getState().panel).toBe(after);
+    },
+  );
+
+  it('takes a lesson’s comparison to Simulate when its settings change', async () => {
+    const tab = await openTab(await createLessonLink());
+    await compare(tab.app);
+    getComparison(tab.app)!.combinedApp.controls.edit({ seed: '9' });
+    await settle();
+    expect(tab.app.mode.getState().kind).toBe('comparison');
+    expect(tab.app.session.scenario).toMatchObject({ algorithm: 'bully', seed: '9' });
+    expect(tab.app.session.scenario.untilMs).toBeUndefined();
+    expect(decodeShareLink(tab.urls().at(-1)!)).toMatchObject({ value: { beside: [{}] } });
   });
 
   it('keeps the layout and the breakpoints when the run is only revised', async () => {
@@ -344,7 +424,7 @@ describe('leaving a mode', () => {
     const { controls, mode, session } = app;
     await OPENERS['lesson']!(app);
     await settle();
-    leaveLesson(app);
+    app.router.returnToSimulate();
     expect([session.scenario, controls.canRedo()]).toEqual([DEFAULT_SCENARIO, false]);
     await OPENERS['lesson']!(app);
     await settle();
@@ -361,19 +441,20 @@ describe('leaving a mode', () => {
     await app.runAccess.openScenario({ ...app.session.scenario, seed: '9' }, 'start', {
       cause: 'revise',
     });
-    expect(app.session.scenario).toMatchObject({ algorithm: 'bully', seed: '9' });
-    expect(app.session.scenario.untilMs).toBeUndefined();
+    expect(getShownApp(app).session.scenario).toMatchObject({ algorithm: 'bully', seed: '9' });
+    expect(getShownApp(app).session.scenario.untilMs).toBeUndefined();
   });
 
   it('discards a scene or a comparison that is still loading', async () => {
     const { app } = await openTab(await createLessonLink());
     const opening = app.runAccess.openAtPosition(BULLY, { event: 0, us: 0 }, 'keep', [], 'scene');
-    leaveLesson(app);
-    expect(await opening).toBe(false);
-    const comparing = compare(app);
-    openProgramEditor(app);
+    app.router.returnToSimulate();
+    expect(await opening).toBeNull();
+    const { simulate } = app.router.apps;
+    const comparing = compare(simulate);
+    app.router.show('code');
     await comparing;
-    expect([app.session.scenario, app.mode.getState().kind]).toEqual([DEFAULT_SCENARIO, 'program']);
+    expect([simulate.session.scenario, getComparison(simulate)]).toEqual([DEFAULT_SCENARIO, null]);
   });
 
   it('opens a file even if the previous mode asks for a run of its own meanwhile', async () => {

@@ -8,7 +8,7 @@ import { expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { listSeeds } from '../../../lib/testing/testDepth';
 import type { Scenario } from '../../../scenario/types';
-import { openRunsSideBySide } from '../../features/compare/startComparison';
+import { launchComparison } from '../../features/compare/comparisonLauncher';
 import { goToLessonScene } from '../../features/lesson/lessonController';
 import { exitLesson } from '../../features/lesson/lessonMode';
 import { openLessonFromJsonText } from '../../features/lesson/openCatalogOrFileLesson';
@@ -163,10 +163,8 @@ const STEPS: { readonly [name: string]: Step } = {
     run: async (walk) => {
       const { app } = walk.tab;
       const { scenario, algorithm } = app.session;
-      const isStory = app.mode.getState().kind === 'counterexample';
-      await openRunsSideBySide(app, [{ scenario, algorithm }], true, 'open');
-      // Closing the comparison returns to a story, even if that was being explored.
-      walk.beforeComparison = isStory ? 'counterexample' : 'run';
+      await launchComparison(app, [{ scenario, algorithm }]);
+      walk.beforeComparison = walk.mode;
       return 'comparison';
     },
   },
@@ -199,7 +197,7 @@ const STEPS: { readonly [name: string]: Step } = {
     run: async ({ tab, mode }, id) => {
       await tab.goTo(['#s=abc', '#l=abc', '#practice=none'][id % 3]!);
       expect(pageStore.getState().loadError).not.toBeNull();
-      await tab.app.runAccess.keepWork();
+      await tab.app.router.keepWork();
       return mode;
     },
   },

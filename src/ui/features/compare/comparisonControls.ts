@@ -128,7 +128,6 @@ export function createComparisonControls(
     redo: () => applyHistoryChange(() => together.redo()),
     canUndo: () => together.canUndo,
     canRedo: () => together.canRedo,
-    rewindTo: own.controls.rewindTo,
     newSeed: () => edit({ seed: drawSeed() }),
     edit,
   };

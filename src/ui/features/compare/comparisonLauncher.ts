@@ -2,29 +2,27 @@
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
-import { watchOpenRun } from '../../state/context/currentMode';
-import type { OpenCause } from '../../state/modes/modeTransitions';
+import type { ShowComparison } from '../../state/context/runOpenSaveApiTypes';
 
 export const loadComparisonPage = () => import('./ComparisonPage');
 
 export const launchFiveWays = (app: App): void =>
   void loadComparisonPage().then(({ compareAllFive }) => compareAllFive(app), notifyLoadFailed);
 
-/**
- * Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. By default,
- * the comparison completes a run that has just opened, and keeps that run's notices.
- */
-export async function launchComparison(
-  app: App,
+/** Loads the page of a comparison, and the property checkers of its runs. */
+export async function loadComparison(
+  { runAccess }: App,
   runs: readonly ComparedRun[],
-  keepPosition: boolean,
-  cause: OpenCause = 'revise',
-): Promise<void> {
-  const isStillOpen = watchOpenRun(app);
-  try {
-    const { openRunsSideBySide } = await loadComparisonPage();
-    if (isStillOpen()) await openRunsSideBySide(app, runs, keepPosition, cause);
-  } catch {
-    notifyLoadFailed();
-  }
+): Promise<ShowComparison<App>> {
+  const page = await loadComparisonPage().catch(() => null);
+  if (page === null) return notifyLoadFailed;
+  await Promise.all(runs.map(({ scenario }) => runAccess.load(scenario)));
+  return (app, keepPosition, cause) => page.openRunsSideBySide(app, runs, keepPosition, cause);
+}
+
+/** Opens `runs` beside the current run, and leaves the playhead where it is. */
+export async function launchComparison(app: App, runs: readonly ComparedRun[]): Promise<void> {
+  const signal = app.mode.beginLoad();
+  const show = await loadComparison(app, runs);
+  if (!signal.aborted) show(app, true, 'open');
 }

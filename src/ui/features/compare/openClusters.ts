@@ -6,7 +6,7 @@ import type { Scenario } from '../../../scenario/types';
 import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
 import { findElectableLeader } from '../../../session/alignComparedClusterLeaders';
 import type { ActiveComparison, App } from '../../state/context/appContext';
-import { getComparison, watchOpenRun } from '../../state/context/currentMode';
+import { getComparison } from '../../state/context/currentMode';
 import type { ScenarioEdit } from '../../state/player/editScenario';
 import { editScenarioAndTopology } from '../../state/player/editScenario';
 import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
@@ -16,9 +16,9 @@ export async function loadClusters(
   own: App,
   scenarios: readonly Scenario[],
 ): Promise<readonly ComparedCluster[] | null> {
-  const isStillOpen = watchOpenRun(own);
+  const signal = own.mode.beginLoad();
   const algorithms = await Promise.all(scenarios.map(own.runAccess.load));
-  if (algorithms.includes(null) || !isStillOpen()) return null;
+  if (algorithms.includes(null) || signal.aborted) return null;
   return scenarios.map((scenario, index) => ({ scenario, algorithm: algorithms[index]! }));
 }
 
@@ -29,9 +29,8 @@ export async function openAsGiven(
   us: number,
   cause: 'open' | 'revise',
 ): Promise<void> {
-  if (!(await own.runAccess.openAtPosition(first!.scenario, RUN_START, 'push', others, cause)))
-    return;
-  getComparison(own)?.combinedApp.controls.seekUs(us);
+  const app = await own.runAccess.openAtPosition(first!.scenario, RUN_START, 'push', others, cause);
+  if (app !== null) getComparison(app)?.combinedApp.controls.seekUs(us);
 }
 
 /** A cluster of another size still starts with a leader, and with the same script. */

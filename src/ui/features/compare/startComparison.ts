@@ -33,8 +33,10 @@ import { getComparisonTitle, summarizeComparison } from './summarizeComparison';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { CombinedSession } from './combinedSession';
-import { watchOpenRun } from '../../state/context/currentMode';
 import type { OpenCause } from '../../state/modes/modeTransitions';
+import { isLessonMode } from '../../state/modes/modeTransitions';
+import { copyRun } from '../../state/actions/replaceRun';
+import { restoreScenarioEndTime } from '../../state/stores/lessonStore';
 
 /** Playback starts this long after every cluster has a leader, so that the user sees the leaders. */
 const SETTLED_US = 200_000;
@@ -221,6 +223,15 @@ export function startComparison(
   const { session, controls, mode, stores } = own;
   const { scenario, algorithm } = first!;
   const isChanged = JSON.stringify(scenario) !== JSON.stringify(session.toScenario());
+  // Other settings leave a lesson, as they do for a single run.
+  if (isChanged && isLessonMode(mode.getState())) {
+    const { simulate } = own.router.apps;
+    const whole = { algorithm, scenario: restoreScenarioEndTime(stores.lesson, scenario) };
+    copyRun(own, simulate);
+    startComparison(simulate, [whole, ...others], cause);
+    own.router.show('simulate', cause);
+    return simulate.controls.changed('edited');
+  }
   controls.pause();
   const compared = applySameFaultsToComparedRuns(
     session,
@@ -253,16 +264,12 @@ export function startComparison(
  * Opens the runs from a share link or lesson beside the current run. If `keepPosition` is true, the
  * playhead does not move.
  */
-export async function openRunsSideBySide(
+export function openRunsSideBySide(
   own: App,
   others: readonly ComparedRun[],
   keepPosition: boolean,
   cause: OpenCause,
-): Promise<void> {
-  const isStillOpen = watchOpenRun(own);
-  // Loading a scenario also loads its property checkers.
-  await Promise.all(others.map(({ scenario }) => own.runAccess.load(scenario)));
-  if (!isStillOpen()) return;
+): void {
   const sessions = others.map(({ scenario, algorithm, at }) =>
     createSession(scenario, algorithm, at?.event ?? 0),
   );

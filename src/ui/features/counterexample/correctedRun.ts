@@ -55,14 +55,14 @@ export function simulateBuggyOriginal(
 
 /** Opens the other version of the run, paused just after `event` if it is given, or else at `us`. */
 export async function openVersion(
-  { session, runAccess, controls }: App,
+  { runAccess }: App,
   scenario: Scenario,
   us: Micros,
   event?: number,
 ): Promise<void> {
   const position = event === undefined ? { event: 0, us: 0 } : { event: event + 1, us };
-  const isOpen = await runAccess.openAtPosition(scenario, position, 'push', [], 'revise');
-  if (!isOpen || event !== undefined) return;
-  session.seekUs(us);
-  controls.changed('moved');
+  const opened = await runAccess.openAtPosition(scenario, position, 'push', [], 'revise');
+  if (opened === null || event !== undefined) return;
+  opened.session.seekUs(us);
+  opened.controls.changed('moved');
 }

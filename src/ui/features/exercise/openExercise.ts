@@ -6,9 +6,14 @@ import type { App } from '../../state/context/appContext';
 
 export type ExerciseStart = 'answer' | 'start';
 
-export async function openExercise(app: App, scenario: Scenario, at: ExerciseStart): Promise<void> {
-  const { controls, stores, runAccess } = app;
-  await runAccess.openScenario(scenario, 'start');
+export async function openExercise(
+  { runAccess }: App,
+  scenario: Scenario,
+  at: ExerciseStart,
+): Promise<void> {
+  const app = await runAccess.openScenario(scenario, 'start');
+  if (app === null) return;
+  const { controls, stores } = app;
   controls.toStart();
   if (at === 'start') return;
   stores.view.setState({ panel: 'overview' });

@@ -50,15 +50,16 @@ registerUiTranslations(batchRunTexts);
  * back to the results.
  */
 async function openRun(
-  { runAccess, controls }: App,
+  { runAccess }: App,
   { report }: ExperimentResultGroup,
   row: ClusterComparisonRow,
 ) {
   pageStore.setState({ dialog: null });
   // The user can play on after the recovery.
   const { untilMs: _, ...run } = buildScenarioForResultRow(report.scenario, row);
-  if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
-  controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
+  const opened = await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push');
+  if (opened === null) return;
+  opened.controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
   const way = { key: 'batch.back', go: () => pageStore.setState({ dialog: 'batch' }) };
   showNotice({ key: 'notice.batchRun', values: { seed: row.seed }, tone: 'info', way });
 }

@@ -54,7 +54,11 @@ export function GradingPage(): ReactNode {
     <div ref={page} tabIndex={-1} className="grading stack" onDrop={dropSubmissions}>
       <div className="row row--spread">
         <IndexHeading title={t('button.answers')} intro={t('grading.intro')} />
-        <PageLink fragment="#teach" className="button grading__back" onFollow={modes.followLink}>
+        <PageLink
+          to={{ kind: 'index', view: 'teach' }}
+          className="button grading__back"
+          onFollow={modes.navigate}
+        >
           <ArrowLeft size={18} aria-hidden />
           {t('grading.toTeach')}
         </PageLink>

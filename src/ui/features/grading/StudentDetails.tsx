@@ -27,9 +27,12 @@ async function openRun(
   stores.lesson.setState({ writing: false });
   // The lecturer has already run it by grading it.
   if (program !== undefined) approveProgram(program);
-  await (run.startsWith('#') ? runAccess.openLink(run, 'push') : runAccess.openFile(run));
+  await (run.startsWith('#') ? runAccess.openLink(run) : runAccess.openFile(run));
   if (pageStore.getState().index !== null) return;
-  const way = { key: 'grading.back', go: () => void modes.followLink('#grade') };
+  const way = {
+    key: 'grading.back',
+    go: () => void modes.navigate({ kind: 'index', view: 'grade' }),
+  };
   const key = runNote === undefined ? 'notice.answer' : 'grading.openedRun';
   showNotice({ key, values: { by, why: runNote ?? '' }, tone: 'watch', way });
 }

@@ -17,7 +17,7 @@ import {
 } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { goToLessonScene } from '../lesson/lessonController';
-import { startLesson } from '../lesson/openLessonInstance';
+import { askForStudentId } from '../lesson/openLessonInstance';
 import { isTaskSolvedByRun } from '../lesson/sceneProgress';
 
 /** The actions that each run of a task had when this tab last saved it. */
@@ -67,7 +67,7 @@ export function useIdOnReturn(): void {
     const askForId = ({ persisted }: PageTransitionEvent): void => {
       const { id = '', instance } = app.stores.lesson.getState().active ?? {};
       if (persisted && !isScormPackage && instance?.purpose === 'homework')
-        void startLesson(app, instance.template, { id, at: 0 });
+        askForStudentId(app, instance.template, id);
     };
     window.addEventListener('pageshow', askForId);
     return () => window.removeEventListener('pageshow', askForId);
@@ -92,8 +92,6 @@ export function useWithheldRun(isWithheld: boolean): void {
   useEffect(() => {
     if (!isWithheld) return undefined;
     const closePanels = (): void => {
-      // The next mode opens its panel before React ends this effect.
-      if (stores.lesson.getState().active === null) return;
       const { panel, timeline } = stores.view.getState();
       if (panel !== null || timeline) stores.view.setState({ panel: null, timeline: false });
     };

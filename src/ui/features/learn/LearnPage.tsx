@@ -79,7 +79,11 @@ function FinishedCard(): ReactNode {
       <div>
         <h2 id="learn-next">{t('learn.finished')}</h2>
       </div>
-      <PageLink fragment="#practice" className="button button--primary" onFollow={modes.followLink}>
+      <PageLink
+        to={{ kind: 'index', view: 'practice' }}
+        className="button button--primary"
+        onFollow={modes.navigate}
+      >
         {t('learn.finishedNext')}
         <ArrowRight size={18} aria-hidden />
       </PageLink>
@@ -101,7 +105,11 @@ function Tools(): ReactNode {
   );
   return (
     <div className="learn__tools" role="group" aria-label={t('learn.tools')}>
-      <PageLink fragment="#practice" className="button" onFollow={modes.followLink}>
+      <PageLink
+        to={{ kind: 'index', view: 'practice' }}
+        className="button"
+        onFollow={modes.navigate}
+      >
         {renderRow(Dices, t('button.practice'), t('learn.topics', { count }))}
       </PageLink>
       <Button label={t('learn.solve')} onPress={() => pageStore.setState({ dialog: 'exercise' })}>
@@ -122,7 +130,7 @@ function PracticeTopics(): ReactNode {
   const { modes } = useApp();
   return (
     <div className="learn learn--practice">
-      <PageLink fragment="#learn" className="button" onFollow={modes.followLink}>
+      <PageLink to={{ kind: 'index', view: 'learn' }} className="button" onFollow={modes.navigate}>
         <ArrowLeft size={18} aria-hidden />
         {t('learn.back')}
       </PageLink>

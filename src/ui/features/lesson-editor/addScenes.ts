@@ -4,8 +4,7 @@ import { loadBuiltInLesson } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import { getComparison } from '../../state/context/currentMode';
-import { leaveLesson } from '../lesson/lessonController';
+import { getComparison, getActiveApp } from '../../state/context/currentMode';
 import { createLessonSceneSession } from './simulateScenePreview';
 import {
   captureComparedScenarios,
@@ -22,7 +21,7 @@ import { draftStore, getLessonDisplayTitle } from './draftStoreInstance';
 import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './chooseSceneTimeRange';
 import { exportPanelStore } from './pickerStore';
 import { suggestSceneTitle } from './suggestSceneTitle';
-import { openLessonEditorPanel } from '../../state/actions/editorActions';
+import { openLessonEditorPanel, closeProgramEditor } from '../../state/actions/editorActions';
 
 async function captureCurrentScene(app: App): Promise<LessonScene> {
   const other = getUnmodifiedLessonScene(app);
@@ -139,10 +138,14 @@ async function captureAndAppend(app: App): Promise<void> {
   if (stores.lesson.getState().active === null) return;
   const { draft } = draftStore.store.getState();
   const values = { title: getLessonDisplayTitle(draft), count: draft.scenes.length };
-  const way = { key: 'writing.show', go: () => leaveLesson(app) };
+  const way = { key: 'writing.show', go: app.router.returnToSimulate };
   showNotice({ key: 'writing.added', values, tone: 'info', way });
 }
 
 /** Adds the open run to the draft lesson as a new scene. */
 export const addCurrentRunToLesson = (app: App): Promise<void> =>
-  enqueue(() => captureAndAppend(getComparison(app)?.combinedApp ?? app));
+  enqueue(() => {
+    // The editor is on Simulate, and recognizes the scene by the run that is open there.
+    if (getComparison(app) === null) closeProgramEditor(app);
+    return captureAndAppend(getActiveApp(app));
+  });

@@ -2,7 +2,6 @@
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import { leaveLesson } from '../lesson/lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isEditingLesson } from '../../state/stores/lessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
@@ -12,14 +11,17 @@ import { draftStore, getDraftProgressId } from './draftStoreInstance';
 import { exportPanelStore } from './pickerStore';
 import { openLessonEditorPanel } from '../../state/actions/editorActions';
 
+const isEditorShown = ({ stores: { lesson, view } }: App): boolean =>
+  isEditingLesson(lesson.getState()) && view.getState().panel === null;
+
 /** Opens or closes the lesson editor. Also closes any lesson that is playing. */
 export function toggleLessonEditor(app: App): void {
-  const { lesson, view } = app.stores;
-  const isOpen = isEditingLesson(lesson.getState()) && view.getState().panel === null;
+  const { lesson, view } = app.router.apps.simulate.stores;
+  const isOpen = isEditorShown(app);
   markSuggestionDone('lesson');
-  const { active } = lesson.getState();
+  const { active } = app.stores.lesson.getState();
   if (active !== null) {
-    leaveLesson(app);
+    app.router.returnToSimulate();
     if (!isKeyWithheld(active)) offerCopy(active);
   }
   view.setState({ panel: null });
@@ -30,9 +32,7 @@ export function toggleLessonEditor(app: App): void {
 
 /** Opens the editor with the homework that the author was working on, or else with a new one. */
 export function openHomeworkEditor(app: App): void {
-  const { lesson, view } = app.stores;
-  if (!isEditingLesson(lesson.getState()) || view.getState().panel !== null)
-    toggleLessonEditor(app);
+  if (!isEditorShown(app)) toggleLessonEditor(app);
   const { draft } = draftStore.store.getState();
   const { mode, title, scenes } = draft;
   const startNew = (): void => draftStore.begin(createHomeworkDraft());

@@ -23,7 +23,7 @@ import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonLoading } from './LessonLoading';
 import { LessonHeader } from './LessonHeader';
 import { AnotherOneButton, PracticeStatus } from './PracticeControls';
-import { savePracticeProgress } from './practiceUrl';
+import { savePracticeProgress } from './lessonMode';
 import { SceneBody } from './SceneBody';
 import {
   isPractice,
@@ -38,20 +38,20 @@ import './lesson.css';
 import './focusedLayout.css';
 import './exerciseSheet.css';
 
-export { openLessonFromUrl, openReceipt } from './openLessonFromUrl';
-export { openCatalogLesson, openLessonFromJsonText } from './openCatalogOrFileLesson';
+export { loadLessonRoute, openReceipt } from './openLessonFromUrl';
+export { loadCatalogLesson, openLessonFromJsonText } from './openCatalogOrFileLesson';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 registerUiTranslations(lessonPlayerTexts);
 
 export function LessonPlayerPanel(): ReactNode {
-  const { stores } = useApp();
-  const activeLesson = useStore(stores.lesson, (state) => state.active);
+  const app = useApp();
+  const activeLesson = useStore(app.stores.lesson, (state) => state.active);
   const present = useStore(pageStore, (state) => state.present);
   useLessonProgress();
   useEffect(() => {
-    if (activeLesson !== null && isPractice(activeLesson)) savePracticeProgress(activeLesson);
-  }, [activeLesson]);
+    if (activeLesson !== null && isPractice(activeLesson)) savePracticeProgress(app, activeLesson);
+  }, [app, activeLesson]);
   if (activeLesson === null) return <LessonLoading />;
   return present ? (
     <PresentedLesson activeLesson={activeLesson} />

@@ -40,7 +40,10 @@ export function PracticeStatus({
           : t('lesson.tally', { right: results.filter(Boolean).length, all: results.length })}
       </span>
       {!isScormPackage && (
-        <Button variant="link" onPress={() => void modes.followLink('#practice')}>
+        <Button
+          variant="link"
+          onPress={() => void modes.navigate({ kind: 'index', view: 'practice' })}
+        >
           {t('lesson.topics')}
         </Button>
       )}

@@ -10,7 +10,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getShareUrl } from '../../lib/shareUrl';
 import { useAsyncValue } from '../../lib/useAsyncValue';
-import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
+import { loadLinkCodec } from '../../state/persistence/openRuns';
 import { Button } from '../../components/Button';
 import { TextField } from '../../components/TextField';
 import type { CopyFieldElement } from '../../components/CopyField';

@@ -11,7 +11,6 @@ import type { Playhead } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { getMainApp } from '../../state/context/currentMode';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { findSavedWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
@@ -28,16 +27,16 @@ import {
 import { updateLessonProgress } from './sceneProgress';
 import { enterLessonMode } from './lessonMode';
 
-/** Opens a lesson at scene `at`. */
+/** Opens a lesson at scene `at`, in the `App` of Learn. */
 export function openLesson(
-  shown: App,
+  { router }: App,
   loaded: LoadedLesson,
   id: string,
   at: number,
   tried: FirstAnswerCorrectness = {},
   instance: LessonInstance | null = null,
 ): void {
-  const app = getMainApp(shown);
+  const app = router.apps.learn;
   const { active } = app.stores.lesson.getState();
   const template = instance?.template ?? loaded;
   // Another instance or another student continues the same lesson.
@@ -184,7 +183,7 @@ function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boole
 }
 
 /** Opens a lesson scene's run, paused at `place`. The run cannot continue past `end`. */
-function loadSceneRun(
+async function loadSceneRun(
   { stores, runAccess }: App,
   activeLesson: ActiveLesson & { readonly run: SceneDryRun },
   place: Playhead,
@@ -198,7 +197,7 @@ function loadSceneRun(
   const onStage = buildLessonSceneScenario(attempt, scene.show, end);
   stores.lesson.setState({ active: { ...activeLesson, onStage } });
   stores.view.setState({ messages: 'focus' });
-  return runAccess.openAtPosition(onStage, place, entry, beside, 'scene');
+  return (await runAccess.openAtPosition(onStage, place, entry, beside, 'scene')) !== null;
 }
 
 /**
@@ -260,6 +259,3 @@ export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
   const { active } = stores.lesson.getState();
   if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
 }
-
-/** Closes the lesson, and shows the run of Simulate. */
-export const leaveLesson = ({ mode }: App): void => mode.send({ type: 'closeLesson' });

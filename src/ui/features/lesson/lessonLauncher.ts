@@ -1,8 +1,9 @@
 /** Opens lessons. The lesson player loads on first use. */
-import { formatShortLink } from '../../../scenario/shortLinks';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
+import type { Commit } from '../../state/context/routerTypes';
+import { getRouteUrl } from '../../lib/route';
 
 export const loadLessonPlayer = () => import('./LessonPlayerPanel');
 
@@ -11,19 +12,26 @@ export function launchLessonToContinue({ modes }: App): void {
   import('../../state/catalog/syllabusProgress')
     .then(({ findTopicToContinue }) => {
       const id = findTopicToContinue()?.lesson.id;
-      return modes.followLink(id === undefined ? '#learn' : formatShortLink('lesson', id));
+      return modes.navigate(
+        id === undefined ? { kind: 'index', view: 'learn' } : { kind: 'lesson', id },
+      );
     })
     .catch(notifyLoadFailed);
 }
 
 /** Opens a built-in lesson at scene `at`. */
 export function launchLessonScene(app: App, id: string, at: number): void {
-  const opened = loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, id, at));
-  reservePanelWhileLoading(app.stores.lesson, opened).catch(notifyLoadFailed);
+  const url = getRouteUrl({ kind: 'lesson', id });
+  void app.router.open(() =>
+    loadWithLessonPlayer(app, (player) => player.loadCatalogLesson(app, id, url, at)),
+  );
 }
 
-export async function launchLessonFromUrl(app: App): Promise<void> {
-  const url = new URL(window.location.href);
-  const opened = loadLessonPlayer().then((part) => part.openLessonFromUrl(app, url));
-  await reservePanelWhileLoading(app.stores.lesson, opened).catch(notifyLoadFailed);
+/** Meanwhile, the lesson's panel says that it is loading. */
+export function loadWithLessonPlayer(
+  { stores }: App,
+  load: (player: Awaited<ReturnType<typeof loadLessonPlayer>>) => Promise<Commit>,
+): Promise<Commit> {
+  const loading = loadLessonPlayer().then(load);
+  return reservePanelWhileLoading(stores.lesson, loading).catch(() => notifyLoadFailed);
 }

@@ -1,6 +1,6 @@
 /** What a lesson owns while it is the current mode: its page, its URL and its state. */
 import type { LoadedLesson } from '../../../lessons';
-import { writePageUrl } from '../../lib/pageUrl';
+import { getRouteUrl, parseRoute } from '../../lib/route';
 import type { App } from '../../state/context/appContext';
 import type { LessonMode } from '../../state/modes/modeTransitions';
 import { isLessonMode } from '../../state/modes/modeTransitions';
@@ -16,32 +16,30 @@ export function setLessonLocation(lesson: LoadedLesson, location: Partial<Lesson
   locations.set(lesson, location);
 }
 
-/** True after Back or a reload, and false if the user has just followed the lesson's link. */
-export const isReturningTo = ({ lesson }: LoadedLesson): boolean =>
-  (window.history.state as { readonly lesson?: string } | null)?.lesson === lesson.title;
-
 /** After the lesson has been left, Learn calls `resume`. If something replaced it, so does a notice. */
 export function enterLessonMode(
-  { mode, stores, runAccess }: App,
+  { mode, stores, router }: App,
   kind: LessonMode<never>['kind'],
   lesson: LoadedLesson,
   resume: (left: ActiveLesson) => void,
 ): void {
   const { page = 'learn', url = null } = locations.get(lesson) ?? {};
-  runAccess.cancelOpen();
+  // The last scene may hold another student's answer.
+  if (router.shown.getState() !== 'learn') router.clear('learn');
   mode.send({ type: 'openLesson', kind, page, url });
+  router.show('learn');
   if (url !== null) {
     const isSame = url === window.location.href;
-    const state = { ...(isSame && window.history.state), lesson: lesson.lesson.title };
-    writePageUrl(isSame ? 'replace' : 'push', url, state);
+    const state = { ...(isSame && router.readEntry()), lesson: lesson.lesson.title };
+    router.writeUrl(isSame ? 'replace' : 'push', url, state);
   }
-  mode.onLeave(({ type }) => {
+  mode.onLeave((event) => {
     const { active } = stores.lesson.getState();
     stores.lesson.setState({ active: null, isExploring: false });
     if (active === null) return;
     const go = (): void => resume(active);
     if (page === 'learn') stores.lesson.setState({ resume: go });
-    if (type === 'openRun')
+    if (event.type === 'hide' && event.cause !== undefined)
       showNotice({
         key: 'lesson.madeRoom',
         values: {},
@@ -51,10 +49,24 @@ export function enterLessonMode(
   });
 }
 
+/**
+ * Writes the instance to the URL, and the progress to its history entry. A reload or the browser's
+ * Back button then resumes, while anyone who follows the link starts with blank questions.
+ */
+export function savePracticeProgress(
+  { router }: App,
+  { id, instance, at, tried }: ActiveLesson,
+): void {
+  if (parseRoute(window.location).kind !== 'practice') return;
+  const { key, earlierResults = [], responses = {} } = instance ?? {};
+  const url = getRouteUrl({ kind: 'practice', id, instance: key ?? undefined });
+  router.writeUrl('replace', url, { practice: { at, tried, earlierResults, responses } });
+}
+
 /** Closes the lesson, and shows the list of its page. */
-export function exitLesson({ mode, modes }: App): void {
+export function exitLesson({ mode, modes, router }: App): void {
   const now = mode.getState();
   if (!isLessonMode(now)) return;
-  if (now.page === 'simulate') mode.send({ type: 'closeLesson' });
-  else void modes.followLink(`#${now.page}`);
+  if (now.page === 'simulate') router.returnToSimulate();
+  else void modes.navigate({ kind: 'index', view: now.page });
 }

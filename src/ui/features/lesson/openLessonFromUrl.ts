@@ -5,8 +5,6 @@
 import type { LoadedLesson } from '../../../lessons';
 import { loadPracticeTemplate, readLessonLink, readLessonText } from '../../../lessons';
 import { LECTURES } from '../../../lessons/syllabus';
-import type { Material } from '../../../scenario/shortLinks';
-import { parseShortLink } from '../../../scenario/shortLinks';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import type { Result } from '../../../scenario/types';
 import { builtInLessons, practiceTopics } from '../../state/catalog/lessons.precomputed';
@@ -16,16 +14,15 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { receiptStore } from '../../state/stores/receiptStore';
 import { fetchHostedFile } from '../../lib/offline/fetchHostedFile';
 import { isNotFoundResponse } from '../../lib/offline/hostedFileCache';
-import { openCatalogLesson, openLecture, openParsedLesson } from './openCatalogOrFileLesson';
-import { openLessonInstance } from './openLessonInstance';
-import { readPracticeKey, readPracticeProgress } from './practiceUrl';
+import { loadCatalogLesson, loadLecture, loadParsedLesson } from './openCatalogOrFileLesson';
+import { loadLessonInstance } from './openLessonInstance';
 import { setLessonLocation } from './lessonMode';
 import { repairLessonPath } from '../../../scenario/repairLink';
+import type { Commit } from '../../state/context/routerTypes';
+import type { LessonRoute } from '../../lib/route';
+import { getShownApp } from '../../state/context/currentMode';
 
 const ERROR_PATH = 'address';
-
-/** True if the user has gone on to another URL while this one was loading. */
-const hasNavigatedFrom = ({ href }: URL): boolean => href !== window.location.href;
 
 /**
  * Resolves a relative path against the page. Returns null if the path is absolute or leads to
@@ -71,63 +68,66 @@ async function fetchHostedLesson(path: string): Promise<Result<LoadedLesson>> {
 }
 
 /** Shows what a homework submission contains. `text` is its link or its file's contents. */
-export function openReceipt({ stores }: App, text: string): void {
+export function openReceipt(app: App, text: string): void {
   // Unlike `controls.pause`, this does not write the run to the URL.
-  stores.player.setState({ playing: false });
+  getShownApp(app).stores.player.setState({ playing: false });
   receiptStore.setState({ text });
   pageStore.setState({ dialog: 'receipt', loadError: null });
 }
 
-/** Shows the error page, and returns false, unless `id` is one of `known`. */
-function checkId(
+/** Loads the one of `known` that has this ID. If there is none, the commit shows the error page. */
+function loadById<T extends { readonly id: string }>(
   app: App,
   what: string,
   id: string,
-  known: readonly { readonly id: string }[],
-): boolean {
-  const ids = known.map((one) => one.id);
-  if (ids.includes(id)) return true;
+  known: readonly T[],
+  load: (found: T) => Promise<Commit>,
+): Promise<Commit> {
+  const found = known.find((one) => one.id === id);
+  if (found !== undefined) return load(found);
   const problem = `There is no ${what} named ${id.slice(0, 80)}.`;
-  const hint = `The ${what}s are ${ids.join(', ')}.`;
-  void openParsedLesson(app, failWithProblem(ERROR_PATH, problem, hint), 'link');
-  return false;
+  const hint = `The ${what}s are ${known.map((one) => one.id).join(', ')}.`;
+  return loadParsedLesson(app, failWithProblem(ERROR_PATH, problem, hint), 'link');
 }
 
-async function openPractice(app: App, url: URL, id: string): Promise<void> {
-  const key = readPracticeKey(url.hash);
-  const { at, tried, ...answers } = readPracticeProgress();
+async function loadPractice(
+  app: App,
+  id: string,
+  url: string,
+  key = generateSeed(),
+): Promise<Commit> {
+  const { at, tried, ...answers } = app.router.readEntry().practice ?? { at: 0, tried: {} };
   const template = await loadPracticeTemplate(id);
-  if (hasNavigatedFrom(url)) return;
-  setLessonLocation(template, { url: url.href });
-  const instance = { template, key: key ?? generateSeed(), purpose: 'practice' } as const;
-  await openLessonInstance(app, { ...instance, ...answers }, { id, at, tried });
+  const instance = { template, key, purpose: 'practice', ...answers } as const;
+  const commit = await loadLessonInstance(app, instance, { id, at, tried });
+  return () => {
+    setLessonLocation(template, { url });
+    commit();
+  };
 }
 
-async function openMaterial(app: App, url: URL, { kind, id }: Material): Promise<void> {
-  if (kind === 'lesson' && checkId(app, 'lesson', id, builtInLessons))
-    await openCatalogLesson(app, id);
-  else if (kind === 'practice' && checkId(app, 'practice topic', id, practiceTopics))
-    await openPractice(app, url, id);
-  else if (kind === 'lecture' && checkId(app, 'lecture', id, LECTURES))
-    await openLecture(
-      app,
-      LECTURES.find((one) => one.id === id)!,
-    );
-}
-
-/**
- * Resumes the lesson in this URL at its saved position. The URL stays unchanged while the lesson is
- * open.
- */
-export async function openLessonFromUrl(app: App, url: URL): Promise<void> {
-  const { hash, search } = url;
-  if (hasNavigatedFrom(url)) return;
-  if (hash.startsWith('#h=')) return openReceipt(app, hash);
-  const material = parseShortLink(hash);
-  if (material !== null) return openMaterial(app, url, material);
-  const path = repairLessonPath(new URLSearchParams(search).get('lesson') ?? '');
-  const read = hash.length > 1 ? await readLessonLink(hash) : await fetchHostedLesson(path);
-  if (hasNavigatedFrom(url)) return;
-  if (read.ok) setLessonLocation(read.value, { url: url.href });
-  await openParsedLesson(app, read, 'link');
+/** Loads a lesson at its saved position. The page keeps `url` while the lesson is open. */
+export async function loadLessonRoute(app: App, route: LessonRoute, url: string): Promise<Commit> {
+  const loadDocument = (read: Result<LoadedLesson>): Promise<Commit> => {
+    if (read.ok) setLessonLocation(read.value, { url });
+    return loadParsedLesson(app, read, 'link');
+  };
+  switch (route.kind) {
+    case 'lesson':
+      return loadById(app, 'lesson', route.id, builtInLessons, ({ id }) =>
+        loadCatalogLesson(app, id, url),
+      );
+    case 'lecture':
+      return loadById(app, 'lecture', route.id, LECTURES, (one) => loadLecture(app, one, url));
+    case 'practice':
+      return loadById(app, 'practice topic', route.id, practiceTopics, ({ id }) =>
+        loadPractice(app, id, url, route.instance),
+      );
+    case 'hostedLesson':
+      return loadDocument(await fetchHostedLesson(repairLessonPath(route.path)));
+    case 'lessonLink':
+      return loadDocument(await readLessonLink(route.fragment));
+    case 'submission':
+      return () => openReceipt(app, route.fragment);
+  }
 }

@@ -3,13 +3,14 @@ import type { LoadedLesson } from '../../../lessons';
 import { hasVariants, instantiateLesson } from '../../../lessons';
 import { generateSeed } from '../../lib/randomSeed';
 import type { App } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { startPreviewWork } from '../../state/stores/homeworkStore';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
-import { leaveLesson, openLesson } from './lessonController';
+import { openLesson } from './lessonController';
 import { setLessonLocation } from './lessonMode';
 import { findSourceScene, isPractice } from './sceneDisplayRules';
+import type { Commit } from '../../state/context/routerTypes';
+import { showLoadError } from '../../state/persistence/openRuns';
 
 export interface LessonStart {
   readonly id: string;
@@ -17,33 +18,46 @@ export interface LessonStart {
   readonly tried?: FirstAnswerCorrectness | undefined;
 }
 
-/** Shows the error page if no instance can be drawn. */
-export async function openLessonInstance(
+type KeyedInstance = LessonInstance & { readonly key: string };
+
+/** The commit shows the error page if no instance can be drawn. */
+export async function loadLessonInstance(
   app: App,
-  instance: LessonInstance & { readonly key: string },
+  instance: KeyedInstance,
   { id, at, tried }: LessonStart,
-): Promise<void> {
+): Promise<Commit> {
   const drawn = await instantiateLesson(instance.template, instance.key);
-  if (drawn.ok) {
-    openLesson(app, drawn.value, id, Math.min(at, drawn.value.scenes.length), tried, instance);
-    return;
-  }
-  leaveLesson(app);
-  pageStore.setState({ loadError: { from: 'file', problems: drawn.problems }, dialog: null });
+  if (drawn.ok)
+    return () =>
+      openLesson(app, drawn.value, id, Math.min(at, drawn.value.scenes.length), tried, instance);
+  return () => {
+    if (app.router.shown.getState() === 'learn') app.router.returnToSimulate();
+    showLoadError(app, 'file', drawn.problems);
+  };
 }
 
-/** Opens a lesson for a learner. Homework first needs the student's ID, which its player supplies. */
-export async function startLesson(
+export async function openLessonInstance(
+  app: App,
+  instance: KeyedInstance,
+  start: LessonStart,
+): Promise<void> {
+  await app.router.open(() => loadLessonInstance(app, instance, start));
+}
+
+/** Homework first needs the student's ID, which its player supplies. */
+export const askForStudentId = (app: App, template: LoadedLesson, id: string): void =>
+  openLesson(app, template, id, 0, {}, { template, key: null, purpose: 'homework' });
+
+export async function loadForLearner(
   app: App,
   template: LoadedLesson,
   start: LessonStart,
   key = generateSeed(),
-): Promise<void> {
-  if (template.lesson.mode === 'homework')
-    openLesson(app, template, start.id, 0, {}, { template, key: null, purpose: 'homework' });
-  else if (hasVariants(template.lesson))
-    await openLessonInstance(app, { template, key, purpose: 'lesson' }, start);
-  else openLesson(app, template, start.id, start.at, start.tried);
+): Promise<Commit> {
+  if (template.lesson.mode === 'homework') return () => askForStudentId(app, template, start.id);
+  if (hasVariants(template.lesson))
+    return loadLessonInstance(app, { template, key, purpose: 'lesson' }, start);
+  return () => openLesson(app, template, start.id, start.at, start.tried);
 }
 
 /** Plays the instance of the student `key` for the lesson's author. */

@@ -61,8 +61,8 @@ function useFilteredItems(items: readonly LibraryCardItem[], filter: Filter, ope
 
 export function ScenarioLibrary(): ReactNode {
   const { t } = useTranslation();
-  const { session, stores } = useApp();
-  const isEditing = useStore(stores.lesson, ({ writing }) => writing);
+  const { session, router } = useApp();
+  const isEditing = useStore(router.apps.simulate.stores.lesson, ({ writing }) => writing);
   const openOwner = session.scenario.workload?.kind ?? getEntryOf(session.scenario).id;
   const [filter, setFilter] = useState(NO_FILTER);
   const items = useLibraryItems(isEditing);

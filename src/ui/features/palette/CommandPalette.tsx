@@ -12,10 +12,9 @@ import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { formatShortLink } from '../../../scenario/shortLinks';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import type { App } from '../../state/context/appContext';
-import { isRunHidden } from '../../state/context/currentMode';
+import { isRunHidden, getActiveApp } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { openGlossaryAt } from '../glossary/glossaryRequest';
 import type { LibraryItem } from '../library/libraryItems';
@@ -59,9 +58,8 @@ interface PaletteItem {
 function openMaterial(app: App, item: LibraryItem): void {
   if (item.kind === 'term') openGlossaryAt(item.title);
   else if (item.kind === 'scenario') void openExampleScenario(app, item.example);
-  else if (item.kind === 'link')
-    void app.modes.followLink(formatShortLink(item.material.kind, item.material.id));
-  else void app.modes.followLink(formatShortLink('lesson', item.lesson.id));
+  else if (item.kind === 'link') void app.modes.navigate(item.material);
+  else void app.modes.navigate({ kind: 'lesson', id: item.lesson.id });
 }
 
 function describeMaterial(item: LibraryItem, t: TFunction): string {
@@ -93,10 +91,15 @@ function useMatchingMaterial(query: string): readonly PaletteItem[] {
   );
 }
 
+async function runOnSimulate(app: App, command: (shown: App) => void): Promise<void> {
+  await app.modes.showPage('simulate');
+  command(getActiveApp(app));
+}
+
 /** A command for a hidden run shows the run first. */
-function withRunShown(app: App, command: () => void): void {
-  if (isRunHidden(app)) void app.modes.showPage('simulate').then(command);
-  else command();
+function withRunShown(app: App, command: (shown: App) => void): void {
+  if (isRunHidden(app)) void runOnSimulate(app, command);
+  else command(app);
 }
 
 /** Returns the commands that match, best first. */
@@ -117,7 +120,7 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
         keywords: PALETTE_SEARCH_KEYWORDS[action.id],
         go: () => {
           if (action.needsNoRun) action.go(app, '');
-          else withRunShown(app, () => action.go(app, ''));
+          else withRunShown(app, (shown) => action.go(shown, ''));
         },
       }));
     const { positions } = app.stores.view.getState();
@@ -135,9 +138,9 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
           keys: formatShortcutSequence(action),
           keywords: PALETTE_SEARCH_KEYWORDS[action.id],
           go: () =>
-            withRunShown(app, () => {
+            withRunShown(app, (shown) => {
               // After a reload, Simulate may have opened a run with other nodes than those offered.
-              if (app.session.world.ids.join() === ids.join()) runMenuChoice(app, choice, true);
+              if (shown.session.world.ids.join() === ids.join()) runMenuChoice(shown, choice, true);
               else pageStore.setState({ dialog: 'palette' });
             }),
         };
@@ -160,7 +163,7 @@ function useMatchingAlgorithms(query: string): readonly PaletteItem[] {
     title: entry.name,
     choice: t('library.kind.algorithm', { subtitle: entry.summary }),
     keys: '',
-    go: () => void app.modes.showPage('simulate').then(() => chooseAlgorithm(app, entry)),
+    go: () => void runOnSimulate(app, (shown) => chooseAlgorithm(shown, entry)),
   }));
 }
 

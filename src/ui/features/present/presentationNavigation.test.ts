@@ -1,5 +1,6 @@
 /** Tests the order in which a presented lesson advances, and that Back undoes every step. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { loadLessonCatalog, readLessonText } from '../../../lessons';
 import { createSession } from '../../../session/createSession';
@@ -20,6 +21,7 @@ import {
   getPendingPresentationStep,
 } from './presentationNavigation';
 import { createModeStore } from '../../state/modes/modeStore';
+import { loadComparison } from '../compare/comparisonLauncher';
 
 const noop = (): void => undefined;
 
@@ -52,17 +54,14 @@ async function createTestApp(): Promise<App> {
     drawSeed: () => '1',
   });
   const mode: App['mode'] = createModeStore(session, stores);
-  const runAccess = createRunOpenSaveApi({
-    session,
-    stores,
-    mode,
-    restoreAddress: noop,
-    isOpen: () => true,
-    mayPlay: () => false,
-    loadAlgorithm: loadAlgorithmWithProperties,
-    onOpened: () => controls.changed('entered'),
-  });
-  return { session, stores, frames, controls, runAccess, mode } as unknown as App;
+  const runAccess = createRunOpenSaveApi(
+    () => app,
+    (runs) => loadComparison(app, runs),
+  );
+  const router = { apps: {}, shown: createStore(() => 'learn'), show: noop };
+  const app = { session, stores, frames, controls, runAccess, mode, router } as unknown as App;
+  router.apps = { learn: app };
+  return app;
 }
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */

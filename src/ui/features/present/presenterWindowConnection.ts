@@ -16,6 +16,7 @@ import { openPopupWindow } from './fullscreen';
 import { buildPresenterNotes } from './buildPresenterNotes';
 import type { PresenterRequest } from './presenterChannel';
 import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './presenterChannel';
+import { getActiveApp } from '../../state/context/currentMode';
 
 /** Identifies this page's channel once the presenter's window has been opened. */
 export interface PresenterConnection {
@@ -50,7 +51,6 @@ export function startBroadcastingNotes(
 ): PresenterConnection {
   if (connection !== null) return connection;
   connection = initial;
-  const { stores } = app;
   let { startedMs } = initial;
   let lastSent = '';
   const broadcast = (): void => {
@@ -58,7 +58,7 @@ export function startBroadcastingNotes(
       startedMs = Date.now();
       connection = { ...initial, startedMs };
     }
-    const notes = buildPresenterNotes(app, startedMs);
+    const notes = buildPresenterNotes(getActiveApp(app), startedMs);
     const text = JSON.stringify(notes);
     if (text === lastSent) return;
     lastSent = text;
@@ -67,11 +67,12 @@ export function startBroadcastingNotes(
   const channel = openPresenterChannel(initial.id, (message) => {
     if (!('order' in message)) return;
     if (message.order.do === 'hello') lastSent = '';
-    else handleRequest(app, message.order);
+    else handleRequest(getActiveApp(app), message.order);
     broadcast();
   });
-  for (const store of [stores.lesson, stores.player, stores.view, presentationStore, pageStore])
-    store.subscribe(broadcast);
+  for (const { stores } of [app, ...Object.values(app.router.apps)])
+    for (const store of [stores.lesson, stores.player, stores.view]) store.subscribe(broadcast);
+  for (const store of [presentationStore, pageStore]) store.subscribe(broadcast);
   window.addEventListener('pagehide', () => postPresenterMessage(channel, { gone: true }));
   window.addEventListener('pageshow', () => {
     lastSent = '';

@@ -33,13 +33,13 @@ interface SavedPresentation {
 
 let isListening = false;
 
-export function savePresentationOnPageHide({ stores }: App): void {
+export function savePresentationOnPageHide({ router }: App): void {
   if (isListening) return;
   isListening = true;
   window.addEventListener('pagehide', () => {
     const { present } = pageStore.getState();
     const sharing = getPresenterConnection();
-    const { active } = stores.lesson.getState();
+    const { active } = router.apps.learn.stores.lesson.getState();
     // A student's homework and practice are reopened from the URL.
     const lesson =
       active === null || isStudentHomework(active) || isPractice(active)
@@ -84,7 +84,8 @@ function isReloadOrHistoryNavigation(): boolean {
 }
 
 /** Resolves when the page is ready to be shown. */
-export async function restorePresentation(app: App): Promise<void> {
+export async function restorePresentation({ router }: App): Promise<void> {
+  const app = router.apps.learn;
   const text = readPresentationState();
   savePresentationState(null);
   if (text === null || !isReloadOrHistoryNavigation()) return;

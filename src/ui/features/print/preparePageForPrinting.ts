@@ -6,10 +6,11 @@ import i18next from 'i18next';
 import type { App } from '../../state/context/appContext';
 import { printTexts } from '../../../i18n/en/print';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { hideLabCode } from '../../lib/pageUrl';
+import { hideLabCode } from '../../lib/route';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { encodeLinkForStudents } from '../../state/persistence/runLinkAndFileCodec';
 import { findReachWarning, getShareUrl } from '../../lib/shareUrl';
+import { getShownApp } from '../../state/context/currentMode';
 import './print.css';
 
 registerUiTranslations(printTexts);
@@ -97,7 +98,7 @@ export function addPrintEventListeners(app: App): void {
   let restore = (): void => undefined;
   window.addEventListener('beforeprint', () => {
     restore();
-    restore = prepareForPrint(app);
+    restore = prepareForPrint(getShownApp(app));
   });
   window.addEventListener('afterprint', () => {
     restore();

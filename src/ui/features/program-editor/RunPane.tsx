@@ -44,7 +44,7 @@ export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps)
   const { isStarting } = useStore(runStore);
   const failure = useOpenedFailure();
   const isViolation = useStore(app.stores.view, ({ panel }) => panel === 'violation');
-  // Without a program, the open run is that of Simulate.
+  // Without a program, the open run only supplies the settings for the first one.
   const hasRun = app.session.scenario.program !== undefined;
   const isExplained = selected === 'run' && (isViolation || failure?.cause !== undefined);
   const label = t('editor.pane.run');

@@ -1,8 +1,8 @@
 /** Entry points of the program editor, which loads on first use and is never prefetched. */
 import { pageStore } from '../../state/stores/globalUiStore';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
-import { CODE_FRAGMENT } from '../../lib/pageUrl';
 import type { App } from '../../state/context/appContext';
+import { getShownApp } from '../../state/context/currentMode';
 
 export const loadProgramEditor = () => import('./CodePage');
 
@@ -12,8 +12,8 @@ export function openInProgramEditor(app: App, program: File | string): void {
     .then(async ({ openInEditor }) => {
       // Source text comes from a program that the user declined to run, whose error page must give way.
       const isCovered = typeof program === 'string' || pageStore.getState().loadError !== null;
-      if (isCovered || app.mode.getState().kind !== 'program')
-        await app.modes.followLink(CODE_FRAGMENT);
+      if (isCovered || getShownApp(app).mode.getState().kind !== 'program')
+        await app.modes.navigate({ kind: 'code' });
       else pageStore.setState({ dialog: null });
       return openInEditor(program);
     })

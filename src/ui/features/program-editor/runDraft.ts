@@ -24,7 +24,6 @@ import {
 } from './draftStore';
 import { SHARED_NAME } from './programFiles';
 import type { BrowserHistoryMode } from '../../state/context/runOpenSaveApiTypes';
-import { watchOpenRun } from '../../state/context/currentMode';
 
 /** An error of the program, or of loading it, which has no `kind`. */
 export type RunError = Omit<ProgramErrorDetails, 'kind'>;
@@ -40,7 +39,7 @@ export const runStore = createStore<RunState>(() => ({ isStarting: false, failur
 /** The programs that this editor has run, with their drafts' IDs. Undo can bring back any of them. */
 const draftIds = new Map<string, string>();
 let followedProgram: string | undefined;
-/** Numbers the calls of `runDraft`. A later call replaces one that is still starting. */
+/** Numbers the calls of `runDraft`. Only the latest one reports its progress and its error. */
 let latestStart = 0;
 
 interface RunDraftOptions {
@@ -62,10 +61,9 @@ async function openRun(
   source: string,
   language: ProgramLanguage,
   { setup, historyMode = 'push' }: RunDraftOptions,
-  isLatest: () => boolean,
 ): Promise<boolean> {
-  const { session, runAccess, controls } = app;
-  const isStillOpen = watchOpenRun(app);
+  const { session, runAccess, mode } = app;
+  const signal = mode.beginLoad();
   const shown = runAccess.content(false).scenario;
   const given = setup ? { ...setup, program: source } : buildAssignmentScenario(shown, source);
   const { programOptions, language: _language, ...open } = given ?? shown;
@@ -88,13 +86,9 @@ async function openRun(
   const scenario = unwrap(built.scenario);
   const error = await tryProgram({ scenario });
   if (error?.kind === 'timeout') throw new ProgramError(error);
-  if (!isStillOpen() || !isLatest()) return false;
-  await runAccess.openScenario(scenario, 'start', {
-    cause: 'revise',
-    historyMode,
-    isWanted: isLatest,
-  });
-  if (!isLatest()) return false;
+  if (signal.aborted) return false;
+  const opened = await runAccess.openScenario(scenario, 'start', { cause: 'revise', historyMode });
+  if (opened === null) return false;
   if (built.dropped > 0)
     showNotice({
       key: 'editor.dropped',
@@ -103,9 +97,9 @@ async function openRun(
       way: null,
     });
   // Show the error now, instead of when playback gets there.
-  if (error?.event !== undefined && session.scenario.program === source) {
-    session.computeTo(Math.ceil((error.atMs ?? 0) * 1000) + 1, error.event + 1);
-    controls.changed('moved');
+  if (error?.event !== undefined) {
+    opened.session.computeTo(Math.ceil((error.atMs ?? 0) * 1000) + 1, error.event + 1);
+    opened.controls.changed('moved');
   }
   return true;
 }
@@ -122,7 +116,7 @@ export async function runDraft(app: App, options: RunDraftOptions = {}): Promise
   draftIds.set(source, id);
   recordLabOfDraft();
   try {
-    if (!(await openRun(app, source, getDraftLanguage(draft), options, isLatest))) return false;
+    if (!(await openRun(app, source, getDraftLanguage(draft), options))) return false;
     if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
     return true;
   } catch (thrown) {

@@ -64,6 +64,6 @@ export async function createPlayer({
       summary: i18next.t('submit.program', { name: draft.name, passed, all, total, max, note }),
     };
   };
-  const open = async (): Promise<void> => app.mode.send({ type: 'openEditor' });
+  const open = async (): Promise<void> => app.router.show('code');
   return { title: assignment.title, open, getWork, assess, download: downloadDraft };
 }

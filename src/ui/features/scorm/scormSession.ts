@@ -61,7 +61,7 @@ function saveWhenLeaving(save: () => void, finish: () => void): void {
 }
 
 /** Rejects with a message for the student. */
-export async function startScormSession(app: App): Promise<void> {
+export async function startScormSession({ apps, shown }: App['router']): Promise<void> {
   const lms = connectToLms();
   if (lms === null) throw new Error(i18next.t('scorm.noLms'));
   const student = { id: lms.read('core.student_id'), name: lms.read('core.student_name') };
@@ -75,9 +75,10 @@ export async function startScormSession(app: App): Promise<void> {
   const saved = inBrowser && inBrowser.atMs > (inLms?.atMs ?? 0) ? inBrowser : inLms;
   if (inBrowser && saved === inLms) rescued.write(null);
   const { createPlayer } = await PLAYERS[activity.kind]();
+  const appId = activity.kind === 'assignment' ? 'code' : 'learn';
   const player = await createPlayer({
     ...activity,
-    app,
+    app: apps[appId],
     student,
     saved: saved?.work,
     onChange: () => schedule(),
@@ -123,10 +124,9 @@ export async function startScormSession(app: App): Promise<void> {
   schedule();
   document.title = player.title;
   await player.open();
-  const { kind } = app.mode.getState();
   // A change of the run's setup would otherwise leave the activity.
-  app.mode.subscribe((mode, before) => {
-    if (before.kind === kind && mode.kind !== kind) window.setTimeout(() => void player.open());
+  shown.subscribe((id) => {
+    if (id !== appId) window.setTimeout(() => void player.open());
   });
   if (saved === null)
     showNotice({ key: 'scorm.unreadable', values: {}, tone: 'alert', way: null, isPageWide: true });

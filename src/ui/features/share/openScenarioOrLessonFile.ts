@@ -1,20 +1,26 @@
 /** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
 import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
 import type { LoadError } from '../../state/stores/globalUiStore';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { loadLessonPlayer } from '../lesson/lessonLauncher';
 import { openInProgramEditor } from '../program-editor/programEditorLauncher';
-import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
+import { loadLinkCodec, showLoadError } from '../../state/persistence/openRuns';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
+import { getShownApp } from '../../state/context/currentMode';
+import { parseRoute } from '../../lib/route';
 
 /** Returns false if the text contains no link. */
 async function openLinkInText(app: App, text: string): Promise<boolean> {
   const fragment = (await loadLinkCodec()).findLinkInText(text);
   if (fragment === null) return false;
-  if (fragment.startsWith('#s=')) await app.runAccess.openFile(text);
-  else if (fragment.startsWith('#h=')) (await loadLessonPlayer()).openReceipt(app, text);
-  else await app.modes.followLink(fragment);
+  const route = parseRoute({ hash: fragment });
+  if (route.kind === 'run') await app.runAccess.openFile(text);
+  else if (route.kind === 'submission')
+    await app.router.open(async () => {
+      const { openReceipt } = await loadLessonPlayer();
+      return () => openReceipt(app, text);
+    });
+  else await app.modes.navigate(route);
   return true;
 }
 
@@ -41,8 +47,7 @@ export async function openScenarioOrLessonFile(app: App, file: File): Promise<vo
     const problem = error instanceof Error ? error.message : String(error);
     problems = [{ path: '', problem, hint: '' }];
   }
-  app.controls.pause();
-  pageStore.setState({ loadError: { from: 'file', problems }, dialog: null });
+  showLoadError(app, 'file', problems);
 }
 
 /**
@@ -67,6 +72,6 @@ export function bindFileDropAndPaste(app: App): void {
     if (!hasFile(event)) return;
     event.preventDefault();
     const file = event.dataTransfer?.files[0];
-    if (file !== undefined) void openScenarioOrLessonFile(app, file);
+    if (file !== undefined) void openScenarioOrLessonFile(getShownApp(app), file);
   });
 }

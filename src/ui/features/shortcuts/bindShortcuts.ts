@@ -3,13 +3,14 @@ import { tinykeys } from 'tinykeys';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
-import { getComparison, isRunHidden } from '../../state/context/currentMode';
+import { getComparison, isRunHidden, getShownApp } from '../../state/context/currentMode';
 import { isSidePanelOpen } from '../../state/context/sidePanel';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
 /** Returns a function that unbinds the shortcuts. */
-export function bindShortcuts(app: App, actions = pageActionList): () => void {
+export function bindShortcuts(anyApp: App, actions = pageActionList): () => void {
   const shouldIgnore = (event: KeyboardEvent): boolean => {
+    const app = getShownApp(anyApp);
     // Ignore shortcuts once a dialog is requested, because the user may start typing before it has
     // loaded.
     if (pageStore.getState().dialog !== null && !isSidePanelOpen(app)) return true;
@@ -29,6 +30,7 @@ export function bindShortcuts(app: App, actions = pageActionList): () => void {
     createKeyBindingMap(
       actions,
       (action, binding) => {
+        const app = getShownApp(anyApp);
         // The error page hides the run, and says that the run has not been changed.
         const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';
         if (actsOnRun && pageStore.getState().loadError !== null) return;

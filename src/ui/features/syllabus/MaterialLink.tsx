@@ -1,18 +1,15 @@
 /** A link that opens built-in material. */
 import type { ReactNode } from 'react';
 import type { Material } from '../../../scenario/shortLinks';
-import { formatShortLink } from '../../../scenario/shortLinks';
 import type { PageLinkProps } from '../../components/PageLink';
 import { PageLink } from '../../components/PageLink';
 import { useApp } from '../../state/context/appContext';
 
-interface Props extends Omit<PageLinkProps, 'fragment' | 'onFollow'> {
+interface Props extends Omit<PageLinkProps, 'to' | 'onFollow'> {
   readonly to: Material;
 }
 
 export function MaterialLink({ to, ...link }: Props): ReactNode {
   const { modes } = useApp();
-  return (
-    <PageLink {...link} fragment={formatShortLink(to.kind, to.id)} onFollow={modes.followLink} />
-  );
+  return <PageLink {...link} to={to} onFollow={modes.navigate} />;
 }

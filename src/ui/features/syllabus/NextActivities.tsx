@@ -32,7 +32,11 @@ export function NextActivities({ after, isPrimary = false }: Props): ReactNode {
         </MaterialLink>
       ))}
       {activities.length === 0 && (
-        <PageLink fragment="#learn" className={getClass(0)} onFollow={modes.followLink}>
+        <PageLink
+          to={{ kind: 'index', view: 'learn' }}
+          className={getClass(0)}
+          onFollow={modes.navigate}
+        >
           {t('next.syllabus')}
           <ArrowRight size={18} aria-hidden />
         </PageLink>

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { teachTexts } from '../../../i18n/en/teach';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { formatShortLink } from '../../../scenario/shortLinks';
 import { Button } from '../../components/Button';
 import { useDocumentTitle } from '../../lib/useDocumentTitle';
 import type { PlannedLecture } from '../../state/catalog/syllabus.precomputed';
@@ -98,11 +97,11 @@ function PlanCard({ cover, isLecture, eyebrow, title, lines, children }: PlanCar
 function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { modes, stores } = app;
+  const { modes, stores } = app.router.apps.learn;
   const { id, title, lessons, minutes } = lecture;
   const material = { kind: 'lecture', id } as const;
   const open = async (then: () => void): Promise<void> => {
-    await modes.followLink(formatShortLink('lecture', id));
+    await modes.navigate(material);
     if (stores.lesson.getState().active !== null) then();
   };
   const action = t('teach.do.present');

@@ -15,7 +15,6 @@ import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
-import { formatShortLink } from '../../../scenario/shortLinks';
 import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
@@ -46,7 +45,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
         <Button
           variant="outlined"
           onPress={() =>
-            void app.modes.followLink(formatShortLink('lesson', 'course/7-why-every-rule-matters'))
+            void app.modes.navigate({ kind: 'lesson', id: 'course/7-why-every-rule-matters' })
           }
         >
           {t('whatIf.lesson')}

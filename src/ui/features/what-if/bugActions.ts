@@ -20,12 +20,12 @@ export const getCorrectScenario = ({ session }: App): Scenario =>
 /** Restarts the run with the same seed and faults. A `bug` of null selects the correct algorithm. */
 export async function reopenWithBug(app: App, bug: BugDescription | null): Promise<void> {
   const scenario = omitDescriptions(app.session.toScenario());
-  await app.runAccess.openScenario(
+  const opened = await app.runAccess.openScenario(
     bug === null ? switchBugOff(scenario) : switchBugOn(scenario, bug),
     'start',
     { cause: 'revise' },
   );
-  if (bug === null || app.session.algorithm.bug?.id !== bug.id) return;
+  if (bug === null || opened === null) return;
   showNotice({ key: 'notice.watch', values: { watch: bug.explanation }, tone: 'watch', way: null });
 }
 
@@ -53,6 +53,6 @@ export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
     const us = Math.round(violation.atMs * 1000);
     if (us > session.playhead.us) session.seekUs(us);
   }
-  await launchComparison(app, [{ scenario, algorithm }], true, 'open');
+  await launchComparison(app, [{ scenario, algorithm }]);
   app.controls.changed('edited');
 }

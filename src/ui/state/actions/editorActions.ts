@@ -1,30 +1,41 @@
 /** Opens and closes the program editor and the lesson editor. */
 import type { App } from '../context/appContext';
-import { getMainApp } from '../context/currentMode';
-import { isLessonMode } from '../modes/modeTransitions';
+import { getComparison, getShownApp } from '../context/currentMode';
 import { pageStore } from '../stores/globalUiStore';
+import type { AppId } from '../context/routerTypes';
+import { copyRun } from './replaceRun';
 
-/** Goes to Code with the program of the open run, or else with what Code last had open. */
-export function openProgramEditor(app: App): void {
-  const { mode, modes, controls, session } = getMainApp(app);
-  const isRunShown = pageStore.getState().index === null && !isLessonMode(mode.getState());
-  if (session.scenario.program === undefined || !isRunShown) return void modes.showPage('code');
-  pageStore.setState({ dialog: null, loadError: null });
-  if (mode.getState().kind === 'program') return;
-  mode.send({ type: 'openEditor' });
-  controls.changed('edited');
+function takeRunTo(app: App, id: AppId): void {
+  const target = app.router.apps[id];
+  copyRun(app, target);
+  // Code will continue with the run as Simulate then has it.
+  if (id === 'simulate') app.router.clear('code');
+  app.router.show(id);
+  target.controls.changed('edited');
 }
 
-/** Goes to Simulate with the program's run. */
-export function closeProgramEditor({ mode, controls }: App): void {
-  if (mode.getState().kind !== 'program') return;
-  mode.send({ type: 'closeEditor' });
-  controls.changed('edited');
+/** Goes to Code with the program of the open run, or else with what Code last had open. */
+export function openProgramEditor(from: App): void {
+  const app = getShownApp(from);
+  const { apps } = app.router;
+  const isOnSimulate = app === apps.simulate && pageStore.getState().index === null;
+  if (isOnSimulate && app.session.scenario.program !== undefined) return takeRunTo(app, 'code');
+  pageStore.setState({ dialog: null });
+  if (app === apps.code) getComparison(app)?.leave();
+  void app.modes.showPage('code');
+}
+
+/** Goes from Code to Simulate, with the program's run if there is one. */
+export function closeProgramEditor({ router }: App): void {
+  const { code } = router.apps;
+  if (router.shown.getState() !== 'code') return;
+  if (code.session.scenario.program === undefined) return router.returnToSimulate();
+  takeRunTo(code, 'simulate');
 }
 
 /** The lesson editor is not a mode, because it stays open while the author opens runs to add as scenes. */
 export function openLessonEditorPanel(app: App): void {
   closeProgramEditor(app);
   if (pageStore.getState().index !== null) void app.modes.showPage('simulate');
-  app.stores.lesson.setState({ writing: true });
+  app.router.apps.simulate.stores.lesson.setState({ writing: true });
 }

@@ -16,14 +16,16 @@ export async function switchConvention(
   convention: Convention,
   value: string | boolean,
 ): Promise<void> {
-  const { session, controls, runAccess } = app;
+  const { session, runAccess } = app;
   const { playhead } = session;
   const wasAtAnswer = isAnswerReached(session);
   const switched = applyConvention(runAccess.content(false).scenario, convention, value);
   const keepsRun = convention.storedIn === 'counting';
   const position = keepsRun ? playhead : { event: 0, us: 0 };
-  if (!(await runAccess.openAtPosition(switched, position, 'push', [], 'revise'))) return;
-  if (wasAtAnswer) seekToAnswer(app);
+  const opened = await runAccess.openAtPosition(switched, position, 'push', [], 'revise');
+  if (opened === null) return;
+  const { controls } = opened;
+  if (wasAtAnswer) seekToAnswer(opened);
   else if (!keepsRun && playhead.us > 0) controls.seekUs(playhead.us);
   else if (!keepsRun) controls.toStart();
 }

@@ -16,5 +16,5 @@ export const gradingRequestStore = createStore<GradingRequest | null>(() => null
 
 export function openGradingPage({ stores, modes }: App, request: GradingRequest = {}): void {
   gradingRequestStore.setState({ wasOpen: stores.lesson.getState().active, ...request }, true);
-  void modes.followLink('#grade');
+  void modes.navigate({ kind: 'index', view: 'grade' });
 }

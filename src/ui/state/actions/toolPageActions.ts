@@ -251,7 +251,7 @@ export const TOOL_PAGE_ACTIONS = {
     button: 'Learn',
     keys: [],
     icon: GraduationCap,
-    go: ({ modes }) => void modes.followLink('#learn'),
+    go: ({ modes }) => void modes.navigate({ kind: 'index', view: 'learn' }),
     needsNoRun: true,
   },
   teach: {
@@ -267,7 +267,7 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Practice exercises',
     button: 'Practice',
     keys: [],
-    go: ({ modes }) => void modes.followLink('#practice'),
+    go: ({ modes }) => void modes.navigate({ kind: 'index', view: 'practice' }),
     needsNoRun: true,
   },
   scenarios: {

@@ -7,6 +7,8 @@ import type { BrowserHistoryMode } from '../context/runOpenSaveApiTypes';
 import { pageStore } from '../stores/globalUiStore';
 import type { ExampleScenario } from './scenarios.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
+import type { Commit } from '../context/routerTypes';
+import { loadScenario, showLoadError } from '../persistence/openRuns';
 
 function formatCitation({ author, work, section }: Citation): string {
   return `${author}, ${work}, ${section}`;
@@ -22,28 +24,36 @@ export const findTextbookExercise = (about: string): ExampleScenario | undefined
   exampleScenarios.find((one) => one.citation && describeExample(one) === about);
 
 /** Embeds the scenario's title, description and source, so that share links include them. */
-export async function openExampleScenario(
+function loadExample(
   app: App,
   example: ExampleScenario,
-  historyMode: BrowserHistoryMode = 'push',
-): Promise<void> {
-  closeDialogAndFocusCaption();
+  historyMode: BrowserHistoryMode,
+): Promise<Commit> {
   const { scenario, title, citation } = example;
   const about = describeExample(example);
   const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
   // The Overview has an exercise's question and its answer.
   const showsOverview = citation && !pageStore.getState().present;
   const options = { historyMode, ...(showsOverview && { panel: 'overview' as const }) };
-  await app.runAccess.openScenario(described, 'start', options);
+  return loadScenario(app, described, 'start', options);
 }
 
-/** Opens the scenario that a short link names, or shows the error page. */
-export async function openExampleScenarioById(app: App, id: string): Promise<void> {
+export async function openExampleScenario(app: App, example: ExampleScenario): Promise<void> {
+  closeDialogAndFocusCaption();
+  await app.router.open(() => loadExample(app, example, 'push'));
+}
+
+/** Loads the scenario that a short link names. If there is none, the commit shows the error page. */
+export async function loadExampleScenarioById(app: App, id: string): Promise<Commit> {
   const example = exampleScenarios.find((one) => one.id === id);
-  if (example !== undefined) return openExampleScenario(app, example, 'keep');
+  if (example !== undefined) {
+    const commit = await loadExample(app, example, 'keep');
+    return () => {
+      closeDialogAndFocusCaption();
+      commit();
+    };
+  }
   const problem = `There is no scenario named ${id.slice(0, 80)}.`;
   const hint = 'Check the link, or look for the scenario with Search.';
-  pageStore.setState({
-    loadError: { from: 'link', problems: [{ path: 'address', problem, hint }] },
-  });
+  return () => showLoadError(app, 'link', [{ path: 'address', problem, hint }]);
 }

@@ -1,6 +1,6 @@
 /**
- * The React context that gives components access to the session, frame loop and controls. Each
- * cluster view has its own `App`, so clusters shown side by side are independent.
+ * The React context that gives components access to the session, frame loop and controls. Simulate,
+ * Learn, Code and each compared cluster have their own `App`, so they are independent.
  */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
@@ -15,6 +15,8 @@ import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunOpenSaveApi } from './runOpenSaveApiTypes';
 import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/createRunStores';
+import type { Router } from './routerTypes';
+import type { Route } from '../../lib/route';
 
 /**
  * Functions that enter and leave app modes such as lessons and presentations. The entry point
@@ -23,8 +25,8 @@ import type { RunStores } from '../stores/createRunStores';
 export interface AppModeHandlers {
   /** Goes to a page, and to what it last had open. If the page is already shown, goes to its list. */
   readonly showPage: (page: PageId) => Promise<void>;
-  /** Goes to a URL of this site, such as `#learn=bully`, with a new history entry. */
-  readonly followLink: (fragment: string) => Promise<void>;
+  /** Goes to a route, with a new history entry. */
+  readonly navigate: (route: Route) => Promise<void>;
   readonly resumeLesson: (app: App) => void;
   /**
    * Opens or closes the lesson editor (`turn`), or adds the current run to the draft lesson
@@ -42,7 +44,8 @@ export interface App {
   readonly stores: RunStores;
   /** State shared by the zoom and keyboard move gestures. */
   readonly gestures: GestureState;
-  readonly runAccess: RunOpenSaveApi;
+  readonly runAccess: RunOpenSaveApi<App>;
+  readonly router: Router<App>;
   /** What the page has open. The clusters of a comparison share it. */
   readonly mode: ModeStore<ActiveComparison>;
   readonly modes: AppModeHandlers;

@@ -1,7 +1,7 @@
 /** Reads the page's current mode. */
 import { useStore } from 'zustand';
-import { getIndexPage } from '../../lib/pageUrl';
-import type { IndexView } from '../../lib/pageUrl';
+import { getIndexPage } from '../../lib/route';
+import type { IndexView } from '../../lib/route';
 import type { Mode, PageId } from '../modes/modeTransitions';
 import { getModeComparison, getModePage } from '../modes/modeTransitions';
 import { pageStore } from '../stores/globalUiStore';
@@ -19,7 +19,7 @@ export function useCurrentPage(): PageId {
   return useStore(useApp().mode, (mode) => toPage(index, mode));
 }
 
-/** True on the lists, and on Code until a program runs. The session then holds the run of Simulate. */
+/** True on the lists, and on Code until a program runs. */
 export const isRunHidden = ({ mode, session }: App): boolean =>
   pageStore.getState().index !== null ||
   (mode.getState().kind === 'program' && session.scenario.program === undefined);
@@ -55,8 +55,9 @@ export function useIsStoryShown(): boolean {
   return useIsCounterexample() && isAlone;
 }
 
-/** Returns a check that the same run is still open in the same mode, for use after loading something. */
-export function watchOpenRun({ session, mode }: App): () => boolean {
-  const [scenario, modeAtStart] = [session.scenario, mode.getState()];
-  return () => session.scenario === scenario && mode.getState() === modeAtStart;
-}
+/** Code that outlives a page, such as a global listener, acts on this `App`. */
+export const getShownApp = ({ router }: App): App => router.apps[router.shown.getState()];
+
+/** Returns the `App` that the buttons on screen act on. In a comparison, it acts on all clusters. */
+export const getActiveApp = (app: App): App =>
+  getComparison(getShownApp(app))?.combinedApp ?? getShownApp(app);

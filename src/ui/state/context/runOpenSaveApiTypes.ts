@@ -19,50 +19,43 @@ export interface OpenScenarioOptions {
   readonly historyMode?: BrowserHistoryMode;
   /** The inspector's tab to show with the run. */
   readonly panel?: PanelId;
-  /** Called after loading. If it returns false, nothing opens. */
-  readonly isWanted?: () => boolean;
 }
 
-export interface RunOpenSaveApi {
+/** Shows loaded runs beside the run of `app`. With `keepPosition`, its playhead does not move. */
+export type ShowComparison<App> = (app: App, keepPosition: boolean, cause: OpenCause) => void;
+
+/** A run may open on another page. Opening resolves to the `App` that shows it, or to null if it did not open. */
+export interface RunOpenSaveApi<App> {
   /** Opens and plays the default scenario. */
-  openStart(historyMode?: BrowserHistoryMode): Promise<void>;
+  openStart(): Promise<App | null>;
   /** Opens a built-in or form-generated scenario without validating it again. */
   openScenario(
     scenario: Scenario,
     from: 'start' | 'firstLeader',
     options?: OpenScenarioOptions,
-  ): Promise<void>;
-  /**
-   * Opens a scenario paused at `position`, without notifications. Returns false if it could not be
-   * loaded.
-   */
+  ): Promise<App | null>;
+  /** Opens a scenario paused at `position`, without notifications. */
   openAtPosition(
     scenario: Scenario,
     position: Playhead,
     historyMode: BrowserHistoryMode,
     beside?: readonly ComparedRun[],
     cause?: OpenCause,
-  ): Promise<boolean>;
+  ): Promise<App | null>;
   /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
   load(scenario: Scenario): Promise<Algorithm | null>;
+  loadComparison(runs: readonly ComparedRun[]): Promise<ShowComparison<App>>;
   /** Opens a share link (`#s=...`), or shows the error page. */
-  openLink(fragment: string, historyMode: BrowserHistoryMode): Promise<void>;
+  openLink(fragment: string): Promise<App | null>;
   /** Opens a file that contains a scenario, or any text that contains a share link. */
-  openFile(text: string): Promise<void>;
-  /** Discards the run that is loading, if there is one. */
-  cancelOpen(): void;
-  /** Returns to the previous run after a link or file failed to open. */
-  keepWork(): Promise<void>;
-  hasWork(): boolean;
+  openFile(text: string): Promise<App | null>;
   /** Returns the run in share link format, including the playhead position by default. */
   content(withPosition?: boolean): ShareLinkContent;
   /** Returns the share link to the playhead. Only the author's link has the speaker notes. */
   link(reader: 'author' | 'students'): Promise<Result<string>>;
-  /** Loads the code that encodes links. Resolves to false if that fails. */
-  prepareLinks(): Promise<boolean>;
   /**
    * Returns the URL fragment for the run: a share link, or a reference to local storage if the run
-   * is too large. Returns null before `prepareLinks`. Set `isNew` when creating a browser history entry.
+   * is too large. Returns null until the codec has loaded. Set `isNew` when creating a browser history entry.
    */
   getUrlFragmentSync(withPosition?: boolean, isNew?: boolean): string | null;
   /** Downloads the run as a JSON file. */

@@ -12,7 +12,7 @@ import {
   getScenarioMode,
   isPlainMode,
 } from './modeTransitions';
-import { resetModeState, resetRunState } from './resetUiState';
+import { resetHiddenPage, resetModeState, resetRunState } from './resetUiState';
 
 /** Has no `setState`: only an event changes the mode. */
 export interface ModeStore<C = ClosableComparison> extends Omit<StoreApi<Mode<C>>, 'setState'> {
@@ -20,26 +20,24 @@ export interface ModeStore<C = ClosableComparison> extends Omit<StoreApi<Mode<C>
   readonly send: (event: ModeEvent<C>) => void;
   /**
    * Makes the current mode the owner of something. `dispose` is called once, with the event that
-   * ends the mode.
+   * ends the mode or hides its page.
    */
   readonly onLeave: (dispose: (event: ModeEvent<C>) => void) => void;
-  readonly onTransition: (listener: TransitionListener<C>) => void;
+  /**
+   * Call before loading a change to the open run. The signal aborts when the run is replaced, when
+   * the mode is left or hidden, and when the next such load begins.
+   */
+  readonly beginLoad: () => AbortSignal;
 }
-
-/** Is called before a transition changes anything. The function that it returns is called once the mode has been left. */
-export type TransitionListener<C> = (
-  mode: Mode<C>,
-  next: Mode<C>,
-  event: ModeEvent<C>,
-) => (() => void) | null;
 
 export function createModeStore<C extends ClosableComparison>(
   session: Pick<Session, 'scenario'>,
   stores: RunStores,
+  initial: Mode<C> = getScenarioMode(session.scenario),
 ): ModeStore<C> {
-  const { setState, ...store } = createStore<Mode<C>>(() => getScenarioMode(session.scenario));
+  const { setState, ...store } = createStore<Mode<C>>(() => initial);
   const disposers = new Set<(event: ModeEvent<C>) => void>();
-  const listeners: TransitionListener<C>[] = [];
+  let loading = new AbortController();
 
   const leave = (mode: Mode<C>, next: Mode<C>, event: ModeEvent<C>): void => {
     // A revision has already shown notices about its own effects.
@@ -48,14 +46,18 @@ export function createModeStore<C extends ClosableComparison>(
       pageStore.setState({ dialog: null });
     }
     resetModeState(stores, isPlainMode(mode) && mode.kind === next.kind);
+  };
+  const disposeOwned = (event: ModeEvent<C>): void => {
     const owned = [...disposers];
     disposers.clear();
     for (const dispose of owned) dispose(event);
   };
   const send = (event: ModeEvent<C>): void => {
     const mode = store.getState();
-    const { next, isLeaving } = getModeTransition(mode, event, session.scenario);
-    const finishers = listeners.map((listener) => listener(mode, next, event));
+    const isExplaining = stores.view.getState().panel === 'violation';
+    const { next, isLeaving } = getModeTransition(mode, event, isExplaining);
+    const isOver = isLeaving || event.type === 'hide';
+    if (isOver || event.type === 'openRun') loading.abort();
     const comparison = getModeComparison(mode);
     if (comparison !== getModeComparison(next)) comparison?.close();
     if (event.type === 'openRun') clearRunNotices();
@@ -63,23 +65,24 @@ export function createModeStore<C extends ClosableComparison>(
     const isSameView = event.type === 'compare' && event.cause !== 'open';
     if (event.type === 'openRun' || (isLeaving && !isSameView)) resetRunState(stores);
     if (isLeaving) leave(mode, next, event);
-    for (const finish of finishers) finish?.();
-    const isChosen = event.type === 'openRun' && event.cause === 'open';
-    if (isChosen || event.type === 'openLesson' || event.type === 'openEditor')
-      pageStore.setState({ index: null });
-    // The program editor takes the lesson editor's column.
-    if (next.kind === 'program') stores.lesson.setState({ writing: false });
+    else if (event.type === 'hide') resetHiddenPage(stores, mode.kind);
+    if (isOver) disposeOwned(event);
     setState(next, true);
     // A comparison has no inspector and no timeline.
     if (event.type === 'compare') stores.view.setState({ panel: null, timeline: false });
-    const explained = event.type === 'explain' ? event : next !== mode && next;
-    if (explained && 'property' in explained)
+    const opensStory = next !== mode && next.kind === 'counterexample' && !next.isExplored;
+    const explained = event.type === 'explain' ? event : opensStory && next;
+    if (explained)
       stores.view.setState({ panel: 'violation', explained: explained.property, timeline: false });
   };
   return {
     ...store,
     send,
     onLeave: (dispose) => void disposers.add(dispose),
-    onTransition: (listener) => void listeners.push(listener),
+    beginLoad: () => {
+      loading.abort();
+      loading = new AbortController();
+      return loading.signal;
+    },
   };
 }

@@ -14,7 +14,6 @@ const lesson = {
   page: 'learn',
   url: null,
   comparison: null,
-  previous: { kind: 'exercise' },
 } as const;
 
 const MODES: readonly Mode<string>[] = [
@@ -35,23 +34,25 @@ const open = (scenario: Scenario, cause: OpenCause = 'open'): ModeEvent<string> 
 
 /** Lists the next mode's kind for each of `MODES`. A star marks a mode that is not left. */
 const describeEvent = (event: ModeEvent<string>): string =>
-  MODES.map((mode) => getModeTransition(mode, event, RUN))
+  MODES.map((mode) => getModeTransition(mode, event, true))
     .map(({ next, isLeaving }) => next.kind + (isLeaving ? '' : '*'))
     .join(' ');
 
 describe('from run, exercise, counterexample, program, comparison, lesson and homework', () => {
   it.each<readonly [string, ModeEvent<string>, string]>([
-    ['opening a run', open(RUN), 'run run run run run run run'],
-    ['opening an exercise', open(EXERCISE), Array(7).fill('exercise').join(' ')],
-    ['opening a counterexample', open(COUNTEREXAMPLE), Array(7).fill('counterexample').join(' ')],
-    ['opening a program without its code', open(PROGRAM), 'run run run program* run run run'],
+    ['opening a run', open(RUN), 'run run run program* run lesson* homework*'],
     [
-      'opening a program with its code',
-      { type: 'openRun', scenario: PROGRAM, cause: 'open', showsCode: true },
-      'program program program program* program program program',
+      'opening an exercise',
+      open(EXERCISE),
+      'exercise exercise exercise program* exercise lesson* homework*',
     ],
-    ['revising the run', open(RUN, 'revise'), 'run* run* run program* run run run'],
-    ['showing a scene', open(RUN, 'scene'), 'run run run run run lesson* homework*'],
+    [
+      'opening a counterexample',
+      open(COUNTEREXAMPLE),
+      'counterexample counterexample counterexample program* counterexample lesson* homework*',
+    ],
+    ['opening a program', open(PROGRAM), 'run run run program* run lesson* homework*'],
+    ['revising the run', open(RUN, 'revise'), 'run* run* run program* run lesson* homework*'],
     [
       'explaining a violation',
       { type: 'explain', property: 'G2' },
@@ -68,24 +69,14 @@ describe('from run, exercise, counterexample, program, comparison, lesson and ho
       'run* exercise* counterexample* program* counterexample lesson* homework*',
     ],
     [
-      'opening the editor',
-      { type: 'openEditor' },
-      'program program program program* program program program',
-    ],
-    [
-      'closing the editor',
-      { type: 'closeEditor' },
-      'run* exercise* counterexample* run comparison* lesson* homework*',
-    ],
-    [
       'opening homework',
       { type: 'openLesson', kind: 'homework', page: 'learn', url: '#l=1' },
       Array(7).fill('homework').join(' '),
     ],
     [
-      'closing the lesson',
-      { type: 'closeLesson' },
-      'run* exercise* counterexample* program* comparison* exercise exercise',
+      'showing another page',
+      { type: 'hide' },
+      'run* exercise* counterexample* program* comparison* run run',
     ],
   ])('%s', (_, event, expected) => {
     expect(describeEvent(event)).toBe(expected);
@@ -94,19 +85,16 @@ describe('from run, exercise, counterexample, program, comparison, lesson and ho
 
 describe('the mode to return to', () => {
   const follow = (mode: Mode<string>, ...events: readonly ModeEvent<string>[]): Mode<string> =>
-    events.reduce((now, event) => getModeTransition(now, event, RUN).next, mode);
+    events.reduce((now, event) => getModeTransition(now, event, true).next, mode);
 
   it('outlasts a second comparison', () => {
     const compare = { type: 'compare', comparison: 'new', cause: 'open' } as const;
     const events = [compare, compare, { type: 'closeComparison' }] as const;
-    expect(follow(counterexample, ...events)).toEqual(counterexample);
+    expect(follow(counterexample, ...events)).toEqual({ ...counterexample, isExplored: false });
   });
 
-  it('outlasts a second lesson', () => {
-    const events = [
-      { type: 'openLesson', kind: 'lesson', page: 'learn', url: null },
-      { type: 'closeLesson' },
-    ] as const;
-    expect(follow({ kind: 'lesson', ...lesson }, ...events)).toEqual({ kind: 'exercise' });
+  it('is the editor if a run replaces a comparison on Code', () => {
+    const compare = { type: 'compare', comparison: 'new', cause: 'open' } as const;
+    expect(follow({ kind: 'program' }, compare, open(PROGRAM))).toEqual({ kind: 'program' });
   });
 });

@@ -12,7 +12,12 @@ export type PageId = 'simulate' | 'learn' | 'code' | 'teach';
 /** The modes that show one run, and that a comparison can return to. */
 export type SingleRunMode =
   | { readonly kind: 'run' | 'exercise' | 'program' }
-  | { readonly kind: 'counterexample'; readonly property: string };
+  | {
+      readonly kind: 'counterexample';
+      readonly property: string;
+      /** True if the user had left the explanation when a comparison began. */
+      readonly isExplored?: boolean;
+    };
 
 export interface LessonMode<Comparison> {
   /** Practice, and an author's preview of homework, are lessons. */
@@ -23,8 +28,6 @@ export interface LessonMode<Comparison> {
   readonly url: string | null;
   /** The clusters that the current scene compares. */
   readonly comparison: Comparison | null;
-  /** The mode of the run that closing the lesson restores. */
-  readonly previous: SingleRunMode;
 }
 
 export type Mode<Comparison = ClosableComparison> =
@@ -43,18 +46,12 @@ export type Mode<Comparison = ClosableComparison> =
 export type OpenCause = 'open' | 'revise' | 'scene';
 
 export type ModeEvent<Comparison = ClosableComparison> =
-  | {
-      readonly type: 'openRun';
-      readonly scenario: Scenario;
-      readonly cause: OpenCause;
-      /** Whether the editor shows the scenario's program. By default, an open editor stays open. */
-      readonly showsCode?: boolean;
-    }
+  | { readonly type: 'openRun'; readonly scenario: Scenario; readonly cause: OpenCause }
   | { readonly type: 'explain'; readonly property: string }
   | { readonly type: 'compare'; readonly comparison: Comparison; readonly cause: OpenCause }
-  /** `closeEditor` takes the program's run to Simulate, and `leaveCode` returns to Simulate's own run. */
-  | { readonly type: 'openEditor' | 'closeEditor' | 'leaveCode' }
-  | { readonly type: 'closeComparison' | 'closeLesson' }
+  | { readonly type: 'closeComparison' }
+  /** Another `App` is shown. `cause` is set if a run has opened there. */
+  | { readonly type: 'hide'; readonly cause?: OpenCause | undefined }
   | ({ readonly type: 'openLesson' } & Pick<LessonMode<Comparison>, 'kind' | 'page' | 'url'>);
 
 export interface ModeTransition<Comparison> {
@@ -70,26 +67,18 @@ export const isLessonMode = <C>(mode: Mode<C>): mode is LessonMode<C> =>
 export const isPlainMode = ({ kind }: Mode<unknown>): boolean =>
   kind === 'run' || kind === 'exercise';
 
-export const getModePage = (mode: Mode<unknown>): PageId =>
-  isLessonMode(mode) ? mode.page : mode.kind === 'program' ? 'code' : 'simulate';
-
-/** Says whose run the session holds. A comparison belongs to the mode that it returns to. */
-export function getSessionUser(mode: Mode<unknown>): 'lesson' | 'code' | 'simulate' {
-  if (mode.kind === 'comparison') return getSessionUser(mode.previous);
-  return isLessonMode(mode) ? 'lesson' : mode.kind === 'program' ? 'code' : 'simulate';
+export function getModePage(mode: Mode<unknown>): PageId {
+  if (mode.kind === 'comparison') return getModePage(mode.previous);
+  return isLessonMode(mode) ? mode.page : mode.kind === 'program' ? 'code' : 'simulate';
 }
 
 export const getModeComparison = <C>(mode: Mode<C>): C | null =>
   'comparison' in mode ? mode.comparison : null;
 
-const getPlainMode = ({ timing }: Scenario): SingleRunMode => ({
-  kind: timing === 'textbook' ? 'exercise' : 'run',
-});
-
-/** Returns the mode in which a scenario opens, unless an editor or a lesson shows it. */
-export function getScenarioMode(scenario: Scenario): SingleRunMode {
-  const property = scenario.view?.explain;
-  return property === undefined ? getPlainMode(scenario) : { kind: 'counterexample', property };
+/** Returns the mode in which Simulate shows a scenario. */
+export function getScenarioMode({ view, timing }: Scenario): SingleRunMode {
+  if (view?.explain !== undefined) return { kind: 'counterexample', property: view.explain };
+  return { kind: timing === 'textbook' ? 'exercise' : 'run' };
 }
 
 const stayIn = <C>(next: Mode<C>): ModeTransition<C> => ({ next, isLeaving: false });
@@ -97,22 +86,20 @@ const leaveFor = <C>(next: Mode<C>): ModeTransition<C> => ({ next, isLeaving: tr
 
 function openRun<C>(
   mode: Mode<C>,
-  { scenario, cause, showsCode }: Extract<ModeEvent<C>, { type: 'openRun' }>,
+  { scenario, cause }: Extract<ModeEvent<C>, { type: 'openRun' }>,
 ): ModeTransition<C> {
-  if (cause === 'scene' && isLessonMode(mode)) return stayIn<C>({ ...mode, comparison: null });
-  const hasProgram = scenario.program !== undefined;
-  const keepsEditor = cause === 'revise' || (hasProgram && showsCode !== false);
-  if (mode.kind === 'program' && keepsEditor) return stayIn(mode);
-  if (hasProgram && showsCode === true) return leaveFor({ kind: 'program' });
+  if (isLessonMode(mode)) return stayIn<C>({ ...mode, comparison: null });
+  if (mode.kind === 'program') return stayIn(mode);
+  if (getModePage(mode) === 'code') return leaveFor({ kind: 'program' });
   const next = getScenarioMode(scenario);
   return cause === 'revise' && isPlainMode(mode) ? stayIn(next) : leaveFor(next);
 }
 
-/** `scenario` is the run that is open before the event. An event that does not apply changes nothing. */
+/** `isExplaining` says whether an explanation is shown. An event that does not apply changes nothing. */
 export function getModeTransition<C>(
   mode: Mode<C>,
   event: ModeEvent<C>,
-  scenario: Scenario,
+  isExplaining: boolean,
 ): ModeTransition<C> {
   switch (event.type) {
     case 'openRun':
@@ -125,23 +112,19 @@ export function getModeTransition<C>(
     case 'compare': {
       const { comparison } = event;
       if (isLessonMode(mode)) return stayIn({ ...mode, comparison });
-      const previous = mode.kind === 'comparison' ? mode.previous : mode;
+      if (mode.kind === 'comparison') return leaveFor({ ...mode, comparison });
+      const previous =
+        mode.kind === 'counterexample' ? { ...mode, isExplored: !isExplaining } : mode;
       return leaveFor({ kind: 'comparison', comparison, previous });
     }
     case 'closeComparison':
       if (isLessonMode(mode)) return stayIn<C>({ ...mode, comparison: null });
       return mode.kind === 'comparison' ? leaveFor(mode.previous) : stayIn(mode);
-    case 'openEditor':
-      return mode.kind === 'program' ? stayIn(mode) : leaveFor({ kind: 'program' });
-    case 'closeEditor':
-    case 'leaveCode':
-      return mode.kind === 'program' ? leaveFor(getPlainMode(scenario)) : stayIn(mode);
     case 'openLesson': {
-      const previous = isLessonMode(mode) ? mode.previous : getPlainMode(scenario);
       const { kind, page, url } = event;
-      return leaveFor<C>({ kind, page, url, comparison: null, previous });
+      return leaveFor<C>({ kind, page, url, comparison: null });
     }
-    case 'closeLesson':
-      return isLessonMode(mode) ? leaveFor(mode.previous) : stayIn(mode);
+    case 'hide':
+      return isLessonMode(mode) ? leaveFor({ kind: 'run' }) : stayIn(mode);
   }
 }

@@ -5,6 +5,7 @@ import type { RunStores } from '../stores/createRunStores';
 import { clearSelection } from '../stores/selectionStore';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { clearTimelineEventReferences } from '../stores/timelineStore';
+import type { Mode } from './modeTransitions';
 
 /** Clears everything that refers to the nodes, messages, events or times of the open run. */
 export function resetRunState({ selection, acts, tool, time, timeline, view }: RunStores): void {
@@ -32,4 +33,12 @@ export function resetModeState(stores: RunStores, keepsLayout: boolean): void {
   if (keepsLayout) return;
   view.setState({ timeline: false });
   time.setState({ timelineWindow: null });
+}
+
+/** Code keeps its layout, and a counterexample stays in or out of its story. */
+export function resetHiddenPage(stores: RunStores, kind: Mode['kind']): void {
+  const { panel } = stores.view.getState();
+  resetRunState(stores);
+  resetModeState(stores, kind === 'program');
+  if (kind === 'program' || kind === 'counterexample') stores.view.setState({ panel });
 }

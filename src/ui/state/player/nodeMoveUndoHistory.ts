@@ -120,13 +120,6 @@ export class NodeMoveUndoHistory {
     return this.current;
   }
 
-  /** Forgets the moves made in runs that were just undone, and allows no redo. */
-  discardLaterSteps(): void {
-    while ((this.done.at(-1)?.depth ?? -Infinity) > this.depth) this.done.pop();
-    this.undone.length = 0;
-    this.maxRedoDepth = this.depth;
-  }
-
   private nextMove(): Entry | undefined {
     const next = this.undone[this.undone.length - 1];
     return next?.depth === this.depth ? next : undefined;

@@ -35,7 +35,6 @@ export type PlaybackControls = Omit<
   | 'redo'
   | 'canUndo'
   | 'canRedo'
-  | 'rewindTo'
   | 'newSeed'
   | 'edit'
 >;

@@ -9,7 +9,6 @@ import type {
   Micros,
   NodeId,
 } from '../../../engine/protocol';
-import type { Scenario } from '../../../scenario/types';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../stores/noticeStore';
@@ -76,11 +75,6 @@ export interface RunControls {
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
-  /**
-   * Undoes everything since `scenario` was open, for good and without notifying the page. Returns
-   * false if the undo history does not reach back that far.
-   */
-  rewindTo(scenario: Scenario): boolean;
   /** Moves to the end of a round, or to the start for round 0. Stays if `chooseRound` returns null. */
   stepToRound(chooseRound: (session: Session) => number | null): void;
   /** Plays the run from the start. */
@@ -182,9 +176,11 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     redo: undoManager.redo,
     canUndo: undoManager.canUndo,
     canRedo: undoManager.canRedo,
-    rewindTo: undoManager.rewindTo,
     changed: (what) => {
-      if (what === 'opened' || what === 'entered') undoManager.recordOpen();
+      if (what === 'opened' || what === 'entered') {
+        ports.player.cancelSeek();
+        undoManager.recordOpen();
+      }
       time.changed(what);
     },
     newSeed: () => edit({ seed: drawSeed() }),

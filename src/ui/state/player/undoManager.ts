@@ -2,7 +2,6 @@
  * Undo and redo for changes to the run, which the session stores, and for node moves, which are
  * view state. Each step pauses playback and returns the playhead to just before the change.
  */
-import type { Scenario } from '../../../scenario/types';
 import type { UndoableChange, Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
 import type { PlaybackDriver } from './playbackDriver';
@@ -26,7 +25,6 @@ export interface UndoManager {
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
-  rewindTo(scenario: Scenario): boolean;
 }
 
 export function createUndoManager({
@@ -46,9 +44,6 @@ export function createUndoManager({
     session.seekEvent(at.event);
     if (session.trace.countAt(at.us) === at.event) session.seekUs(at.us);
   };
-  /** Components that show the scenario's settings must update. */
-  const notifyOfOtherScenario = (): void =>
-    stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
   const applyStep = (step: UndoStep | null, direction: -1 | 1): void => {
     if (step === null) return;
     if (step.of === 'move')
@@ -59,17 +54,15 @@ export function createUndoManager({
       applyPositions(history.stepRunHistory(direction));
       if (change.kind === 'edit') {
         onRunRestored();
-        notifyOfOtherScenario();
+        // Components that show the scenario's settings must update.
+        stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
       }
     }
     player.cancelSeek();
     stores.player.setState({ playing: false });
     onChange();
   };
-  /**
-   * Undo stops at the start of a lesson scene. The lesson itself restores the run that was open
-   * before it.
-   */
+  /** Undo stops at the start of a lesson scene. */
   const isAtSceneStart = (): boolean =>
     stores.lesson.getState().active !== null && history.hasJustOpened;
   const canUndo = (): boolean =>
@@ -85,14 +78,6 @@ export function createUndoManager({
       if (canUndo()) applyStep(history.undo(session.canUndo), -1);
     },
     redo: () => applyStep(history.redo(session.canRedo), 1),
-    rewindTo: (scenario) => {
-      player.cancelSeek();
-      while (session.scenario !== scenario && session.undo() !== null)
-        applyPositions(history.stepRunHistory(-1));
-      history.discardLaterSteps();
-      notifyOfOtherScenario();
-      return session.scenario === scenario;
-    },
     canUndo,
     canRedo: () => history.canRedo(session.canRedo),
   };

@@ -3,7 +3,7 @@
  * presentation mode and load errors.
  */
 import { createStore } from 'zustand/vanilla';
-import type { IndexView } from '../../lib/pageUrl';
+import type { IndexView } from '../../lib/route';
 
 export type Theme = 'paper' | 'night' | 'system';
 export type DialogId =

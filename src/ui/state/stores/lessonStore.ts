@@ -86,7 +86,7 @@ export interface LessonState {
   readonly isExploring: boolean;
   /** Reopens the lesson that the user left for another page. Null if Learn last showed a list. */
   readonly resume: (() => void) | null;
-  /** Whether the lesson editor is open. An active lesson is shown in front of the editor. */
+  /** Whether the lesson editor is open. Only Simulate has one. */
   readonly writing: boolean;
 }
 
@@ -114,13 +114,13 @@ export const getLessonAsWritten = ({ instance, loaded }: ActiveLesson): LoadedLe
 export const isEditingLesson = ({ active, writing }: LessonState): boolean =>
   writing && active === null;
 
-export async function reservePanelWhileLoading(
+export async function reservePanelWhileLoading<T>(
   store: LessonStore,
-  loading: Promise<void>,
-): Promise<void> {
+  loading: Promise<T>,
+): Promise<T> {
   store.setState({ isLoading: true });
   try {
-    await loading;
+    return await loading;
   } finally {
     store.setState({ isLoading: false });
   }

@@ -1,0 +1,56 @@
+/** Puts a run that is already loaded into an `App`. */
+import type { Algorithm } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
+import type { Session } from '../../../session/types';
+import { restoreScenarioEndTime } from '../stores/lessonStore';
+import { seekToStart, skipStartupEvents } from '../player/seekToStart';
+import type { App } from '../context/appContext';
+import type { OpenCause } from '../modes/modeTransitions';
+import {
+  applyScenarioViewSettings,
+  revertScenarioViewSettings,
+} from '../stores/scenarioViewSettings';
+import { getShownApp } from '../context/currentMode';
+import { resetModeState } from '../modes/resetUiState';
+
+/** The fragment last read or written for a session's run. A stored run is updated under it. */
+export const runFragments = new WeakMap<Session, string>();
+
+export interface Run {
+  readonly scenario: Scenario;
+  readonly algorithm: Algorithm;
+}
+
+/** Does not notify the page. */
+export function replaceRun(app: App, run: Run, cause: OpenCause, at?: number): void {
+  const { session, stores, mode } = app;
+  const { scenario, algorithm } = run;
+  // A layout carries over only from a run that the user sees.
+  if (app !== getShownApp(app)) resetModeState(stores, false);
+  if (cause === 'open') revertScenarioViewSettings(stores, session.scenario.view);
+  mode.send({ type: 'openRun', scenario, cause });
+  session.open(scenario, algorithm, at);
+  if (at === undefined) seekToStart(session);
+  else skipStartupEvents(session);
+  runFragments.delete(session);
+  stores.view.setState({ positions: {} });
+  applyScenarioViewSettings(stores, scenario.view);
+}
+
+/** Gives `to` the run of `from`, without its panels. Only a program's run keeps its position. */
+export function copyRun(from: App, to: App): void {
+  const scenario = restoreScenarioEndTime(from.stores.lesson, from.session.toScenario());
+  const { algorithm, playhead, frontier } = from.session;
+  replaceRun(to, { scenario, algorithm }, 'open');
+  if (scenario.program !== undefined) {
+    // One more event reaches the error that may have ended the run.
+    to.session.computeTo(frontier.us + 1, frontier.event + 1);
+    to.session.seekEvent(playhead.event);
+    to.session.advanceTo(playhead.us, 0);
+  }
+  const { messages, positions } = from.stores.view.getState();
+  const { pace, playing } = from.stores.player.getState();
+  to.stores.view.setState({ messages, positions });
+  to.stores.player.setState({ pace, playing });
+  to.controls.changed('entered');
+}

@@ -1,0 +1,39 @@
+/** The interface through which features change what is shown. `app/createRouter.ts` implements it. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { OpenCause } from '../modes/modeTransitions';
+import type { ActiveLesson, LessonInstance } from '../stores/lessonStore';
+
+/** The pages that own an `App`. That of Learn plays all lessons, including lectures and previews. */
+export type AppId = 'simulate' | 'learn' | 'code';
+
+/** Shows what has been loaded, in one synchronous step. */
+export type Commit<T = unknown> = () => T;
+
+/** What a history entry knows besides its URL. It is there after Back or a reload, but not for a new link. */
+export interface HistoryEntry {
+  /** A program's run has the same URL on Simulate and on Code. */
+  readonly showsCode?: boolean;
+  /** The title of the lesson. */
+  readonly lesson?: string;
+  readonly practice?: Pick<ActiveLesson, 'at' | 'tried'> &
+    Pick<LessonInstance, 'earlierResults' | 'responses'>;
+}
+
+export interface Router<App> {
+  readonly apps: Readonly<Record<AppId, App>>;
+  readonly shown: Omit<StoreApi<AppId>, 'setState'>;
+  /** Aborts the previous load, and commits this one. Resolves to null if it is aborted in turn. */
+  readonly open: <T>(load: (signal: AbortSignal) => Promise<Commit<T>>) => Promise<T | null>;
+  /** Shows an `App` at once, and aborts what is loading. Pass `cause` if a run has just opened in it. */
+  readonly show: (id: AppId, cause?: OpenCause) => void;
+  /** Shows the run that Simulate has, and puts it back into the URL. */
+  readonly returnToSimulate: () => void;
+  /** Gives an `App` the default run. */
+  readonly clear: (id: AppId) => void;
+  readonly readEntry: () => HistoryEntry;
+  /** Changes the URL of what is shown. Does nothing if the user has gone on to another URL. */
+  readonly writeUrl: (how: 'push' | 'replace', url: string, entry?: HistoryEntry) => void;
+  /** Leaves the error page for what was open before, or else for the last run stored in this browser. */
+  readonly keepWork: () => Promise<void>;
+  readonly hasWork: () => boolean;
+}

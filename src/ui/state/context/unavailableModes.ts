@@ -1,0 +1,12 @@
+/** The mode handlers of a page that has no way to the rest of the site. */
+import type { AppModeHandlers } from './appContext';
+
+export const createUnavailableModes = (refuse: () => void): AppModeHandlers => ({
+  showPage: async () => refuse(),
+  navigate: async () => refuse(),
+  resumeLesson: refuse,
+  openLessonEditor: refuse,
+  togglePresentation: refuse,
+  compareAllFive: refuse,
+  openSpeakerNotes: refuse,
+});

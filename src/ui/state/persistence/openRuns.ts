@@ -1,0 +1,268 @@
+/**
+ * Opens runs in two steps. Loading leaves the page as it is, so a failure loses nothing. The commit
+ * then puts the run into the `App` where it belongs, and shows that `App`.
+ */
+import { loadProgramWithProperties, loadAlgorithmWithProperties } from './loadAlgorithm';
+import type { Algorithm } from '../../../engine/protocol';
+import type { Problem, Result, Scenario } from '../../../scenario/types';
+import type { Session } from '../../../session/types';
+import type { LoadedScenario } from '../../../scenario/loadScenario';
+import { listScenarioWarnings } from '../../../scenario/scenarioWarnings';
+import { showNotice } from '../stores/noticeStore';
+import type { LoadError } from '../stores/globalUiStore';
+import { pageStore } from '../stores/globalUiStore';
+import { restoreScenarioEndTime } from '../stores/lessonStore';
+import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds';
+import { isSmallPage } from '../../lib/pageWidth';
+import type { BrowserHistoryMode, OpenScenarioOptions } from '../context/runOpenSaveApiTypes';
+import { seekToStart } from '../player/seekToStart';
+import type * as LinkCodec from './runLinkAndFileCodec';
+import { DEFAULT_SCENARIO } from './defaultScenario';
+import type { App } from '../context/appContext';
+import type { OpenCause } from '../modes/modeTransitions';
+import type { RunStores } from '../stores/createRunStores';
+import { listPrograms, programLabs } from '../programs/assignmentLink';
+import type { AppId, Commit } from '../context/routerTypes';
+import { getComparison, getShownApp } from '../context/currentMode';
+import type { RunRoute } from '../../lib/route';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
+import { getModePage } from '../modes/modeTransitions';
+import type { Run } from '../actions/replaceRun';
+import { replaceRun, runFragments } from '../actions/replaceRun';
+
+/** Null until the codec has loaded. */
+export let linkCodec: typeof LinkCodec | null = null;
+
+/**
+ * Loads the code that encodes and decodes share links. It loads on first use, because it includes
+ * the scenario schema.
+ */
+export const loadLinkCodec = async (): Promise<typeof LinkCodec> =>
+  (linkCodec ??= await import('./runLinkAndFileCodec'));
+
+/** How far to search for a run's first leader, in simulated time. */
+const FIRST_LEADER_SEARCH_US = 20_000_000;
+const FIRST_LEADER_SEARCH_EVENTS = 40_000;
+/** A run that ends within this time after its first election is shown from the start. */
+const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
+/** The default run never ends. Looking further ahead would squeeze its election on the leader bar. */
+const DEFAULT_RUN_PREVIEW_US = 200_000;
+
+/** Returns the `App` that shows the run, or null if the run could not be loaded. */
+export type RunCommit = Commit<App | null>;
+
+/** An exercise opens paused, so that it does not give its answer away. */
+const shouldPlay = ({ timing }: Scenario): boolean =>
+  timing !== 'textbook' && !prefersReducedMotion();
+
+/** Learn keeps its scenes, and Code its programs and revisions. Every other run belongs to Simulate. */
+function chooseApp(
+  { mode }: App,
+  { program }: Scenario,
+  cause: OpenCause,
+  showsCode?: boolean,
+): AppId {
+  const now = mode.getState();
+  if (cause === 'scene') return 'learn';
+  if (cause === 'revise' && now.kind === 'program') return 'code';
+  return program !== undefined && (showsCode ?? getModePage(now) === 'code') ? 'code' : 'simulate';
+}
+
+function showRun(
+  { router }: App,
+  run: Run,
+  cause: OpenCause,
+  at?: number,
+  showsCode?: boolean,
+): App {
+  const shown = router.shown.getState();
+  const id = chooseApp(router.apps[shown], run.scenario, cause, showsCode);
+  replaceRun(router.apps[id], run, cause, at);
+  const endsError = cause === 'revise' && pageStore.getState().loadError !== null;
+  if (cause === 'open' || id !== shown || endsError) router.show(id, cause);
+  for (const { problem: doubt } of listScenarioWarnings(run.scenario, run.algorithm))
+    showNotice({ key: 'notice.doubt', values: { doubt }, tone: 'watch', way: null });
+  return router.apps[id];
+}
+
+function startRun({ stores, controls }: App, playing: boolean, history: BrowserHistoryMode): void {
+  stores.player.setState({ playing });
+  controls.changed(history === 'push' ? 'opened' : 'entered');
+}
+
+/** Pauses the shown run, and covers it with the error page. */
+export function showLoadError(
+  app: App,
+  from: LoadError['from'],
+  problems: LoadError['problems'],
+): null {
+  getShownApp(app).controls.pause();
+  pageStore.setState({ loadError: { from, problems }, dialog: null });
+  return null;
+}
+
+export async function loadScenario(
+  origin: App,
+  given: Scenario,
+  from: 'start' | 'firstLeader',
+  { cause = 'open', historyMode = 'push', panel }: OpenScenarioOptions = {},
+): Promise<RunCommit> {
+  // A revision of a lesson's scene leaves the lesson, and must not end where the scene ends.
+  const hasSameEnd = cause === 'revise' && given.untilMs === origin.session.scenario.untilMs;
+  const scenario = hasSameEnd ? restoreScenarioEndTime(origin.stores.lesson, given) : given;
+  const algorithm = await loadScenarioCode(scenario);
+  return () => {
+    if (algorithm === null) return null;
+    const app = showRun(origin, { scenario, algorithm }, cause);
+    if (panel !== undefined) app.stores.view.setState({ panel });
+    if (from === 'firstLeader') seekToEndOfFirstElection(app.session);
+    startRun(app, shouldPlay(scenario), historyMode);
+    if (from === 'start') showScenarioIntro(app.stores, scenario);
+    return app;
+  };
+}
+
+export async function loadAtPosition(
+  origin: App,
+  ...[scenario, position, historyMode, beside, cause = 'open']: Parameters<
+    App['runAccess']['openAtPosition']
+  >
+): Promise<RunCommit> {
+  const algorithm = await loadScenarioCode(scenario);
+  const compare = beside?.length ? await origin.runAccess.loadComparison(beside) : null;
+  return () => {
+    if (algorithm === null) return null;
+    if (cause === 'scene' && getComparison(origin)?.restart(scenario, position, beside))
+      return origin;
+    const app = showRun(origin, { scenario, algorithm }, cause, position.event);
+    // The position is between two events, so advance the time without running the next event.
+    if (app.session.playhead.us < position.us) app.session.advanceTo(position.us, 0);
+    startRun(app, false, historyMode);
+    compare?.(app, true, 'revise');
+    return app;
+  };
+}
+
+/** Loads a share link, or the text of a file. If that fails, the commit shows the error page. */
+export async function loadRunLink(
+  origin: App,
+  source: RunRoute | { readonly kind: 'file'; readonly text: string },
+  historyMode: BrowserHistoryMode,
+): Promise<RunCommit> {
+  const { router, runAccess } = origin;
+  const result = await readAndLoadAlgorithm(async () => {
+    const { loadRunFromLink, loadRunFromText } = await loadLinkCodec();
+    return source.kind === 'run' ? loadRunFromLink(source.fragment) : loadRunFromText(source.text);
+  }).catch(toFailedResult);
+  if (!result.ok)
+    return () => showLoadError(origin, source.kind === 'run' ? 'link' : 'file', result.problems);
+  const loaded = result.value;
+  const { scenario, at, answer, beside } = loaded;
+  const compare = beside && (await runAccess.loadComparison(beside));
+  return () => {
+    if (source.kind === 'run' && source.lab !== undefined)
+      for (const program of listPrograms(loaded)) programLabs.set(program, source.lab);
+    pageStore.setState({ dialog: null });
+    const entry = historyMode === 'push' ? {} : router.readEntry();
+    const hasRoomForCode =
+      beside === undefined &&
+      !isSmallPage() &&
+      !router.apps.simulate.stores.lesson.getState().writing;
+    const { showsCode = router.shown.getState() === 'code' || hasRoomForCode } = entry;
+    const position = at?.event ?? scenario.view?.at;
+    const app = showRun(origin, loaded, 'open', position, showsCode);
+    if (source.kind === 'run') runFragments.set(app.session, source.fragment);
+    const isOwnRun = 'showsCode' in entry;
+    const isExercise = app.mode.getState().kind === 'exercise' && beside === undefined;
+    if (isOwnRun && isExercise) resumeExercise(app);
+    // A link to a specific event opens paused.
+    startRun(app, position === undefined && shouldPlay(scenario), historyMode);
+    linkCodec?.showRunOpenedNotices(app.session, loaded, result.notes, isOwnRun);
+    if (answer?.by !== undefined)
+      showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
+    if (historyMode !== 'again') showScenarioIntro(app.stores, scenario);
+    compare?.(app, false, 'revise');
+    return app;
+  };
+}
+
+/** Restores what a link leaves out: the end of the round, which is between two events, and a phone's panel with the question. */
+function resumeExercise({ session, stores }: App): void {
+  const { event, us } = session.playhead;
+  if (event > getStartEvent(session) && session.flights().length > 0)
+    session.advanceTo(getRoundEndUs(getRoundNumber(us)), 0);
+  if (isSmallPage() && !pageStore.getState().present) stores.view.setState({ panel: 'overview' });
+}
+
+export async function loadScenarioCode(scenario: Scenario): Promise<Algorithm | null> {
+  const { algorithm: id, workload, bug, program } = scenario;
+  try {
+    if (program !== undefined) return await loadProgramWithProperties(scenario);
+    const algorithm = await loadAlgorithmWithProperties(id, workload?.kind, bug);
+    if (algorithm !== null) return algorithm;
+    showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
+  } catch (error) {
+    const key = program === undefined ? 'notice.loadFailed' : 'notice.runFailed';
+    showNotice({ key, values: { why: (error as Error).message }, tone: 'alert', way: null });
+  }
+  return null;
+}
+
+/** Reads a link or file, and then loads the remaining code that its algorithm needs. */
+async function readAndLoadAlgorithm(
+  read: () => Promise<Result<LoadedScenario>>,
+): Promise<Result<LoadedScenario>> {
+  const result = await read();
+  if (result.ok) {
+    const { algorithm } = result.value;
+    if (algorithm.program === undefined)
+      await loadAlgorithmWithProperties(algorithm.id, algorithm.workload?.id);
+    else await loadProgramWithProperties(result.value.scenario);
+  }
+  return result;
+}
+
+function toFailedResult(error: unknown): Result<never> {
+  const problem = error instanceof Error ? error.message : String(error);
+  const problems: Problem[] = [{ path: '', problem, hint: '' }];
+  return { ok: false, problems };
+}
+
+/**
+ * The maximum number of characters of a scenario's description shown in a notification. The About
+ * dialog shows the full text.
+ */
+const MAX_ABOUT_LENGTH = 320;
+const MAX_ABOUT_LENGTH_SMALL = 110;
+
+function showScenarioIntro({ view }: RunStores, { about, timing }: Scenario): void {
+  const [first = ''] = about?.split('\n') ?? [];
+  const isExercise = timing === 'textbook';
+  // The Overview shows an exercise's question.
+  if (first === '' || (isExercise && view.getState().panel === 'overview')) return;
+  const maxLength = isSmallPage() && !isExercise ? MAX_ABOUT_LENGTH_SMALL : MAX_ABOUT_LENGTH;
+  const isShort = first.length <= maxLength;
+  const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', maxLength))} …`;
+  const way = { key: 'notice.more', go: () => pageStore.setState({ dialog: 'about' }) };
+  showNotice({ key: 'notice.watch', values: { watch }, tone: 'watch', way: isShort ? null : way });
+}
+
+/**
+ * Seeks to just after the first election. Seeks to the start instead if no leader is found or the
+ * run ends soon afterward.
+ */
+export function seekToEndOfFirstElection(session: Session): void {
+  const chunkUs = 10_000;
+  while (session.leadershipPeriods.length === 0 && session.frontier.us < FIRST_LEADER_SEARCH_US) {
+    if (session.ended !== null || session.frontier.event > FIRST_LEADER_SEARCH_EVENTS) break;
+    session.seekUs(session.frontier.us + chunkUs);
+  }
+  const first = session.leadershipPeriods[0];
+  const isDefault = session.scenario === DEFAULT_SCENARIO;
+  session.seekUs(
+    (first?.fromUs ?? 0) + (isDefault ? DEFAULT_RUN_PREVIEW_US : MIN_TIME_AFTER_ELECTION_US),
+  );
+  const isOver = session.ended !== null && session.ended.reason !== 'until';
+  if (first === undefined || isOver) seekToStart(session);
+  else session.seekUs(first.fromUs);
+}
