@@ -3,6 +3,8 @@ import type { ComponentType } from 'react';
 import type { BugDescription } from '../../engine/protocol';
 import { createLazyComponent } from '../components/createLazyComponent';
 import { loadComparisonPage } from '../features/compare/comparisonLauncher';
+import { loadProgramEditor } from '../features/program-editor/programEditorLauncher';
+import { openScenarioOrLessonFile } from '../features/share/openScenarioOrLessonFile';
 import type { App } from '../state/context/appContext';
 import type { DialogId } from '../state/stores/globalUiStore';
 import { pageStore } from '../state/stores/globalUiStore';
@@ -40,6 +42,8 @@ function createLazyDialog<Name extends string>(
 const { otherDialogs } = loaders;
 const ExerciseDialog = createLazyDialog(loaders.exercise, 'ExerciseDialog');
 const WhatIfDialog = createLazyComponent(async () => (await otherDialogs()).WhatIfDialog);
+const ShareDialog = createLazyComponent(async () => (await loaders.share()).ShareDialog);
+const UnappliedCodeWarning = createLazyDialog(loadProgramEditor, 'UnappliedCodeWarning');
 
 export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   about: createLazyDialog(otherDialogs, 'AboutScenarioDialog'),
@@ -54,7 +58,9 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   submit: createLazyDialog(() => import('../features/scorm/SubmitDialog'), 'SubmitDialog'),
   exercise: ExerciseDialog,
   editExercise: ExerciseDialog,
-  share: createLazyDialog(loaders.share, 'ShareDialog'),
+  share: () => (
+    <ShareDialog programWarning={<UnappliedCodeWarning />} onOpenFile={openScenarioOrLessonFile} />
+  ),
   compare: createLazyDialog(otherDialogs, 'CompareDialog'),
   whatIf: () => <WhatIfDialog onFindCounterexample={loadAndSearchWithBug} />,
   breakIt: createLazyDialog(loaders.breakIt, 'BreakItDialog'),

@@ -9,30 +9,30 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
+import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
 import { Button } from '../../components/Button';
 import { FileButton } from '../../components/FileInput';
-import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { CopyField, useCopyField } from '../../components/CopyField';
 import { ProblemList } from '../../components/ProblemList';
-import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
-import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
 import { useIsEditorOpen } from '../../state/context/currentMode';
 import { LinkReach } from '../course-site/LinkReach';
 import { QrCodeSection } from '../course-site/QrCodeSection';
 import { SavePageButton } from './SavePageButton';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 
-const UnappliedCodeWarning = createLazyComponent(
-  async () => (await loadProgramEditor()).UnappliedCodeWarning,
-);
+interface Props {
+  /** Shown above the link to a program's run. */
+  readonly programWarning: ReactNode;
+  readonly onOpenFile: (app: App, file: File) => Promise<void>;
+}
 
-export function ShareDialog(): ReactNode {
+export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
   const { session, runAccess, controls, stores } = useApp();
@@ -67,9 +67,7 @@ export function ShareDialog(): ReactNode {
       {(isEditorOpen || session.scenario.program !== undefined) && (
         // If the editor cannot be loaded, it has no changes to warn about.
         <ErrorBoundary fallback={() => null}>
-          <LazyBoundary>
-            <UnappliedCodeWarning />
-          </LazyBoundary>
+          <LazyBoundary>{programWarning}</LazyBoundary>
         </ErrorBoundary>
       )}
       <p className="dialog__intro">{t('share.intro')}</p>
@@ -90,7 +88,7 @@ export function ShareDialog(): ReactNode {
       {link?.ok === false && <ProblemList problems={link.problems} />}
       {link?.ok === true && <QrCodeSection url={url} />}
       {link?.ok === true && <EmbedSection link={link.value} />}
-      <FileSection>{findReachWarning() === null && savePage}</FileSection>
+      <FileSection onOpenFile={onOpenFile}>{findReachWarning() === null && savePage}</FileSection>
       <section className="stack divided">
         <h3>{t('share.images')}</h3>
         <div className="row">
@@ -127,7 +125,10 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
   );
 }
 
-function FileSection({ children }: { readonly children: ReactNode }): ReactNode {
+function FileSection({
+  children,
+  onOpenFile,
+}: Pick<Props, 'onOpenFile'> & { readonly children: ReactNode }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { runAccess } = app;
@@ -143,7 +144,7 @@ function FileSection({ children }: { readonly children: ReactNode }): ReactNode 
         <FileButton
           label={t('share.open')}
           accept=".json,application/json,text/plain,.eml,.md"
-          onChoose={([file]) => void openScenarioOrLessonFile(app, file)}
+          onChoose={([file]) => void onOpenFile(app, file)}
         />
       </div>
     </section>
