@@ -94,7 +94,7 @@ const ALLOWED_IMPORTS = {
     internal: [SHARED_TYPES, ...modulePaths('measure', 'engine', 'scenario', 'properties', 'lib')],
     packages: [],
   },
-  lab: {
+  experiments: {
     internal: [
       SHARED_TYPES,
       ...modulePaths('session', 'measure', 'scenario', 'engine', 'properties', 'lib'),
@@ -118,7 +118,7 @@ const ALLOWED_IMPORTS = {
     ],
     packages: [],
   },
-  scene: {
+  drawing: {
     internal: [
       SHARED_TYPES,
       SESSION_TYPES,
@@ -127,7 +127,7 @@ const ALLOWED_IMPORTS = {
     ],
     packages: ['d3'],
   },
-  render: { internal: [SHARED_TYPES, ...modulePaths('scene', 'lib')], packages: ['react'] },
+  render: { internal: [SHARED_TYPES, ...modulePaths('drawing', 'lib')], packages: ['react'] },
   i18n: {
     internal: [SHARED_TYPES, ...modulePaths('session', 'measure', 'narration', 'lib')],
     packages: ['i18next', 'react-i18next'],
@@ -137,7 +137,7 @@ const ALLOWED_IMPORTS = {
     internal: [
       '^src/scenario/(findRandomSetting|initialTermsValidation|exercise/definitions)\\.ts$',
       SHARED_TYPES,
-      ...modulePaths('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
+      ...modulePaths('session', 'narration', 'drawing', 'render', 'i18n', 'styles', 'lib'),
       ...modulePaths('lessons', 'measure'),
     ],
     packages: [
@@ -161,7 +161,7 @@ const ALLOWED_IMPORTS = {
     ],
     packages: ['d3', 'htmlparser2', 'fflate', 'hucre'],
   },
-  explanation: {
+  diagnosis: {
     internal: [SHARED_TYPES, ...modulePaths('programs', 'engine', 'session', 'scenario', 'lib')],
     packages: [],
   },
@@ -178,7 +178,7 @@ const ALLOWED_IMPORTS = {
         'properties',
         'lib',
       ),
-      ...modulePaths('explanation'),
+      ...modulePaths('diagnosis'),
     ],
     packages: [],
   },
@@ -190,9 +190,17 @@ const ALLOWED_IMPORTS = {
     internal: [
       SHARED_TYPES,
       REGISTRY,
-      ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
-      ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
-      ...modulePaths('assignments', 'explanation', 'scorm', 'measure'),
+      ...modulePaths(
+        'lib',
+        'workloads',
+        'properties',
+        'scenario',
+        'session',
+        'experiments',
+        'narration',
+      ),
+      ...modulePaths('drawing', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
+      ...modulePaths('assignments', 'diagnosis', 'scorm', 'measure'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -204,21 +212,13 @@ const ALLOWED_IMPORTS = {
       ...modulePaths(
         'scenario',
         'session',
-        'lab',
+        'experiments',
         'narration',
         'lessons',
         'properties',
         'workloads',
       ),
-      ...modulePaths(
-        'measure',
-        'export',
-        'fuzz',
-        'programs',
-        'assignments',
-        'explanation',
-        'scorm',
-      ),
+      ...modulePaths('measure', 'export', 'fuzz', 'programs', 'assignments', 'diagnosis', 'scorm'),
       '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr', 'fflate'],
@@ -227,7 +227,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|lab|fuzz|narration|scene|lessons|explanation|assignments|scorm|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|experiments|fuzz|narration|drawing|lessons|diagnosis|assignments|scorm|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),
@@ -419,9 +419,9 @@ module.exports = {
     },
     {
       name: 'session-types-are-types',
-      comment: 'narration and scene may import only types from session. Use `import type`.',
+      comment: 'narration and drawing may import only types from session. Use `import type`.',
       severity: 'error',
-      from: { path: '^src/(narration|scene)/', pathNot: TESTS },
+      from: { path: '^src/(narration|drawing)/', pathNot: TESTS },
       to: { path: SESSION_TYPES, dependencyTypesNot: ['type-only'] },
     },
     {

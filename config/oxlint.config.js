@@ -8,11 +8,11 @@ import { defineConfig } from 'oxlint';
 
 /** Modules that determine the outcome of a run. They must give bit-identical results in every JavaScript engine. */
 const DETERMINISTIC_MODULES =
-  'lib,engine,sdk,algorithms,workloads,properties,scenario,programs,measure,session,lab,fuzz,assignments'.split(
+  'lib,engine,sdk,algorithms,workloads,properties,scenario,programs,measure,session,experiments,fuzz,assignments'.split(
     ',',
   );
 /** Adds the modules that only draw or describe a run. They are pure too, but may use inexact math such as `Math.sin`. */
-const PURE_MODULES = [...DETERMINISTIC_MODULES, 'narration', 'scene', 'lessons'];
+const PURE_MODULES = [...DETERMINISTIC_MODULES, 'narration', 'drawing', 'lessons'];
 const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**', '**/tests/**'];
 const getModuleGlobs = (modules) => modules.map((name) => `src/${name}/**/*.{ts,tsx}`);
 
@@ -260,7 +260,7 @@ export default defineConfig({
     },
     { files: ['src/cli/**'], rules: { 'no-console': 'off' } },
     {
-      files: getModuleGlobs(['narration', 'scene', 'lessons']),
+      files: getModuleGlobs(['narration', 'drawing', 'lessons']),
       excludeFiles: TESTS,
       rules: {
         'no-restricted-globals': ['error', ...IMPURE_GLOBALS],

@@ -48,29 +48,29 @@ const MODULE_EXAMPLES: readonly (readonly [
   [
     'session',
     'engine/world scenario/a properties/a lib/a',
-    'lab/a ui/a algorithms/registry =zustand',
+    'experiments/a ui/a algorithms/registry =zustand',
   ],
-  ['lab', 'session/a scenario/a engine/world', 'narration/a fuzz/a ui/a'],
-  ['fuzz', 'session/a scenario/a engine/world properties/a', 'lab/a narration/a ui/a'],
-  ['narration', 'lib/a', 'session/a engine/world scene/a'],
-  ['scene', 'narration/a lib/a =d3', 'session/a engine/world render/a =react'],
-  ['render', 'scene/a lib/a =react', 'narration/a session/a ui/a =d3'],
+  ['experiments', 'session/a scenario/a engine/world', 'narration/a fuzz/a ui/a'],
+  ['fuzz', 'session/a scenario/a engine/world properties/a', 'experiments/a narration/a ui/a'],
+  ['narration', 'lib/a', 'session/a engine/world drawing/a'],
+  ['drawing', 'narration/a lib/a =d3', 'session/a engine/world render/a =react'],
+  ['render', 'drawing/a lib/a =react', 'narration/a session/a ui/a =d3'],
   [
     'export',
-    'session/a narration/a scene/a render/a lib/a i18n/a =i18next',
+    'session/a narration/a drawing/a render/a lib/a i18n/a =i18next',
     'scenario/a engine/world ui/a cli/a =zustand',
   ],
-  ['lessons', 'scenario/a session/a properties/a lib/a', 'scene/a ui/a'],
+  ['lessons', 'scenario/a session/a properties/a lib/a', 'drawing/a ui/a'],
   ['i18n', 'session/a narration/a lib/a =i18next', 'export/a ui/a =zustand'],
   [
     'ui',
-    'session/a scene/a render/a export/a i18n/a narration/a lab/a algorithms/registry =react',
+    'session/a drawing/a render/a export/a i18n/a narration/a experiments/a algorithms/registry =react',
     'engine/world cli/a algorithms/raft/index',
   ],
   [
     'cli',
-    'scenario/a session/a lab/a narration/a properties/a workloads/a export/a algorithms/registry node',
-    'engine/world lib/a ui/a scene/a',
+    'scenario/a session/a experiments/a narration/a properties/a workloads/a export/a algorithms/registry node',
+    'engine/world lib/a ui/a drawing/a',
   ],
 ];
 
@@ -192,10 +192,10 @@ const uiCycleCases: Case[] = [
 const TARGETS = [
   ...UI_FOLDERS.map((name) => `ui/${name}/a`),
   ...['static1', 'static2', 'typed', 'lazy', 'stage/child'].map((name) => `ui/features/${name}/a`),
-  ...'lib/a engine/world engine/testing/driver workloads/a properties/a scenario/a session/a lab/a'.split(
+  ...'lib/a engine/world engine/testing/driver workloads/a properties/a scenario/a session/a experiments/a'.split(
     ' ',
   ),
-  ...'session/types narration/a scene/a render/a export/a lessons/a i18n/a ui/a cli/a main'.split(
+  ...'session/types narration/a drawing/a render/a export/a lessons/a i18n/a ui/a cli/a main'.split(
     ' ',
   ),
   ...'algorithms/raft/index algorithms/raft/protocol/types algorithms/bully/index algorithms/bully/rules'.split(

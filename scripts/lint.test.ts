@@ -28,8 +28,8 @@ const getViolatedRules = (path: string): readonly string[] => [...(violations.ge
 const SYNTAX = 'conclave(no-restricted-syntax)';
 const GLOBALS = 'eslint(no-restricted-globals)';
 const DETERMINISTIC_MODULES =
-  'lib engine algorithms/raft workloads properties scenario session lab'.split(' ');
-const DRAWING_MODULES = ['narration', 'scene', 'lessons'];
+  'lib engine algorithms/raft workloads properties scenario session experiments'.split(' ');
+const DRAWING_MODULES = ['narration', 'drawing', 'lessons'];
 const ALL_MODULES = [
   ...DETERMINISTIC_MODULES,
   ...DRAWING_MODULES,
@@ -164,8 +164,8 @@ describe('the determinism rules', () => {
     expect(findUnreported(paths, rule)).toEqual([]);
   });
 
-  const sine = addSnippet('scene', 'export const x = Math.sin(1);');
-  const randomInScene = addSnippet('scene', 'export const x = Math.random();');
+  const sine = addSnippet('drawing', 'export const x = Math.sin(1);');
+  const randomInScene = addSnippet('drawing', 'export const x = Math.random();');
   it('allow Math.sin but not Math.random in drawing modules', () => {
     expect(getViolatedRules(sine)).toEqual([]);
     expect(getViolatedRules(randomInScene)).toContain(SYNTAX);

@@ -5,8 +5,8 @@
 import type { Page } from 'playwright/test';
 import { loadLessonCatalog } from '../../src/lessons/lessonCatalog';
 import type { LessonScene } from '../../src/lessons/types';
-import { estimateTextWidth } from '../../src/scene/fontMetrics';
-import type { StageScene } from '../../src/scene/types';
+import { estimateTextWidth } from '../../src/drawing/fontMetrics';
+import type { StageScene } from '../../src/drawing/types';
 import type {
   LessonScreen,
   PlayedScene,

@@ -4,8 +4,8 @@ import {
   computeTimelinePlotArea,
   timeToTimelineX,
   timelineLaneToY,
-} from '../../src/scene/timeline/buildTimelineScene';
-import type { TimelineViewOptions } from '../../src/scene/timeline/types';
+} from '../../src/drawing/timeline/buildTimelineScene';
+import type { TimelineViewOptions } from '../../src/drawing/timeline/types';
 import { getBox } from './geometry';
 import { drag } from './gestures';
 import { parseFirstDisplayedTimeMs } from './parseDisplayedTime';

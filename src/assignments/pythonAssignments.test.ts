@@ -4,7 +4,7 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { listStepDetails } from '../explanation/formatDetails';
+import { listStepDetails } from '../diagnosis/formatDetails';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../programs/examples';
 import { ASSIGNMENT_IDS, findAssignment, findAssignmentDocument } from './assignmentCatalog';
 import { chooseLanguage } from './assignmentLanguages';

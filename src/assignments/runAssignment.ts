@@ -2,8 +2,8 @@
  * Tests a program against an assignment. Start here. These functions run the program in the calling thread, so call
  * them only with the user's consent, in a worker that a watchdog can stop.
  */
-import { explainFailure } from '../explanation/explainFailure';
-import type { Failure } from '../explanation/types';
+import { explainFailure } from '../diagnosis/explainFailure';
+import type { Failure } from '../diagnosis/types';
 import { createScenarioLink } from '../fuzz/search/counterexampleLink';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';

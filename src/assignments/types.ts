@@ -1,6 +1,6 @@
 /** Assignments and their results. Everything here is plain JSON, so it can be passed to and from a worker. */
 import type { CommandAction, ElectionPropertyId, NodeId } from '../engine/protocol';
-import type { Explanation } from '../explanation/types';
+import type { Explanation } from '../diagnosis/types';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import type { ProgramErrorDetails } from '../lib/programError';
 import type { ProgramLanguage } from '../lib/programLanguage';

@@ -1,11 +1,11 @@
 /** Options and messages shared by the subcommands that run a scenario with many seeds. */
 import { RUN_LIMIT_TEXT } from '../session/runEndReasonAndTime';
 import { availableParallelism } from 'node:os';
-import type { JobRunner, SeedRange } from '../lab/runBatchExperiment';
-import type { RunStoppedAtLimit } from '../lab/batchRunner';
-import { countRunsWithSkippedCommands } from '../lab/statistics';
-import type { BatchStatisticsReport } from '../lab/statistics';
-import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
+import type { JobRunner, SeedRange } from '../experiments/runBatchExperiment';
+import type { RunStoppedAtLimit } from '../experiments/batchRunner';
+import { countRunsWithSkippedCommands } from '../experiments/statistics';
+import type { BatchStatisticsReport } from '../experiments/statistics';
+import type { ElectionToMeasure } from '../experiments/selectElectionsToMeasure';
 import type { CliArgs } from './optionParsing';
 import type { CliIo } from './stdioAndFileAccess';
 import { formatDidYouMean, parseIntegerOption } from './optionParsing';

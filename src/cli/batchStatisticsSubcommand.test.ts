@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findParallel } from '../../scripts/lib/gnuParallel.mjs';
 import { ROOT, buildCliIfStale } from '../../scripts/lib/project.mjs';
-import type { BatchStatisticsReport } from '../lab/statistics';
+import type { BatchStatisticsReport } from '../experiments/statistics';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
 import type { CliIo } from './stdioAndFileAccess';

@@ -2,13 +2,13 @@
  * The `lab` subcommand: runs one scenario with many seeds on worker threads and reports election
  * statistics. The results do not depend on the number of workers.
  */
-import { listDeviations } from '../lab/listDeviations';
-import type { RunStoppedAtLimit } from '../lab/batchRunner';
-import type { BatchReportFile } from '../lab/mergeShards';
-import { formatBatchResultsCsv } from '../lab/resultsCsv';
-import { runBatchExperiment } from '../lab/runBatchExperiment';
-import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
-import { getHeartbeatMs, withRandomFaultOffset } from '../lab/randomFaultOffset';
+import { listDeviations } from '../experiments/listDeviations';
+import type { RunStoppedAtLimit } from '../experiments/batchRunner';
+import type { BatchReportFile } from '../experiments/mergeShards';
+import { formatBatchResultsCsv } from '../experiments/resultsCsv';
+import { runBatchExperiment } from '../experiments/runBatchExperiment';
+import { getDefaultElectionToMeasure } from '../experiments/selectElectionsToMeasure';
+import { getHeartbeatMs, withRandomFaultOffset } from '../experiments/randomFaultOffset';
 import { loadProperties } from '../properties/registry';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
 import type { CliArgs } from './optionParsing';

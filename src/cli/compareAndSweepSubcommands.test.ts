@@ -1,7 +1,7 @@
 /** Tests the `compare` and `sweep` subcommands, from arguments to exit code. */
 import { describe, expect, it } from 'vitest';
-import type { ClusterComparisonReport } from '../lab/clusterComparison';
-import type { MetricDistribution } from '../lab/statistics';
+import type { ClusterComparisonReport } from '../experiments/clusterComparison';
+import type { MetricDistribution } from '../experiments/statistics';
 import type { Summary } from '../session/runSummary';
 import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';

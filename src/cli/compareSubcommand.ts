@@ -4,17 +4,17 @@
  * run. Exercises are compared by their answers.
  */
 import type { Algorithm, Command } from '../engine/protocol';
-import { listDeviations } from '../lab/listDeviations';
+import { listDeviations } from '../experiments/listDeviations';
 import type {
   ClusterComparisonRow,
   ComparedClusterReport,
   ClusterComparisonReport,
-} from '../lab/clusterComparison';
+} from '../experiments/clusterComparison';
 import {
   runClusterComparison,
   buildScenarioForResultRow,
   copyFaultsFromFirstScenario,
-} from '../lab/clusterComparison';
+} from '../experiments/clusterComparison';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import { isStartCommand } from '../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../scenario/types';

@@ -5,9 +5,9 @@ import {
   formatFinalState,
   formatFinalStatesHeading,
   listStepDetails,
-} from '../explanation/formatDetails';
-import { formatTime } from '../explanation/formatValues';
-import type { Explanation } from '../explanation/types';
+} from '../diagnosis/formatDetails';
+import { formatTime } from '../diagnosis/formatValues';
+import type { Explanation } from '../diagnosis/types';
 import { wrapText } from './terminalFormatting';
 
 function formatSteps(explanation: Explanation, width: number): string[] {

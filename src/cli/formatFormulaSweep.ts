@@ -1,5 +1,5 @@
 /** Formats the measured message counts of a sweep beside each formula. */
-import type { FormulaPoint, FormulaSeries } from '../lab/formulaSweep';
+import type { FormulaPoint, FormulaSeries } from '../experiments/formulaSweep';
 import { formatNumberTable, wrapText } from './terminalFormatting';
 
 export const CASE_LABELS = {

@@ -1,5 +1,5 @@
 /** Readable results of property checks. A property that a run did not confirm never counts as holding. */
-import type { BatchPropertyReport } from '../lab/batchPropertyChecks';
+import type { BatchPropertyReport } from '../experiments/batchPropertyChecks';
 import { formatInstant, convertReport } from '../session/exerciseTime';
 import type { Summary } from '../session/runSummary';
 import { formatCountWithNoun, formatNumber, formatTableSection } from './terminalFormatting';

@@ -3,7 +3,7 @@ import type { GradedSubmission } from '../assignments/grading/gradedSubmissions'
 import { countPassed, findFirstFailure, listNotes } from '../assignments/grading/gradedSubmissions';
 import { isUngraded } from '../assignments/testResults';
 import type { AssignmentReport, TestFailure, TestResult } from '../assignments/types';
-import { listStandaloneConclusions } from '../explanation/formatDetails';
+import { listStandaloneConclusions } from '../diagnosis/formatDetails';
 import { formatExplanation } from './formatExplanation';
 import { formatMs, formatTable, wrapText } from './terminalFormatting';
 

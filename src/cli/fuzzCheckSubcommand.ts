@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { CoverageReportRow } from '../fuzz/coverage/types';
-import type { JobRunner } from '../lab/runBatchExperiment';
+import type { JobRunner } from '../experiments/runBatchExperiment';
 import type { CoverageReport } from '../fuzz/coverageReport';
 import type { SwarmFuzzJobResult, SwarmFuzzReport } from '../fuzz/swarmFuzzing';
 import type { FuzzTrialVerdict } from '../fuzz/runTrial';

@@ -1,7 +1,7 @@
 /** The JSON report of a search, for the CLI and the library. */
 import type { Algorithm } from '../engine/protocol';
-import { explainViolation } from '../explanation/explainFailure';
-import type { Explanation } from '../explanation/types';
+import { explainViolation } from '../diagnosis/explainFailure';
+import type { Explanation } from '../diagnosis/types';
 import { addLinkToResult } from '../fuzz/search/counterexampleLink';
 import type { FuzzResult } from '../fuzz/search/counterexampleLink';
 import type { SearchResult } from '../fuzz/search/types';

@@ -2,8 +2,8 @@
  * The `merge` subcommand: combines the reports of `lab` shards. The result is byte-identical to the
  * report of an unsharded run.
  */
-import type { BatchReportFile } from '../lab/mergeShards';
-import { mergeReportShards as merged } from '../lab/mergeShards';
+import type { BatchReportFile } from '../experiments/mergeShards';
+import { mergeReportShards as merged } from '../experiments/mergeShards';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';

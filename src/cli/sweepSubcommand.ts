@@ -5,13 +5,16 @@
 import type { Json } from '../engine/protocol';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
-import { listDeviations } from '../lab/listDeviations';
-import { planFormulaSweep, runFormulaSweep } from '../lab/formulaSweep';
-import { runBatchExperiment } from '../lab/runBatchExperiment';
-import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
-import { applySweepValueToScenario, parseSweepValues } from '../lab/parseAndApplySweepValues';
-import { findSweepHint } from '../lab/sweepHints';
-import { getHeartbeatMs, withRandomFaultOffset } from '../lab/randomFaultOffset';
+import { listDeviations } from '../experiments/listDeviations';
+import { planFormulaSweep, runFormulaSweep } from '../experiments/formulaSweep';
+import { runBatchExperiment } from '../experiments/runBatchExperiment';
+import { getDefaultElectionToMeasure } from '../experiments/selectElectionsToMeasure';
+import {
+  applySweepValueToScenario,
+  parseSweepValues,
+} from '../experiments/parseAndApplySweepValues';
+import { findSweepHint } from '../experiments/sweepHints';
+import { getHeartbeatMs, withRandomFaultOffset } from '../experiments/randomFaultOffset';
 import { MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
 import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/simulatorVersions';

@@ -4,7 +4,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { AssignmentJob } from '../assignments/types';
-import type { BatchJobHandler } from '../lab/batchJobHandlers';
+import type { BatchJobHandler } from '../experiments/batchJobHandlers';
 import { ProgramError } from '../lib/programError';
 import { allowAllPrograms } from '../programs/allowPrograms';
 import { reportCallsToWatchdog } from './watchdogMemory';
@@ -29,7 +29,7 @@ const JOB_HANDLERS: JobHandlers = {
 };
 
 const loadBatchJobHandlers = async (): Promise<JobHandlers> =>
-  (await import('../lab/batchJobHandlers')).BATCH_JOB_HANDLERS;
+  (await import('../experiments/batchJobHandlers')).BATCH_JOB_HANDLERS;
 
 /** Runs one job in the current thread. Rejects if the job throws. */
 export async function performWorkerJob(kind: string, job: object): Promise<unknown> {

@@ -1,5 +1,5 @@
 /** Marks an exported image of a run whose algorithm has a deliberate bug. */
-import { estimateTextWidth } from '../scene/fontMetrics';
+import { estimateTextWidth } from '../drawing/fontMetrics';
 import type { RunView } from '../session/types';
 import type { SvgDrawing } from './svgDocument';
 import { SvgNode, appendSvgNode } from './svgTree';

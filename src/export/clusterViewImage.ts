@@ -1,14 +1,14 @@
 /** Exports the cluster view as an image, with its legend and caption. */
 import { LegendIcon as Mark, getLegendIconWidth } from '../render/LegendIcon';
 import { StageSvgPainter } from '../render/sceneSvgPainter';
-import { buildStageScene } from '../scene/buildScene';
-import { getWorkloadMetricLabels } from '../scene/workloadMetricLabels';
-import { estimateTextWidth } from '../scene/fontMetrics';
-import type { LegendEntry } from '../scene/buildLegend';
-import { getMainLegendEntries, buildStageLegend } from '../scene/buildLegend';
-import { layoutLegendEntries } from '../scene/legendLayout';
-import { formatLegendEntry } from '../scene/legendText';
-import type { StageScene, StageViewOptions } from '../scene/types';
+import { buildStageScene } from '../drawing/buildScene';
+import { getWorkloadMetricLabels } from '../drawing/workloadMetricLabels';
+import { estimateTextWidth } from '../drawing/fontMetrics';
+import type { LegendEntry } from '../drawing/buildLegend';
+import { getMainLegendEntries, buildStageLegend } from '../drawing/buildLegend';
+import { layoutLegendEntries } from '../drawing/legendLayout';
+import { formatLegendEntry } from '../drawing/legendText';
+import type { StageScene, StageViewOptions } from '../drawing/types';
 import type { RunView } from '../session/types';
 import type { ImageCaption } from './imageCaption';
 import { wrapBalancedLines } from './imageCaption';

@@ -8,10 +8,10 @@ import {
   ComparisonPlayhead,
   getChartHeightPx,
 } from '../render/leader-bar/ComparisonChart';
-import { estimateTextWidth } from '../scene/fontMetrics';
-import type { ComparisonSummary, HeadingGroup } from '../scene/leader-bar/comparisonSummary';
-import { MAX_LABELED_CLUSTERS } from '../scene/leader-bar/comparisonSummary';
-import { getBarEndUs, layOutStatusBar } from '../scene/leader-bar/statusBarLayout';
+import { estimateTextWidth } from '../drawing/fontMetrics';
+import type { ComparisonSummary, HeadingGroup } from '../drawing/leader-bar/comparisonSummary';
+import { MAX_LABELED_CLUSTERS } from '../drawing/leader-bar/comparisonSummary';
+import { getBarEndUs, layOutStatusBar } from '../drawing/leader-bar/statusBarLayout';
 import type { RunView } from '../session/types';
 import type { StageExportOptions } from './clusterViewImage';
 import { paintStageToSvg, createStaticSceneOptions } from './clusterViewImage';

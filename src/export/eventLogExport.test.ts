@@ -8,7 +8,7 @@ import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
-import { createTestSession } from '../scene/testing/fixtures';
+import { createTestSession } from '../drawing/testing/fixtures';
 import type { Session } from '../session/types';
 import type { EventLogExportOptions } from './eventLogExport';
 import { formatEventLog } from './eventLogExport';

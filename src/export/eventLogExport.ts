@@ -1,6 +1,6 @@
 /** Exports the events in a time range as a Mermaid diagram, a ShiViz log or NDJSON. */
 import type { Micros } from '../engine/protocol';
-import { getTimeWindowAroundElection } from '../scene/timeline/timeWindow';
+import { getTimeWindowAroundElection } from '../drawing/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 import { formatMermaidDiagram } from './mermaidSequenceDiagram';

@@ -4,7 +4,7 @@ import { createInstance } from 'i18next';
 import type { TranslatablePhrase } from '../engine/protocol';
 import { narrationTexts as narration } from '../narration/narrationTexts';
 import { NARRATION_NAMESPACE, applyLeaderWord, formatPhrase } from '../narration/phraseFormat';
-import type { StageViewOptions } from '../scene/types';
+import type { StageViewOptions } from '../drawing/types';
 import { legendTexts } from '../i18n/en/legend';
 import { initialPageTexts } from '../i18n/en/initialPage';
 import { timeNavigationTexts } from '../i18n/en/timeNavigation';

@@ -8,7 +8,7 @@ import { createExportTextFormatter } from './exportTextFormatter';
 import { formatNarratedLog } from './narratedLog';
 import { explainLeadershipStatus } from '../narration/explainLeadershipStatus';
 import { describeEvent } from '../narration/stepCaptions';
-import { formatVoteTally } from '../scene/formatNodeLabelTexts';
+import { formatVoteTally } from '../drawing/formatNodeLabelTexts';
 import {
   loadAllAlgorithmVariants,
   openScenarioDocument,

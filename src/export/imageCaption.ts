@@ -3,7 +3,7 @@ import { findWhyRunIsStuck, isScenarioEndTimeReached } from '../narration/stuckC
 import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
 import { explainLeadershipStatus } from '../narration/explainLeadershipStatus';
 import { isNotableEvent } from '../narration/notableEvents';
-import { estimateTextWidth } from '../scene/fontMetrics';
+import { estimateTextWidth } from '../drawing/fontMetrics';
 import type { RunView } from '../session/types';
 import type { ExportTextFormatter } from './exportTextFormatter';
 import { hasRounds } from '../narration/rounds';

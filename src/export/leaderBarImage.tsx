@@ -7,8 +7,8 @@ import {
   LeaderBarBody,
   TALL_LEADER_BAR_ROWS,
 } from '../render/leader-bar/LeaderBarBody';
-import { buildLeaderBarLayout } from '../scene/leader-bar/leaderBarLayout';
-import { getBarEndUs } from '../scene/leader-bar/statusBarLayout';
+import { buildLeaderBarLayout } from '../drawing/leader-bar/leaderBarLayout';
+import { getBarEndUs } from '../drawing/leader-bar/statusBarLayout';
 import type { RunView } from '../session/types';
 import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';

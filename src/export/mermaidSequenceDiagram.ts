@@ -5,7 +5,7 @@
 import type { MessageShape } from '../engine/protocol';
 import { getKeyEvents } from '../narration/keyEventList';
 import { isNotableMessage } from '../narration/notableEvents';
-import { getSentMessageAppearance } from '../scene/messageAppearance';
+import { getSentMessageAppearance } from '../drawing/messageAppearance';
 import { formatMessageLabel } from '../narration/formatMessageName';
 import type { RunView } from '../session/types';
 import { formatBugLabel } from './bugLabel';

@@ -1,6 +1,6 @@
 /** Tests that exported images are standalone, deterministic and match their run. */
 import { describe, expect, it } from 'vitest';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../scene/testing/fixtures';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../drawing/testing/fixtures';
 import type { Session } from '../session/types';
 import type { ImageExportOptions } from './renderRunSvg';
 import { EXPORTABLE_VIEWS, renderRunSvg } from './renderRunSvg';

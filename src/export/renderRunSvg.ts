@@ -2,8 +2,8 @@
  * Exports the cluster view, leader bar or timeline of a run at its playhead as SVG. The same run
  * always gives identical bytes.
  */
-import { getPresetTimeWindow } from '../scene/timeline/timeWindow';
-import type { TimeWindow } from '../scene/timeline/timeWindow';
+import { getPresetTimeWindow } from '../drawing/timeline/timeWindow';
+import type { TimeWindow } from '../drawing/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { addBugLabel } from './bugLabel';
 import { buildImageCaption } from './imageCaption';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { EventSymbol } from '../narration/keyEvent';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/keyEvent';
 import { KeyEventIcon } from '../render/leader-bar/KeyEventIcon';
-import { estimateTextWidth } from '../scene/fontMetrics';
+import { estimateTextWidth } from '../drawing/fontMetrics';
 import type { ExportTextFormatter } from './exportTextFormatter';
 
 const TEXT_PX = 14;

@@ -2,7 +2,7 @@
  * SVG element wrappers that cache their attributes, so that a frame writes only what changed.
  * Elements come from an injected factory, so tests and text export need no DOM.
  */
-import type { Box } from '../scene/types';
+import type { Box } from '../drawing/types';
 import { updateText } from './updateText';
 
 export type SvgElementFactory = (tag: string) => SVGElement;

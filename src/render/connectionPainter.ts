@@ -2,8 +2,8 @@
  * Paints the lines that show relationships between nodes: followers, votes, ring successors, tree edges,
  * client connections and watch subscriptions. Lines of one style share one SVG path.
  */
-import { trimSegment } from '../scene/geometry';
-import type { RingSuccessorArrow, StageScene, ConnectionLineMark } from '../scene/types';
+import { trimSegment } from '../drawing/geometry';
+import type { RingSuccessorArrow, StageScene, ConnectionLineMark } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildArrowheadPath, formatPoint } from './stageSvgPaths';

@@ -1,6 +1,6 @@
 /** Paints countdown bars with their values. */
-import { layOutCountdown } from '../scene/countdownBars';
-import type { Box, CountdownMark } from '../scene/types';
+import { layOutCountdown } from '../drawing/countdownBars';
+import type { Box, CountdownMark } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { formatPoint } from './stageSvgPaths';

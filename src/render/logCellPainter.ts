@@ -1,6 +1,6 @@
 /** Paints log entries, in a node's label and in the log grid. Each term has its own color. */
 import { getTermTint } from '../lib/termTint';
-import type { Box } from '../scene/types';
+import type { Box } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 

@@ -1,7 +1,7 @@
 /** Paints the log grid as in the figures of the Raft paper: a row per server and a column per index. */
-import { estimateTextWidth } from '../scene/fontMetrics';
-import { LABEL_LINE_HEIGHT } from '../scene/labelSizes';
-import type { StageScene } from '../scene/types';
+import { estimateTextWidth } from '../drawing/fontMetrics';
+import { LABEL_LINE_HEIGHT } from '../drawing/labelSizes';
+import type { StageScene } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { LogCellPainter } from './logCellPainter';

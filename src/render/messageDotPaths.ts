@@ -3,8 +3,8 @@
  * all messages of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
-import { getMessageAnchor } from '../scene/messageRoutes';
-import type { MessageDrawingData, Point } from '../scene/types';
+import { getMessageAnchor } from '../drawing/messageRoutes';
+import type { MessageDrawingData, Point } from '../drawing/types';
 import { roundToTenth } from './cachedSvgElements';
 import { buildCirclePath } from './stageSvgPaths';
 

@@ -2,9 +2,9 @@
  * Paints in-flight and dropped messages. SVG elements are reused, and shapes of one style share a
  * path, so 500 messages cost only a few DOM writes.
  */
-import { PILL_SIGN_WIDTH, hasPillSign } from '../scene/messagePillSizes';
-import { getMessageAnchor } from '../scene/messageRoutes';
-import type { MessageDropMark, MessageDrawingData, StageScene } from '../scene/types';
+import { PILL_SIGN_WIDTH, hasPillSign } from '../drawing/messagePillSizes';
+import { getMessageAnchor } from '../drawing/messageRoutes';
+import type { MessageDropMark, MessageDrawingData, StageScene } from '../drawing/types';
 import { buildClusterDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';

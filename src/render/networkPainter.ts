@@ -2,8 +2,8 @@
  * Paints the network behind the nodes: the paper of a full mesh, the links and any partition. Links in
  * the same state share one SVG path, which is rewritten only when the links change.
  */
-import { getMessageLaneNormal } from '../scene/messagePaths';
-import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../scene/types';
+import { getMessageLaneNormal } from '../drawing/messagePaths';
+import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { buildPolylinePath, buildPartitionGapPaths } from './stageSvgPaths';

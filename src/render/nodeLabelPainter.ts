@@ -3,8 +3,8 @@
  * only when it changes. Screen readers skip the labels, because each node's button has the same
  * information.
  */
-import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../scene/nodeLabelLayout';
-import type { Box, NodeLogEntriesMark, NodeDrawingData, StageScene } from '../scene/types';
+import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../drawing/nodeLabelLayout';
+import type { Box, NodeLogEntriesMark, NodeDrawingData, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { CountdownBarPainter } from './countdownBarPainter';

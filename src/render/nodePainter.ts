@@ -2,8 +2,8 @@
  * Paints nodes: shape, ID, crown and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { getNodeIdFontPx, getNodeRadiusWithRing } from '../scene/nodeSizes';
-import type { NodeDrawingData, StageScene } from '../scene/types';
+import { getNodeIdFontPx, getNodeRadiusWithRing } from '../drawing/nodeSizes';
+import type { NodeDrawingData, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildCrownPath, getNodeShape } from './nodeIconPaths';

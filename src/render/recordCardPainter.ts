@@ -1,5 +1,5 @@
 /** Paints the record card. */
-import type { RecordRowMark, StageScene } from '../scene/types';
+import type { RecordRowMark, StageScene } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { CountdownBarPainter } from './countdownBarPainter';

@@ -3,13 +3,13 @@
  * display settings alone.
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageLegend } from '../scene/buildLegend';
+import { buildStageLegend } from '../drawing/buildLegend';
 import type { NodeId } from '../engine/protocol';
 import { describeEvent } from '../narration/stepCaptions';
 import { StageSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
-import { buildStageScene } from '../scene/buildScene';
-import { createTestViewOptions } from '../scene/testing/fixtures';
+import { buildStageScene } from '../drawing/buildScene';
+import { createTestViewOptions } from '../drawing/testing/fixtures';
 import {
   TOY_BANK_ID,
   TOY_HOLDER_LEASE_US,
@@ -20,8 +20,8 @@ import {
   toyAlgorithm,
   createToySession,
   withToyNodeKinds,
-} from '../scene/testing/toyAlgorithm';
-import type { NodeDrawingData, StageScene } from '../scene/types';
+} from '../drawing/testing/toyAlgorithm';
+import type { NodeDrawingData, StageScene } from '../drawing/types';
 
 /**
  * In the test algorithm, n4 requests the lease at 80 ms, is granted it at 90 ms, and leads at 100

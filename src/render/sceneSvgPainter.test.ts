@@ -5,12 +5,12 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageScene, createStageSceneCache } from '../scene/buildScene';
+import { buildStageScene, createStageSceneCache } from '../drawing/buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
   createTestViewOptions,
-} from '../scene/testing/fixtures';
+} from '../drawing/testing/fixtures';
 import { StageSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
 

@@ -3,7 +3,7 @@
  * changed attributes. The layers, bottom first, are: network, logs, card, connections, messages, nodes, dropped
  * messages, labels, partition tool.
  */
-import type { StageScene } from '../scene/types';
+import type { StageScene } from '../drawing/types';
 import type { SvgElementFactory } from './cachedSvgElements';
 import { CachedSvgElement, appendSvgChild } from './cachedSvgElements';
 import { LogGridPainter } from './logGridPainter';

@@ -2,8 +2,8 @@
  * SVG path data for arcs, icons, message drops and the partition gap. Fills and colors come from
  * the style sheet.
  */
-import { buildJaggedLine } from '../scene/partitionGapGeometry';
-import type { MessageDropKind, ClusterCircleMark, Point, PartitionGapMark } from '../scene/types';
+import { buildJaggedLine } from '../drawing/partitionGapGeometry';
+import type { MessageDropKind, ClusterCircleMark, Point, PartitionGapMark } from '../drawing/types';
 import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;

@@ -1,5 +1,5 @@
 /** Paints lines of text that belong to no node. */
-import type { TextMark } from '../scene/types';
+import type { TextMark } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 

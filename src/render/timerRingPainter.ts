@@ -2,7 +2,7 @@
  * Paints the arcs around a node that show the time left on a timer or lease, clockwise from the
  * top. Countdowns are drawn in bold while the cluster has no leader.
  */
-import type { NodeRingMark } from '../scene/types';
+import type { NodeRingMark } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild } from './cachedSvgElements';
 import { buildArcPath } from './stageSvgPaths';

@@ -2,7 +2,7 @@
  * Paints the ring that shows a candidate's votes. The ring has one segment per voter, or is a
  * progress gauge in a large cluster. It is rewritten only when a vote changes.
  */
-import type { NodeRingMark } from '../scene/types';
+import type { NodeRingMark } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildQuorumNotchPath } from './nodeIconPaths';

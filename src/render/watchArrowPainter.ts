@@ -1,7 +1,7 @@
 /** Paints watch arrows. Arrows of one style share their SVG paths. */
-import { trimSegment } from '../scene/geometry';
-import type { ConnectionLineMark, Point, StageScene } from '../scene/types';
-import { getEyeCenter, getEyeSize } from '../scene/watchArrows';
+import { trimSegment } from '../drawing/geometry';
+import type { ConnectionLineMark, Point, StageScene } from '../drawing/types';
+import { getEyeCenter, getEyeSize } from '../drawing/watchArrows';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildArrowheadPath, buildCirclePath, formatPoint } from './stageSvgPaths';

@@ -13,8 +13,8 @@ import { supportsInitialState, supportsClientRequests } from '../scenario/algori
 import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { buildStageScene } from '../scene/buildScene';
-import { createTestViewOptions } from '../scene/testing/fixtures';
+import { buildStageScene } from '../drawing/buildScene';
+import { createTestViewOptions } from '../drawing/testing/fixtures';
 import { getSummaryExitCode, buildRunSummary } from './runSummary';
 import {
   loadAllAlgorithmVariants,

@@ -5,7 +5,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { RUN_LIMITS, RUN_LIMIT_TEXT } from '../engine/runLimits';
-import { runScenarioBatch } from '../lab/batchRunner';
+import { runScenarioBatch } from '../experiments/batchRunner';
 import { findWhyRunIsStuck } from '../narration/stuckClusterDetection';
 import { narrationTexts } from '../narration/narrationTexts';
 import { loadProperties } from '../properties/registry';

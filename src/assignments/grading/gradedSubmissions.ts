@@ -1,5 +1,5 @@
 /** The detailed results of a class's programs, as the JSON of `conclave test` and as CSV. */
-import { listStandaloneConclusions } from '../../explanation/formatDetails';
+import { listStandaloneConclusions } from '../../diagnosis/formatDetails';
 import type { ClassGrades, Flag, StudentGrade } from '../../lessons/homework/gradeTypes';
 import { describeChange } from '../../lessons/homework/markChanges';
 import { formatCsvRow } from '../../lib/csvWriter';

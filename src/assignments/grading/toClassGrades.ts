@@ -1,5 +1,5 @@
 /** Puts the results of programs into the form that the gradebook files of homework are written from. */
-import { listStandaloneConclusions } from '../../explanation/formatDetails';
+import { listStandaloneConclusions } from '../../diagnosis/formatDetails';
 import type { ClassGrades, Flag, StudentGrade } from '../../lessons/homework/gradeTypes';
 import {
   explainAnonymity,

@@ -2,7 +2,7 @@
  * Divides a sheet into pages. Browsers neither number a sheet's pages nor pad it to an even count, so
  * heights are computed here from font metrics. All sizes are in px, and match `styles/worksheet.css`.
  */
-import { estimateTextWidth } from '../../scene/fontMetrics';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
 import { wrapGreedily } from '../imageCaption';
 import { MAX_KEY_COLUMNS } from './answerKey';
 import { formatPoints, getAnswerInstruction } from './examText';

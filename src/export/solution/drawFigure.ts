@@ -1,5 +1,5 @@
 /** Draws a textbook figure as black line art that stays legible in grayscale. */
-import { estimateTextWidth } from '../../scene/fontMetrics';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
 import type { SvgDrawing } from '../svgDocument';
 import { SvgNode, appendSvgNode } from '../svgTree';
 import { drawGraphEdges } from './drawGraphEdges';

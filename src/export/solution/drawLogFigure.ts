@@ -1,7 +1,7 @@
 /** Draws the servers' logs as in the figures of the Raft paper, in shades of gray. */
 import type { NodeId } from '../../engine/protocol';
 import { logGridTexts } from '../../i18n/en/logGrid';
-import { estimateTextWidth } from '../../scene/fontMetrics';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
 import type { LogGrid } from '../../session/logGrid';
 import { listLogCells } from '../../session/logGrid';
 import type { SvgDrawing } from '../svgDocument';

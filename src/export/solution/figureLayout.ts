@@ -4,7 +4,7 @@
  */
 import type { Edge, NodeId, Topology } from '../../engine/protocol';
 import { layOutGraph } from '../../lib/graph-layout/layOutGraph';
-import { estimateTextWidth } from '../../scene/fontMetrics';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
 import type { Box, Point } from './figureGeometry';
 import {
   ORIGIN,

@@ -1,11 +1,11 @@
 /** Draws one row per compared cluster on a shared time axis. It uses no hooks, so that image export can reuse it. */
 import type { ReactNode, Ref } from 'react';
 import type { Micros } from '../../engine/protocol';
-import { buildDotsPath, layoutDotPlot } from '../../scene/dotPlotLayout';
-import { estimateTextWidth } from '../../scene/fontMetrics';
-import type { FaultMarker, OutageDots } from '../../scene/leader-bar/comparisonSummary';
-import { layOutTimeAxis } from '../../scene/leader-bar/leaderBarLayout';
-import type { StatusBarLayout } from '../../scene/leader-bar/statusBarLayout';
+import { buildDotsPath, layoutDotPlot } from '../../drawing/dotPlotLayout';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
+import type { FaultMarker, OutageDots } from '../../drawing/leader-bar/comparisonSummary';
+import { layOutTimeAxis } from '../../drawing/leader-bar/leaderBarLayout';
+import type { StatusBarLayout } from '../../drawing/leader-bar/statusBarLayout';
 import { LeaderBarTimeAxis } from './LeaderBarBody';
 import { LeaderBarPatterns } from './LeaderBarPatterns';
 import type { LeaderBarFormatters } from './StatusBar';

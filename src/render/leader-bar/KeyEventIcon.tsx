@@ -3,7 +3,7 @@
  * own shape, so the icons do not rely on color.
  */
 import type { ReactNode } from 'react';
-import type { MarkerGroupIcon } from '../../scene/leader-bar/leaderBarTypes';
+import type { MarkerGroupIcon } from '../../drawing/leader-bar/leaderBarTypes';
 
 export function KeyEventIcon({
   look,

@@ -4,9 +4,9 @@
  */
 import type { ReactNode } from 'react';
 import type { Micros } from '../../engine/protocol';
-import { estimateTextWidth } from '../../scene/fontMetrics';
-import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../scene/leader-bar/leaderBarLayout';
-import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
+import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../drawing/leader-bar/leaderBarLayout';
+import type { LeaderBarLayout } from '../../drawing/leader-bar/leaderBarTypes';
 import { KeyEventIcon } from './KeyEventIcon';
 import type { LeaderBarFormatters } from './StatusBar';
 import { StatusBar } from './StatusBar';

@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import { formatFullList } from '../../lib/formatNameList';
-import { estimateTextWidth } from '../../scene/fontMetrics';
-import type { BarSegment, StatusBarLayout } from '../../scene/leader-bar/statusBarLayout';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
+import type { BarSegment, StatusBarLayout } from '../../drawing/leader-bar/statusBarLayout';
 
 export const BAND_RADIUS = 4;
 const PADDING = 8;

@@ -2,9 +2,9 @@
  * Paints the timeline's labels, their callout lines, and the markers at both ends of the playback
  * loop.
  */
-import { estimateTextWidth } from '../../scene/fontMetrics';
-import { TIMELINE_FONT_PX } from '../../scene/timeline/messageLabels';
-import type { TimelineScene, TimelineLabel } from '../../scene/timeline/types';
+import { estimateTextWidth } from '../../drawing/fontMetrics';
+import { TIMELINE_FONT_PX } from '../../drawing/timeline/messageLabels';
+import type { TimelineScene, TimelineLabel } from '../../drawing/timeline/types';
 import type { TimelineColors } from './timelineStyles';
 
 type Context2D = CanvasRenderingContext2D;

@@ -2,14 +2,14 @@
  * Paints the timeline on a canvas from a precomputed layout. Lines of one style are stroked
  * together, so thousands of lines cost only a few calls.
  */
-import { TIMELINE_FONT_PX } from '../../scene/timeline/messageLabels';
+import { TIMELINE_FONT_PX } from '../../drawing/timeline/messageLabels';
 import type {
   TimelineEventDot,
   TimelineScene,
   TimelineMessageLine,
   NodeStatusSpanMark,
   TimelineLabel,
-} from '../../scene/timeline/types';
+} from '../../drawing/timeline/types';
 import { paintTrafficHistograms } from './trafficHistogramPainter';
 import type { TimelineColors } from './timelineStyles';
 import {

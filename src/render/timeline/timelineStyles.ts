@@ -1,6 +1,6 @@
 /** The dash patterns, icons and colors used to draw the timeline. */
 import type { SemanticColor, MessageShape } from '../../engine/protocol';
-import type { TimelineKeyEventMark, MessageLineEnd } from '../../scene/timeline/types';
+import type { TimelineKeyEventMark, MessageLineEnd } from '../../drawing/timeline/types';
 import { buildMessageDotPath } from '../messageDotPaths';
 
 /** The theme tokens that the timeline uses, as CSS values. */

@@ -3,7 +3,7 @@
  * lines. Adjacent bars of equal height are merged into pixel-aligned rectangles, because filling
  * thousands of bars is slow.
  */
-import type { TimelineScene } from '../../scene/timeline/types';
+import type { TimelineScene } from '../../drawing/timeline/types';
 import { getTimelineSpanHalfHeight } from './timelineStyles';
 
 /** Gap between the tallest histogram bar and the row of the node above. */

@@ -5,8 +5,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { copyFaultsFromFirstScenario, runComparisonBatch } from '../../lab/clusterComparison';
-import { computeDistribution, readAfterFault } from '../../lab/statistics';
+import {
+  copyFaultsFromFirstScenario,
+  runComparisonBatch,
+} from '../../experiments/clusterComparison';
+import { computeDistribution, readAfterFault } from '../../experiments/statistics';
 import { isUpdating } from '../../lib/testing/isUpdating';
 import { METRICS } from '../../measure/metrics';
 import { getEntryOf } from '../../scenario/algorithmEntries';

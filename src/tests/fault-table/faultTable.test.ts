@@ -15,15 +15,15 @@ import { formatFaultResultCode, measureFaultTableCell } from './measureCell';
 import type { FaultTableColumn, FaultMeasurement } from './measureCell';
 import { FAULT_TABLE_ROWS } from './faultCases';
 import type { FaultTableRow } from './faultCases';
-import { FAULT_TABLE } from '../../lab/faultTable';
-import type { FaultOutcomes } from '../../lab/faultTable';
+import { FAULT_TABLE } from '../../experiments/faultTable';
+import type { FaultOutcomes } from '../../experiments/faultTable';
 import { GENERATED_TABLE_MARKER, formatFaultTable } from './markdownTable';
 import { loadFaultTableColumns } from './loadFaultTableColumns';
 import { isUpdating } from '../../lib/testing/isUpdating';
 
 const PAGE = new URL('../../../docs/results/faults.md', import.meta.url);
 let written = readFileSync(PAGE, 'utf8');
-const DATA = new URL('../../lab/faultOutcomes.json', import.meta.url);
+const DATA = new URL('../../experiments/faultOutcomes.json', import.meta.url);
 let table = FAULT_TABLE;
 const registered = await loadFaultTableColumns();
 /** The table includes only the algorithms that declare their expected results. */

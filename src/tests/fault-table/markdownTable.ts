@@ -4,7 +4,7 @@ import {
   getExpectedFaultResultCode,
   findUnexpectedResultExplanation,
 } from './expectedResults';
-import type { FaultOutcomes } from '../../lab/faultTable';
+import type { FaultOutcomes } from '../../experiments/faultTable';
 
 export const GENERATED_TABLE_MARKER = '<!-- measured: do not edit by hand -->';
 

@@ -12,9 +12,9 @@ import { algorithm as raft } from '../../algorithms/raft/index';
 import { algorithm as ring } from '../../algorithms/ring/index';
 import { getAlgorithmLibraryEntries } from '../../scenario/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
-import type { ElectionResultRow } from '../../lab/batchRunner';
-import { runScenarioBatch } from '../../lab/batchRunner';
-import { buildBatchStatisticsReport } from '../../lab/statistics';
+import type { ElectionResultRow } from '../../experiments/batchRunner';
+import { runScenarioBatch } from '../../experiments/batchRunner';
+import { buildBatchStatisticsReport } from '../../experiments/statistics';
 
 function fromLibrary(algorithm: Algorithm, id: string): Scenario {
   const opened = getAlgorithmLibraryEntries(algorithm)

@@ -4,13 +4,13 @@
  */
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
-import type { PopoverAnchor } from '../../scene/popoverPlacement';
+import type { PopoverAnchor } from '../../drawing/popoverPlacement';
 import {
   isPopoverPositionValid,
   placePopover,
   placeScrollablePopover,
-} from '../../scene/popoverPlacement';
-import type { Point, StageScene } from '../../scene/types';
+} from '../../drawing/popoverPlacement';
+import type { Point, StageScene } from '../../drawing/types';
 
 /**
  * Below this width, a popover becomes a bottom sheet. Must match the breakpoint in the stylesheets.

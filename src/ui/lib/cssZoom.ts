@@ -2,7 +2,7 @@
  * Geometry of elements that are scaled with CSS `zoom` (present mode, larger text). Pointer events use viewport pixels,
  * while the element's own layout uses pixels before zooming.
  */
-import type { Point } from '../../scene/types';
+import type { Point } from '../../drawing/types';
 
 /** The product of the `zoom` of an element and its ancestors. `currentCSSZoom` is missing in our oldest browsers. */
 export function getCssZoom(element: Element | null): number {

@@ -7,10 +7,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadScenarioDocument } from '../../../scenario/loadScenario';
-import type { BatchRunJob } from '../../../lab/batchRunner';
-import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
-import { runBatchExperiment } from '../../../lab/runBatchExperiment';
-import { applySweepValueToScenario } from '../../../lab/parseAndApplySweepValues';
+import type { BatchRunJob } from '../../../experiments/batchRunner';
+import { BATCH_JOB_HANDLERS } from '../../../experiments/batchJobHandlers';
+import { runBatchExperiment } from '../../../experiments/runBatchExperiment';
+import { applySweepValueToScenario } from '../../../experiments/parseAndApplySweepValues';
 import { REGISTER_READ_MODES, createLeaderBottleneckScenario } from './bottleneckScenario';
 import type { ReadMode } from './bottleneckScenario';
 import { renderResponseTimeChart } from './responseTimeChart';

@@ -10,7 +10,7 @@ import { ascending, bisectRight, max, quantileSorted } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import type { Scenario } from '../../../scenario/types';
-import { runScenarioBatch } from '../../../lab/batchRunner';
+import { runScenarioBatch } from '../../../experiments/batchRunner';
 import { series } from './measured.json';
 import { drawFailoverTimePlot } from './failoverTimePlot';
 

@@ -4,7 +4,7 @@
  */
 import type { Algorithm, Command, CommandAction } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { runScenarioBatch } from '../../../lab/batchRunner';
+import { runScenarioBatch } from '../../../experiments/batchRunner';
 
 /** A service with its default settings. */
 export interface CoordinationServiceDefaults {

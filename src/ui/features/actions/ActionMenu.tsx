@@ -7,13 +7,13 @@ import type { KeyboardEvent, ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { PopoverAnchor } from '../../../scene/popoverPlacement';
+import type { PopoverAnchor } from '../../../drawing/popoverPlacement';
 import {
   createLinkPopoverAnchor,
   createNodePopoverAnchor,
   createPointPopoverAnchor,
-} from '../../../scene/popoverPlacement';
-import type { Point, StageScene } from '../../../scene/types';
+} from '../../../drawing/popoverPlacement';
+import type { Point, StageScene } from '../../../drawing/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
 import { initTranslations } from '../../../i18n/initTranslations';
 import { narrationTexts } from '../../../narration/narrationTexts';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';
 import { createRunStores } from '../../state/stores/createRunStores';

@@ -9,7 +9,7 @@ import {
   getBlockedMessageTypes,
   getEffectiveLinkSettings,
   getCurrentNetworkSettings,
-} from '../../../scene/currentNetworkSettings';
+} from '../../../drawing/currentNetworkSettings';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeNetworkLinkSettings } from './describeLinkSettings';
 

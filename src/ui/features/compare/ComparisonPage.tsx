@@ -7,8 +7,11 @@ import { useStore } from 'zustand';
 import { compareTexts } from '../../../i18n/en/compare';
 import { faultActionTexts } from '../../../i18n/en/faultActions';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { ComparisonSummary, HeadingGroup } from '../../../scene/leader-bar/comparisonSummary';
-import { MAX_LABELED_CLUSTERS } from '../../../scene/leader-bar/comparisonSummary';
+import type {
+  ComparisonSummary,
+  HeadingGroup,
+} from '../../../drawing/leader-bar/comparisonSummary';
+import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSummary';
 import { Button } from '../../components/Button';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';

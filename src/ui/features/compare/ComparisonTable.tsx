@@ -14,8 +14,8 @@ import {
 } from '../../../render/leader-bar/ComparisonChart';
 import { updateText } from '../../../render/updateText';
 import { findSharedDetectionMs } from '../../../scenario/matchedDetection';
-import type { ComparisonSummary, OutageDots } from '../../../scene/leader-bar/comparisonSummary';
-import { layOutStatusBar } from '../../../scene/leader-bar/statusBarLayout';
+import type { ComparisonSummary, OutageDots } from '../../../drawing/leader-bar/comparisonSummary';
+import { layOutStatusBar } from '../../../drawing/leader-bar/statusBarLayout';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
 import type { ActiveComparison } from '../../state/context/appContext';

@@ -6,7 +6,7 @@ import { Check, ChevronDown, ChevronRight, Minus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { FAULT_TABLE } from '../../../lab/faultTable';
+import { FAULT_TABLE } from '../../../experiments/faultTable';
 import { getLoadedProperties } from '../../../properties/registry';
 import { getEntryOf } from '../../../scenario/algorithmEntries';
 import type { RunView } from '../../../session/types';

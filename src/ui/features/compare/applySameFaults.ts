@@ -6,7 +6,7 @@ import type { Algorithm, Command, Micros } from '../../../engine/protocol';
 import {
   findTimeWhenAllClustersHaveLeader,
   copyFaultsFromFirstScenario,
-} from '../../../lab/clusterComparison';
+} from '../../../experiments/clusterComparison';
 import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';

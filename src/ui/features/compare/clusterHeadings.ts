@@ -6,7 +6,7 @@ import { getStatus, hasHadConflict, listIntervalsSoFar } from '../../../measure/
 import { METRICS } from '../../../measure/metrics';
 import { findOutageStart } from '../../../measure/statusHistory';
 import { areBugTwins } from '../../../scenario/bugSettings';
-import type { ClusterHeading, HeadingGroup } from '../../../scene/leader-bar/comparisonSummary';
+import type { ClusterHeading, HeadingGroup } from '../../../drawing/leader-bar/comparisonSummary';
 import {
   describeDisagreement,
   formatElectionCost,

@@ -2,13 +2,13 @@
 import type { TFunction } from 'i18next';
 import { chooseDurationUnit } from '../../../i18n/timeFormatter';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import type { BatchStatisticsReport } from '../../../lab/statistics';
+import type { BatchStatisticsReport } from '../../../experiments/statistics';
 import { measureRun } from '../../../measure/measureAtPlayhead';
 import type { MetricId } from '../../../measure/metrics';
 import { METRICS, getRangeFromFirstFault } from '../../../measure/metrics';
 import { getMetricOverRange, listMetricNames } from '../../../measure/released/lessonMetrics';
 import { RUN_START } from '../../../measure/statusHistory';
-import type { TotalsColumn } from '../../../scene/leader-bar/comparisonSummary';
+import type { TotalsColumn } from '../../../drawing/leader-bar/comparisonSummary';
 import { getExerciseProgress } from '../../../session/exerciseAnswer';
 import type { Playhead, RunView } from '../../../session/types';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';

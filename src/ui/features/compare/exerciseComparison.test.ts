@@ -3,7 +3,7 @@ import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { runCli } from '../../../cli/testing/runCli';
-import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
+import { findTimeWhenAllClustersHaveLeader } from '../../../experiments/clusterComparison';
 import { loadProperties } from '../../../properties/registry';
 import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
 import { EMPTY_EXERCISE, buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';

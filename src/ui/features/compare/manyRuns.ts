@@ -1,6 +1,6 @@
 /** "Run 100 times": repeats the comparison with other seeds. Its results are shown until the comparison changes or plays. */
 import { createStore } from 'zustand/vanilla';
-import type { BatchStatisticsReport } from '../../../lab/statistics';
+import type { BatchStatisticsReport } from '../../../experiments/statistics';
 import type { RunView } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import { experimentStore, runExperiment } from '../experiments/experimentStore';

@@ -6,7 +6,7 @@
 import type { Micros } from '../../../engine/protocol';
 import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
-import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
+import { findTimeWhenAllClustersHaveLeader } from '../../../experiments/clusterComparison';
 import { seekSessionToPosition } from '../../../lessons';
 import { withEnvironmentOf } from '../../../scenario/adaptToAlgorithm';
 import { getStatus } from '../../../measure/measureAtPlayhead';

@@ -2,13 +2,13 @@
 import i18next from 'i18next';
 import type { TFunction } from 'i18next';
 import { getTimeFormatter, TIME_FORMATTERS } from '../../../i18n/timeFormatter';
-import { readAfterFault } from '../../../lab/statistics';
+import { readAfterFault } from '../../../experiments/statistics';
 import { METRICS } from '../../../measure/metrics';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_SEED } from '../../../scenario/defaultSettings';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import { findSharedDetectionMs, listDetectionParamNames } from '../../../scenario/matchedDetection';
 import type { Command } from '../../../engine/protocol';
-import type { ComparisonSummary } from '../../../scene/leader-bar/comparisonSummary';
+import type { ComparisonSummary } from '../../../drawing/leader-bar/comparisonSummary';
 import { isExercise } from '../../../session/exerciseAnswer';
 import type { RunView } from '../../../session/types';
 import { capitalizeCommand, describeCommand } from '../../../session/describeCommand';

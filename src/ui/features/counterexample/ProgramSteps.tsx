@@ -5,8 +5,8 @@ import {
   ABRIDGED_NOTE,
   formatFinalState,
   formatFinalStatesHeading,
-} from '../../../explanation/formatDetails';
-import type { Explanation } from '../../../explanation/types';
+} from '../../../diagnosis/formatDetails';
+import type { Explanation } from '../../../diagnosis/types';
 import { programStepsTexts } from '../../../i18n/en/programSteps';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { TextWithCode } from '../../components/TextWithCode';

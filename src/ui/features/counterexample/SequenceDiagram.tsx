@@ -1,13 +1,13 @@
 /** Paints a story's sequence diagram behind its list. It only repeats the steps, so screen readers skip it. */
 import type { ReactNode } from 'react';
-import type { DiagramLane, LaneStatus, StepDiagram } from '../../../scene/steps/buildStepDiagram';
-import type { DiagramGrid } from '../../../scene/steps/routeArrows';
+import type { DiagramLane, LaneStatus, StepDiagram } from '../../../drawing/steps/buildStepDiagram';
+import type { DiagramGrid } from '../../../drawing/steps/routeArrows';
 import {
   BETWEEN_STEPS_PX,
   getLaneX,
   MARKER_RADIUS_PX as RADIUS,
   routeArrows,
-} from '../../../scene/steps/routeArrows';
+} from '../../../drawing/steps/routeArrows';
 import type { StoryStep } from './story';
 import './sequenceDiagram.css';
 

@@ -1,10 +1,10 @@
 /** A story is the few steps that led to an outcome. It has the same form for built-in algorithms and for programs. */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { listStepDetails } from '../../../explanation/formatDetails';
-import type { Explanation } from '../../../explanation/types';
+import { listStepDetails } from '../../../diagnosis/formatDetails';
+import type { Explanation } from '../../../diagnosis/types';
 import type { FoundViolation } from '../../../fuzz/search/types';
-import type { StepDiagram } from '../../../scene/steps/buildStepDiagram';
-import { buildStepDiagram } from '../../../scene/steps/buildStepDiagram';
+import type { StepDiagram } from '../../../drawing/steps/buildStepDiagram';
+import { buildStepDiagram } from '../../../drawing/steps/buildStepDiagram';
 import type { Playhead, RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 

@@ -1,7 +1,7 @@
 /** Measures the step list, because the length of the texts and the container decide where the markers are. */
 import type { RefObject } from 'react';
 import { useLayoutEffect, useState } from 'react';
-import type { DiagramGrid } from '../../../scene/steps/routeArrows';
+import type { DiagramGrid } from '../../../drawing/steps/routeArrows';
 import { getTextScale } from '../../lib/pageWidth';
 
 /** Each row has a placeholder for its marker, which is as wide as all lanes. */

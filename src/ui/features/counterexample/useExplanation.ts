@@ -4,8 +4,8 @@ import { useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { BugDescription, TranslatablePhrase } from '../../../engine/protocol';
-import { explainViolation } from '../../../explanation/explainFailure';
-import type { Explanation } from '../../../explanation/types';
+import { explainViolation } from '../../../diagnosis/explainFailure';
+import type { Explanation } from '../../../diagnosis/types';
 import {
   MAX_EVENTS_AHEAD,
   findExplainedViolation,

@@ -8,9 +8,12 @@ import { use, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { wrapGreedily } from '../../../export/imageCaption';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import type { ComparedClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
+import type {
+  ComparedClusterReport,
+  ClusterComparisonRow,
+} from '../../../experiments/clusterComparison';
 import { Button } from '../../components/Button';
-import { buildDotsPath, findNearestDot, layoutDotPlot } from '../../../scene/dotPlotLayout';
+import { buildDotsPath, findNearestDot, layoutDotPlot } from '../../../drawing/dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import {

@@ -5,7 +5,7 @@
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
+import type { ClusterComparisonRow } from '../../../experiments/clusterComparison';
 import { Button } from '../../components/Button';
 import { Table } from '../../components/Table';
 import type { ExperimentResultGroup } from './experimentStore';

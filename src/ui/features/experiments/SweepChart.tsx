@@ -7,7 +7,10 @@ import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findPublishedReferenceCurves, getCurveValue } from '../../../lab/publishedReferenceCurves';
+import {
+  findPublishedReferenceCurves,
+  getCurveValue,
+} from '../../../experiments/publishedReferenceCurves';
 import { groupBy } from '../../../lib/groupBy';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';

@@ -1,5 +1,5 @@
 /** The CSV file of an experiment on the page. */
-import { formatBatchResultsCsv } from '../../../lab/resultsCsv';
+import { formatBatchResultsCsv } from '../../../experiments/resultsCsv';
 import { formatCsvRow } from '../../../lib/csvWriter';
 import { hasSeveralClusters } from './experimentStore';
 import type { ExperimentState } from './experimentStore';

@@ -3,7 +3,7 @@ import type { TFunction } from 'i18next';
 import type { Algorithm, Json } from '../../../engine/protocol';
 import type { DurationUnit, TimeFormatter } from '../../../i18n/timeFormatter';
 import { FAULT_COMMANDS } from '../../../measure/metrics';
-import { findSweepHint } from '../../../lab/sweepHints';
+import { findSweepHint } from '../../../experiments/sweepHints';
 import { groupBy } from '../../../lib/groupBy';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';

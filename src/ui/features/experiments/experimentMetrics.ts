@@ -1,9 +1,13 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
 import type { DurationUnit } from '../../../i18n/timeFormatter';
 import { chooseDurationUnit } from '../../../i18n/timeFormatter';
-import type { ElectionResultRow } from '../../../lab/batchRunner';
-import type { BatchStatisticsReport, MetricDistribution } from '../../../lab/statistics';
-import { computeDistribution, readAfterFault, readWorkloadMetric } from '../../../lab/statistics';
+import type { ElectionResultRow } from '../../../experiments/batchRunner';
+import type { BatchStatisticsReport, MetricDistribution } from '../../../experiments/statistics';
+import {
+  computeDistribution,
+  readAfterFault,
+  readWorkloadMetric,
+} from '../../../experiments/statistics';
 import { METRICS, listComparableMetrics } from '../../../measure/metrics';
 import type { Metric, MetricId } from '../../../measure/metrics';
 import type { Scenario } from '../../../scenario/types';

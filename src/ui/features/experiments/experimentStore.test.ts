@@ -9,7 +9,7 @@ import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as consul } from '../../../algorithms/consul/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import { algorithm as ring } from '../../../algorithms/ring/index';
-import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
+import { BATCH_JOB_HANDLERS } from '../../../experiments/batchJobHandlers';
 import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { PoolWorker } from '../../lib/workers/workerPool';

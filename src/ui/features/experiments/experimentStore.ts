@@ -3,11 +3,14 @@
  * lifetime of the page, so that the user can inspect a run and return.
  */
 import { createStore } from 'zustand/vanilla';
-import type { RunStoppedAtLimit } from '../../../lab/batchRunner';
-import type { ComparedClusterReport } from '../../../lab/clusterComparison';
-import { buildScenarioForResultRow, runClusterComparison } from '../../../lab/clusterComparison';
-import { canDeviate } from '../../../lab/listDeviations';
-import { splitSeedRange } from '../../../lab/runBatchExperiment';
+import type { RunStoppedAtLimit } from '../../../experiments/batchRunner';
+import type { ComparedClusterReport } from '../../../experiments/clusterComparison';
+import {
+  buildScenarioForResultRow,
+  runClusterComparison,
+} from '../../../experiments/clusterComparison';
+import { canDeviate } from '../../../experiments/listDeviations';
+import { splitSeedRange } from '../../../experiments/runBatchExperiment';
 import { loadProperties } from '../../../properties/registry';
 import type { Problem } from '../../../scenario/types';
 import type { ExperimentCluster, ExperimentRequest, PlannedCluster } from './planExperiment';

@@ -1,8 +1,11 @@
 /** Turns the request of the "Run many times" dialog into validated scenarios. */
 import type { Algorithm, Command, Json } from '../../../engine/protocol';
-import { copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
-import { applySweepValueToScenario, isNodeCount } from '../../../lab/parseAndApplySweepValues';
-import { findSweptValueType } from '../../../lab/sweepSuggestions';
+import { copyFaultsFromFirstScenario } from '../../../experiments/clusterComparison';
+import {
+  applySweepValueToScenario,
+  isNodeCount,
+} from '../../../experiments/parseAndApplySweepValues';
+import { findSweptValueType } from '../../../experiments/sweepSuggestions';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validateScenario';

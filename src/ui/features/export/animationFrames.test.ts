@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../../../scene/testing/fixtures';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../../../drawing/testing/fixtures';
 import type { AnimationSource } from './animationFrames';
 import {
   FINAL_FRAME_HOLD_SECONDS,

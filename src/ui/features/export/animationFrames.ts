@@ -19,7 +19,7 @@ import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../..
 import { advanceAutoPlayback } from '../../../narration/advanceAutoPlayback';
 import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
-import { buildStageLegend } from '../../../scene/buildLegend';
+import { buildStageLegend } from '../../../drawing/buildLegend';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { RunView, Session } from '../../../session/types';

@@ -7,7 +7,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseLessonSchema } from '../../../lessons/lessonSchema';
 import { narrationTexts } from '../../../narration/narrationTexts';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { Goal } from '../../../scenario/types';
 import { listMetricNames } from '../../../measure/released/lessonMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';

@@ -15,7 +15,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
 import { getStatus } from '../../../measure/measureAtPlayhead';
-import { isShownAsLeader } from '../../../scene/buildNodeMarks';
+import { isShownAsLeader } from '../../../drawing/buildNodeMarks';
 import type { NodeTable } from './buildOverviewNodeTables';
 import { buildNodeTables } from './buildOverviewNodeTables';
 import '../../components/table.css';

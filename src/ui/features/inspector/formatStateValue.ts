@@ -1,6 +1,6 @@
 /** Formats state and message values as short text. */
 import type { Json } from '../../../engine/protocol';
-import { translateTextToPython } from '../../../explanation/translateToPython';
+import { translateTextToPython } from '../../../diagnosis/translateToPython';
 import type { ProgramLanguage } from '../../../lib/programLanguage';
 import { formatProgramValue, readTaggedValue } from '../../../lib/programValues';
 

@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { Scenario } from '../../../scenario/types';
 import { getLeaseRows } from './NodeLeaseSection';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';

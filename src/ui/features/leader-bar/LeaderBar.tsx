@@ -14,7 +14,7 @@ import {
   LeaderBarBody,
   TALL_LEADER_BAR_ROWS,
 } from '../../../render/leader-bar/LeaderBarBody';
-import { buildLeaderBarLayout } from '../../../scene/leader-bar/leaderBarLayout';
+import { buildLeaderBarLayout } from '../../../drawing/leader-bar/leaderBarLayout';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { isSmallPage } from '../../lib/pageWidth';

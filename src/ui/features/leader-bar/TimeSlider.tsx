@@ -2,7 +2,7 @@
 import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTypes';
+import type { KeyEventMarkerGroup } from '../../../drawing/leader-bar/leaderBarTypes';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { ScrubState } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';

@@ -11,8 +11,8 @@ import type { RunStores } from '../../state/stores/createRunStores';
 import {
   getScrubSensitivity,
   MARKER_ICON_WIDTH_PX,
-} from '../../../scene/leader-bar/leaderBarLayout';
-import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTypes';
+} from '../../../drawing/leader-bar/leaderBarLayout';
+import type { KeyEventMarkerGroup } from '../../../drawing/leader-bar/leaderBarTypes';
 import type { LoopMarkers } from '../../state/stores/timeNavigationStore';
 import { setLoopMarker } from '../../state/stores/timeNavigationStore';
 

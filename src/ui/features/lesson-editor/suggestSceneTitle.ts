@@ -7,7 +7,7 @@ import { formatPhrase } from '../../../narration/phraseFormat';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
+import { getKeyEventMarkers } from '../../../drawing/leader-bar/keyEventMarkers';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 

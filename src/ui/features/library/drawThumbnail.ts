@@ -1,8 +1,8 @@
 /** Reduces the cluster view to what is legible in a thumbnail: no text, dots for messages, and a tight crop. */
 import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../../export/svgTree';
 import { StageSvgPainter } from '../../../render/sceneSvgPainter';
-import { buildStageScene } from '../../../scene/buildScene';
-import type { Box, NodeDrawingData, StageScene, StageViewOptions } from '../../../scene/types';
+import { buildStageScene } from '../../../drawing/buildScene';
+import type { Box, NodeDrawingData, StageScene, StageViewOptions } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 
 /** An SVG element as JSON: its tag, its attributes and its children. */

@@ -1,7 +1,7 @@
 /** The pictures on the cards of the algorithm menu. Angles are degrees, clockwise from the top. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Point } from '../../../scene/types';
+import type { Point } from '../../../drawing/types';
 import { CROWN_PATH } from '../../components/CrownIcon';
 
 const RADIUS = 55;

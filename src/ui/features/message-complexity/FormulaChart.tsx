@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import type { FormulaPoint, FormulaSeries } from '../../../lab/formulaSweep';
+import type { FormulaPoint, FormulaSeries } from '../../../experiments/formulaSweep';
 import { SeriesSample, getSeriesStyle } from '../experiments/SeriesLegend';
 import { useChartSize } from '../experiments/useChartSize';
 import { Y_AXIS_WIDTH_PX, YAxis } from '../experiments/YAxis';

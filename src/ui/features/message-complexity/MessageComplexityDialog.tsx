@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { isNodeCount, parseSweepValues } from '../../../lab/parseAndApplySweepValues';
+import { isNodeCount, parseSweepValues } from '../../../experiments/parseAndApplySweepValues';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { ProgressBar } from '../../components/ProgressBar';

@@ -1,5 +1,5 @@
 /** The formulas that can be plotted, and the sets of them that the dialog offers. */
-import { listPlottedFormulas } from '../../../lab/formulaSweep';
+import { listPlottedFormulas } from '../../../experiments/formulaSweep';
 import { groupBy } from '../../../lib/groupBy';
 import {
   findDefinition,

@@ -1,7 +1,11 @@
 /** Measures the messages for each plotted formula. */
-import type { FormulaPoint, FormulaSeries } from '../../../lab/formulaSweep';
-import { MAX_FORMULA_RUNS, planFormulaSweep, runFormulaSweep } from '../../../lab/formulaSweep';
-import type { JobRunner } from '../../../lab/runBatchExperiment';
+import type { FormulaPoint, FormulaSeries } from '../../../experiments/formulaSweep';
+import {
+  MAX_FORMULA_RUNS,
+  planFormulaSweep,
+  runFormulaSweep,
+} from '../../../experiments/formulaSweep';
+import type { JobRunner } from '../../../experiments/runBatchExperiment';
 import { getGraphSize } from '../../../lib/graphSearch';
 import { loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
 import type { FormulaLine } from './formulaLines';

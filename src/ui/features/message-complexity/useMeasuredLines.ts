@@ -1,6 +1,6 @@
 /** Measures the chosen lines in workers, and starts again when the choice changes. */
 import { useEffect, useState } from 'react';
-import type { JobRunner } from '../../../lab/runBatchExperiment';
+import type { JobRunner } from '../../../experiments/runBatchExperiment';
 import { createWorkerPool } from '../../lib/workers/workerPool';
 import type { FormulaLine } from './formulaLines';
 import type { MeasuredLine } from './measureLines';

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/keyEvent';
 import { KeyEventIcon } from '../../../render/leader-bar/KeyEventIcon';
 import { BAND_RADIUS } from '../../../render/leader-bar/StatusBar';
-import { LEADER_BAR_SYMBOLS } from '../../../scene/leader-bar/leaderBarLayout';
+import { LEADER_BAR_SYMBOLS } from '../../../drawing/leader-bar/leaderBarLayout';
 import { timeNavigationTexts } from '../../../i18n/en/timeNavigation';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import './playbackDialog.css';

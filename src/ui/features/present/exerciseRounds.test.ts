@@ -1,7 +1,7 @@
 /** Tests which rounds a presented exercise stops at. */
 import { expect, it } from 'vitest';
 import { getRoundEndUs } from '../../../narration/rounds';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import { isAnswerReached } from '../../../session/exerciseAnswer';
 import { findNextRound, findPreviousRound } from './exerciseRounds';
 

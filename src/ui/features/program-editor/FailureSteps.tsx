@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TestFailure } from '../../../assignments/types';
-import type { Explanation } from '../../../explanation/types';
+import type { Explanation } from '../../../diagnosis/types';
 import { useApp } from '../../state/context/appContext';
 import { ProgramAppendix } from '../counterexample/ProgramSteps';
 import { StepControls } from '../counterexample/StepControls';

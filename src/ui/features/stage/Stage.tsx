@@ -7,7 +7,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
-import type { PartitionStrokePreview } from '../../../scene/types';
+import type { PartitionStrokePreview } from '../../../drawing/types';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
 import { useApp } from '../../state/context/appContext';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import type { Scenario } from '../../../scenario/types';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import { describeRecords } from './describeRecords';
 import { fillTemplate } from '../../../lib/textFormats';
 

@@ -1,7 +1,7 @@
 /** Describes the watch arrows, countdown bars and record card for screen readers. */
 import type { TFunction } from 'i18next';
-import { buildCountdownMark, buildNodeCountdown } from '../../../scene/countdownBars';
-import type { CountdownMark, StageViewOptions } from '../../../scene/types';
+import { buildCountdownMark, buildNodeCountdown } from '../../../drawing/countdownBars';
+import type { CountdownMark, StageViewOptions } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 
 export function describeRecords(

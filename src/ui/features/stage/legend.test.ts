@@ -4,14 +4,14 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageLegend } from '../../../scene/buildLegend';
-import { buildStageScene } from '../../../scene/buildScene';
-import { getNodeLabelBoxes } from '../../../scene/nodeLabelLayout';
-import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
+import { buildStageLegend } from '../../../drawing/buildLegend';
+import { buildStageScene } from '../../../drawing/buildScene';
+import { getNodeLabelBoxes } from '../../../drawing/nodeLabelLayout';
+import { createTestSession, createTestViewOptions } from '../../../drawing/testing/fixtures';
 import type { Algorithm, Command } from '../../../engine/protocol';
-import type { LegendKey } from '../../../scene/legendSymbolIds';
-import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
-import type { StageScene, StageViewOptions } from '../../../scene/types';
+import type { LegendKey } from '../../../drawing/legendSymbolIds';
+import { formatLegendEntry, omitRepeatedMessage } from '../../../drawing/legendText';
+import type { StageScene, StageViewOptions } from '../../../drawing/types';
 import { legendTexts } from '../../../i18n/en/legend';
 import { fillTemplate } from '../../../lib/textFormats';
 

@@ -4,12 +4,12 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { StageLegendContent, LegendEntry } from '../../../scene/buildLegend';
+import type { StageLegendContent, LegendEntry } from '../../../drawing/buildLegend';
 import {
   LEGEND_ENTRY_ORDER,
   MAX_LEGEND_ENTRIES,
   getMainLegendEntries,
-} from '../../../scene/buildLegend';
+} from '../../../drawing/buildLegend';
 import { useApp } from '../../state/context/appContext';
 
 /**

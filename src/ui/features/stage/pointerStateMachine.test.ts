@@ -3,9 +3,9 @@
  * presses and strokes.
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageScene } from '../../../scene/buildScene';
-import type { MessageDrawingData } from '../../../scene/types';
-import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
+import { buildStageScene } from '../../../drawing/buildScene';
+import type { MessageDrawingData } from '../../../drawing/types';
+import { createTestSession, createTestViewOptions } from '../../../drawing/testing/fixtures';
 import type { PointerDownOptions, StageHitTarget } from './pointerStateMachine';
 import type { TouchPair } from '../../state/actions/zoomGestures';
 import { PointerStateMachine } from './pointerStateMachine';

@@ -11,9 +11,9 @@ import {
   NODE_HIT_RADIUS,
   findNodeAtPoint,
   isPointOnNode,
-} from '../../../scene/hitTest';
-import { distance } from '../../../scene/geometry';
-import type { Point, StageScene } from '../../../scene/types';
+} from '../../../drawing/hitTest';
+import { distance } from '../../../drawing/geometry';
+import type { Point, StageScene } from '../../../drawing/types';
 import type { TouchPair } from '../../state/actions/zoomGestures';
 
 /**

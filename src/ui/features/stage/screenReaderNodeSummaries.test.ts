@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { TFunction } from 'i18next';
-import { buildStageScene } from '../../../scene/buildScene';
+import { buildStageScene } from '../../../drawing/buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
   createTestViewOptions,
-} from '../../../scene/testing/fixtures';
+} from '../../../drawing/testing/fixtures';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
 import { describeNode, nodeMarkToSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 

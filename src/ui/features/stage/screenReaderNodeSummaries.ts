@@ -3,8 +3,8 @@
  * the simulation state directly, so that it works even if drawing fails.
  */
 import type { NodeView } from '../../../engine/protocol';
-import { isDiskWiped, isShownAsLeader } from '../../../scene/buildNodeMarks';
-import type { NodeDrawingData } from '../../../scene/types';
+import { isDiskWiped, isShownAsLeader } from '../../../drawing/buildNodeMarks';
+import type { NodeDrawingData } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 

@@ -6,10 +6,10 @@ import type { NodeId } from '../../../engine/protocol';
 import {
   getPartitionCommandForStroke,
   previewPartitionStroke,
-} from '../../../scene/partitionToolGeometry';
-import { toRelativeStagePosition } from '../../../scene/nodeLayout';
-import type { Point, StageScene, StageViewOptions } from '../../../scene/types';
-import { toUnzoomedPoint } from '../../../scene/stageZoom';
+} from '../../../drawing/partitionToolGeometry';
+import { toRelativeStagePosition } from '../../../drawing/nodeLayout';
+import type { Point, StageScene, StageViewOptions } from '../../../drawing/types';
+import { toUnzoomedPoint } from '../../../drawing/stageZoom';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';

@@ -3,7 +3,7 @@
  * focused node. The pointer state machine and the zoom and move handlers interpret the events.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { Point } from '../../../scene/types';
+import type { Point } from '../../../drawing/types';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';

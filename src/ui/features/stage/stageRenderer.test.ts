@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { FakeSvgElement } from '../../../render/testing/fakeSvg';
-import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
+import { createTestSession, createTestViewOptions } from '../../../drawing/testing/fixtures';
 import { NODE_MOVE_ANIMATION_MS, StageRenderer } from './stageRenderer';
 
 async function createRenderer(reducedMotion: boolean) {

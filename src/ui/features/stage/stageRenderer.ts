@@ -9,10 +9,10 @@ import {
   buildStageScene,
   createStageSceneCache,
   getTargetNodeLayout,
-} from '../../../scene/buildScene';
-import { interpolateNodePositions } from '../../../scene/nodeLayout';
-import type { NodeLayout } from '../../../scene/nodeLayout';
-import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../scene/types';
+} from '../../../drawing/buildScene';
+import { interpolateNodePositions } from '../../../drawing/nodeLayout';
+import type { NodeLayout } from '../../../drawing/nodeLayout';
+import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 
 /** Wall-clock duration of the animation that moves nodes to new positions. */

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, NodeId } from '../../../engine/protocol';
-import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../drawing/types';
 import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';

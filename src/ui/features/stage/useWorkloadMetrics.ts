@@ -4,9 +4,9 @@
  */
 import { useRef } from 'react';
 import { useStore } from 'zustand';
-import type { WorkloadMetricLabel } from '../../../scene/workloadMetricLabels';
-import { getWorkloadMetricLabels } from '../../../scene/workloadMetricLabels';
-import type { StageViewOptions } from '../../../scene/types';
+import type { WorkloadMetricLabel } from '../../../drawing/workloadMetricLabels';
+import { getWorkloadMetricLabels } from '../../../drawing/workloadMetricLabels';
+import type { StageViewOptions } from '../../../drawing/types';
 import { useApp } from '../../state/context/appContext';
 
 /** The largest fraction of wall-clock time to spend on computing metrics. */

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { TimelineMessageKind } from '../../../scene/timeline/messageClassifier';
-import type { MessageLineEnd } from '../../../scene/timeline/types';
-import { MESSAGE_LINE_ENDS } from '../../../scene/timeline/types';
+import type { TimelineMessageKind } from '../../../drawing/timeline/messageClassifier';
+import type { MessageLineEnd } from '../../../drawing/timeline/types';
+import { MESSAGE_LINE_ENDS } from '../../../drawing/timeline/types';
 import {
   MESSAGE_END_ICON_PATHS,
   getMessageShapePath,

@@ -6,11 +6,11 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
+import type { TimeWindowPreset } from '../../../drawing/timeline/timeWindow';
 import {
   MIN_TIME_WINDOW_SPAN_US,
   MAX_TIME_WINDOW_SPAN_US,
-} from '../../../scene/timeline/timeWindow';
+} from '../../../drawing/timeline/timeWindow';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Segmented } from '../../components/Segmented';

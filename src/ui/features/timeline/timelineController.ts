@@ -5,16 +5,16 @@
  */
 import type { TimelineColors } from '../../../render/timeline/timelineStyles';
 import { TimelinePainter } from '../../../render/timeline/timelinePainter';
-import { MessageHistogram } from '../../../scene/timeline/messageHistogram';
-import { CausalCone } from '../../../scene/timeline/causalCone';
-import type { TimelineHit, TimelineHitTolerance } from '../../../scene/timeline/timelineHitTest';
-import { hitTestTimeline } from '../../../scene/timeline/timelineHitTest';
-import { TimelineMessageIndex } from '../../../scene/timeline/messageIndex';
-import { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
-import { buildTimelineScene, timelineXToTime } from '../../../scene/timeline/buildTimelineScene';
-import { NodeStatusHistory } from '../../../scene/timeline/nodeStatusHistory';
-import type { TimelineScene, TimelineViewOptions } from '../../../scene/timeline/types';
-import type { TimeWindowPreset, TimeWindow } from '../../../scene/timeline/timeWindow';
+import { MessageHistogram } from '../../../drawing/timeline/messageHistogram';
+import { CausalCone } from '../../../drawing/timeline/causalCone';
+import type { TimelineHit, TimelineHitTolerance } from '../../../drawing/timeline/timelineHitTest';
+import { hitTestTimeline } from '../../../drawing/timeline/timelineHitTest';
+import { TimelineMessageIndex } from '../../../drawing/timeline/messageIndex';
+import { TimelineMessageClassifier } from '../../../drawing/timeline/messageClassifier';
+import { buildTimelineScene, timelineXToTime } from '../../../drawing/timeline/buildTimelineScene';
+import { NodeStatusHistory } from '../../../drawing/timeline/nodeStatusHistory';
+import type { TimelineScene, TimelineViewOptions } from '../../../drawing/timeline/types';
+import type { TimeWindowPreset, TimeWindow } from '../../../drawing/timeline/timeWindow';
 import {
   clampTimeWindowSpan,
   easePlayheadPositionInWindow,
@@ -26,7 +26,7 @@ import {
   getFractionOfTimeWindow,
   scrollTimeIntoView,
   zoomTimeWindow,
-} from '../../../scene/timeline/timeWindow';
+} from '../../../drawing/timeline/timeWindow';
 import type { App } from '../../state/context/appContext';
 import { getCssZoom } from '../../lib/cssZoom';
 import type { FrameTiming } from '../../lib/frameLoop';

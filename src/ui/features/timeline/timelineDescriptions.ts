@@ -9,7 +9,7 @@ import { getKeyEvents } from '../../../narration/keyEventList';
 import { formatCommandEvent } from '../../../session/describeCommand';
 import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
-import type { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
+import type { TimelineMessageClassifier } from '../../../drawing/timeline/messageClassifier';
 import { useApp } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { usePhraseFormatter } from '../../lib/translateCaptions';

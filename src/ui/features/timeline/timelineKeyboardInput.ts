@@ -6,7 +6,7 @@ import type { KeyboardEvent } from 'react';
 import {
   findNearestEventOnLane,
   findAdjacentEventOnLane,
-} from '../../../scene/timeline/timelineHitTest';
+} from '../../../drawing/timeline/timelineHitTest';
 import type { App } from '../../state/context/appContext';
 import {
   selectTimelineEvent,

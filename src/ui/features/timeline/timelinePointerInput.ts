@@ -2,8 +2,11 @@
  * Mouse, pen and touch input on the timeline: click to select, drag to pan, and wheel or pinch to
  * zoom.
  */
-import { MOUSE_HIT_TOLERANCE, TOUCH_HIT_TOLERANCE } from '../../../scene/timeline/timelineHitTest';
-import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
+import {
+  MOUSE_HIT_TOLERANCE,
+  TOUCH_HIT_TOLERANCE,
+} from '../../../drawing/timeline/timelineHitTest';
+import type { TimelineHit } from '../../../drawing/timeline/timelineHitTest';
 import type { App } from '../../state/context/appContext';
 import { getPointerPositionInElement } from '../../lib/cssZoom';
 import {

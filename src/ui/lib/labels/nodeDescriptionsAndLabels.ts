@@ -4,7 +4,7 @@
  */
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
-import type { NodeDrawingData, StageViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, StageViewOptions } from '../../../drawing/types';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 type Values = { readonly [name: string]: string | number };

@@ -1,7 +1,7 @@
 /** The jobs that a web worker runs. */
 import type { AssignmentJob, TestJob } from '../../../assignments/types';
 import { loadAndRunSearchJob } from '../../../fuzz/search/searchJobs';
-import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
+import { BATCH_JOB_HANDLERS } from '../../../experiments/batchJobHandlers';
 import { allowAllPrograms } from '../../../programs/allowPrograms';
 import { reportCalls } from './callReports';
 import { runTrialJob } from './trialJob';

@@ -2,7 +2,7 @@
  * Runs simulation jobs on a pool of web workers, so that the page stays responsive. Results are
  * returned in job order. Stopping the pool returns the results so far.
  */
-import type { JobRunner } from '../../../lab/runBatchExperiment';
+import type { JobRunner } from '../../../experiments/runBatchExperiment';
 import { ProgramError } from '../../../lib/programError';
 import { startWatchedWorker as startWorker } from './watchedWorker';
 import type { JobWorker } from './watchedWorker';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadScenarioDocument } from '../../../scenario/loadScenario';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { Session } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import type { MenuActionChoice } from './menuActionTypes';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { PendingEvent } from '../../../engine/protocol';
-import { createTestSession } from '../../../scene/testing/fixtures';
+import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { Session } from '../../../session/types';
 import { toChosenEvent, runToChosenEvent } from './runChosenPendingEvent';
 import { stepThroughImmediateEffects } from '../player/stepThroughImmediateEffects';

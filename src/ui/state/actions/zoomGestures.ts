@@ -3,16 +3,16 @@
  * and is never part of the run, the share link or the undo history.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { distance } from '../../../scene/geometry';
-import { getExclusiveHitRadius, findNodeAtPoint } from '../../../scene/hitTest';
-import type { Point, StageScene, StageZoom } from '../../../scene/types';
-import { toUnzoomedPoint } from '../../../scene/stageZoom';
+import { distance } from '../../../drawing/geometry';
+import { getExclusiveHitRadius, findNodeAtPoint } from '../../../drawing/hitTest';
+import type { Point, StageScene, StageZoom } from '../../../drawing/types';
+import { toUnzoomedPoint } from '../../../drawing/stageZoom';
 import {
   clampZoom,
   panStage as panned,
   zoomAroundPoint,
   createAnchoredZoom,
-} from '../../../scene/stageZoom';
+} from '../../../drawing/stageZoom';
 import type { App } from '../context/appContext';
 import type { StageHandle } from '../context/gestureState';
 

@@ -5,7 +5,7 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
-import type { ComparisonSummary } from '../../../scene/leader-bar/comparisonSummary';
+import type { ComparisonSummary } from '../../../drawing/leader-bar/comparisonSummary';
 import type { Playhead, Session } from '../../../session/types';
 import type { ModeStore } from '../modes/modeStore';
 import type { ClosableComparison, PageId } from '../modes/modeTransitions';

@@ -3,7 +3,7 @@
  * cluster view.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { Point, StageScene } from '../../../scene/types';
+import type { Point, StageScene } from '../../../drawing/types';
 import type { ViewState } from '../stores/runViewSettingsStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 

@@ -10,7 +10,7 @@ import { createBreakpointStore } from './breakpointStore';
 import { createPointerToolStore } from './pointerToolStore';
 import { createViewStore } from './runViewSettingsStore';
 import { createLessonStore } from './lessonStore';
-import { INITIAL_LEADER_BAR_SPAN_US } from '../../../scene/leader-bar/leaderBarLayout';
+import { INITIAL_LEADER_BAR_SPAN_US } from '../../../drawing/leader-bar/leaderBarLayout';
 import { createTimeNavigationStore } from './timeNavigationStore';
 import { createTimelineStore } from './timelineStore';
 

@@ -4,9 +4,9 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { TimelineMessageKind } from '../../../scene/timeline/messageClassifier';
-import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
-import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
+import type { TimelineMessageKind } from '../../../drawing/timeline/messageClassifier';
+import type { TimelineHit } from '../../../drawing/timeline/timelineHitTest';
+import type { TimeWindowPreset } from '../../../drawing/timeline/timeWindow';
 
 export interface TimelineLaneEvent {
   readonly lane: number;

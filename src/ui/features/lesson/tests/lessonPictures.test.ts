@@ -6,11 +6,11 @@
  */
 import { expect, it } from 'vitest';
 import { loadLessonCatalog } from '../../../../lessons/lessonCatalog';
-import { distance, isBoxWithinBounds } from '../../../../scene/geometry';
-import { getNodeIdFontPx } from '../../../../scene/nodeSizes';
-import { getSceneBoundingBoxes } from '../../../../scene/testing/boundingBoxes';
-import { findLayoutProblems } from '../../../../scene/testing/findLayoutProblems';
-import type { StageScene } from '../../../../scene/types';
+import { distance, isBoxWithinBounds } from '../../../../drawing/geometry';
+import { getNodeIdFontPx } from '../../../../drawing/nodeSizes';
+import { getSceneBoundingBoxes } from '../../../../drawing/testing/boundingBoxes';
+import { findLayoutProblems } from '../../../../drawing/testing/findLayoutProblems';
+import type { StageScene } from '../../../../drawing/types';
 import { playLessonScene } from '../testing/playLessonScene';
 
 /** ZooKeeper's candidates are drawn in queue order, so they change places in this scene. */
