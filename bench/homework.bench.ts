@@ -1,10 +1,10 @@
 /** The time to grade the homework of 120 students, from reading their files to the CSV. */
-import { formatGradesCsv } from '../src/lessons/homework/gradesCsv';
+import { formatGradesCsv } from '../src/grading/gradebooks/gradesCsv';
 import {
   createSampleClass,
   gradeAtOnce,
   loadSampleHomework,
-} from '../src/lessons/testing/sampleHomework';
+} from '../src/grading/testing/sampleHomework';
 import { getCpuSeconds } from './measure';
 import type { Bench } from './types';
 

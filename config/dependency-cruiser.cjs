@@ -159,7 +159,7 @@ const ALLOWED_IMPORTS = {
       REGISTRY,
       ...modulePaths('scenario', 'measure', 'session', 'properties', 'lib'),
     ],
-    packages: ['d3', 'htmlparser2', 'fflate', 'hucre'],
+    packages: [],
   },
   diagnosis: {
     internal: [SHARED_TYPES, ...modulePaths('programs', 'engine', 'session', 'scenario', 'lib')],
@@ -182,9 +182,20 @@ const ALLOWED_IMPORTS = {
     ],
     packages: [],
   },
-  scorm: {
-    internal: [SHARED_TYPES, ...modulePaths('assignments', 'lessons', 'lib')],
-    packages: ['fflate'],
+  grading: {
+    internal: [
+      SHARED_TYPES,
+      ...modulePaths(
+        'assignments',
+        'lessons',
+        'programs',
+        'diagnosis',
+        'session',
+        'scenario',
+        'lib',
+      ),
+    ],
+    packages: ['d3', 'htmlparser2', 'fflate', 'hucre'],
   },
   ui: {
     internal: [
@@ -200,7 +211,7 @@ const ALLOWED_IMPORTS = {
         'narration',
       ),
       ...modulePaths('drawing', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
-      ...modulePaths('assignments', 'diagnosis', 'scorm', 'measure'),
+      ...modulePaths('assignments', 'diagnosis', 'grading', 'measure'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -218,7 +229,15 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('measure', 'export', 'fuzz', 'programs', 'assignments', 'diagnosis', 'scorm'),
+      ...modulePaths(
+        'measure',
+        'export',
+        'fuzz',
+        'programs',
+        'assignments',
+        'diagnosis',
+        'grading',
+      ),
       '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr', 'fflate'],
@@ -227,7 +246,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|experiments|fuzz|narration|drawing|lessons|diagnosis|assignments|scorm|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|experiments|fuzz|narration|drawing|lessons|diagnosis|assignments|grading|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

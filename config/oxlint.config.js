@@ -8,7 +8,7 @@ import { defineConfig } from 'oxlint';
 
 /** Modules that determine the outcome of a run. They must give bit-identical results in every JavaScript engine. */
 const DETERMINISTIC_MODULES =
-  'lib,engine,sdk,algorithms,workloads,properties,scenario,programs,measure,session,experiments,fuzz,assignments'.split(
+  'lib,engine,sdk,algorithms,workloads,properties,scenario,programs,measure,session,experiments,fuzz,assignments,grading'.split(
     ',',
   );
 /** Adds the modules that only draw or describe a run. They are pure too, but may use inexact math such as `Math.sin`. */

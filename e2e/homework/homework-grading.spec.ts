@@ -34,7 +34,7 @@ test(
   FULL,
   async ({ page, context }) => {
     const { GRADING_TEST_LESSON, createSampleClassSubmissions } =
-      await import('../../src/lessons/testing/sampleAnswers');
+      await import('../../src/grading/testing/sampleAnswers');
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const { conclave, panel } = new ExercisePage(page);
     const [task, grading] = [new TaskSubmissionPage(conclave), new GradingPage(conclave)];
@@ -95,7 +95,7 @@ test(
   FULL,
   async ({ page }, info) => {
     const lesson = 'examples/homework.json';
-    const { createSampleClass } = await import('../../src/lessons/testing/sampleHomework');
+    const { createSampleClass } = await import('../../src/grading/testing/sampleHomework');
     const sample = await createSampleClass();
     const inbox = info.outputPath('inbox');
     await mkdir(inbox, { recursive: true });

@@ -1,5 +1,5 @@
 /** Tests the student's side of lessons with variants: homework from the ID to the receipt, and practice. */
-import { decodeSubmission } from '../../src/lessons/homework/submission';
+import { decodeSubmission } from '../../src/lessons/submission';
 import { findAxeViolations } from '../support/axeChecks';
 import { GradingPage } from '../support/gradingPageObject';
 import { ExercisePage, HomeworkPage, findBullyWinner } from '../support/homeworkPageObject';

@@ -1,5 +1,5 @@
 /** Tests that work is kept with two tabs, with two students, and with storage that is full or blocked. */
-import { decodeSubmission } from '../../src/lessons/homework/submission';
+import { decodeSubmission } from '../../src/lessons/submission';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
 import { HomeworkEditorPage } from '../support/homeworkEditorPageObject';

@@ -76,7 +76,7 @@ test('warns that a score may not count in a visit without credit', FULL, async (
 });
 
 test('homework resumes, survives an outage and is submitted once', FULL, async ({ page }) => {
-  const sample = await import('../../src/lessons/testing/sampleHomework');
+  const sample = await import('../../src/grading/testing/sampleHomework');
   const homework = await sample.loadSampleHomework();
   const gradeText = async (content: string) =>
     (await sample.gradeAtOnce(homework, [{ path: '', content }])).students;

@@ -1,6 +1,6 @@
 /** Builds `scorm.json`, from which the page and the CLI choose the site's files that a SCORM package needs. */
 
-/** @typedef {import('../../src/scorm/siteFiles.ts').SiteFiles} SiteFiles */
+/** @typedef {import('../../src/grading/scorm/siteFiles.ts').SiteFiles} SiteFiles */
 
 /** The lazily loaded modules that a package offers no way to open. */
 const NEVER = [

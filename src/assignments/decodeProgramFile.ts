@@ -1,5 +1,5 @@
 /** Decodes a program file, in the same way for the page and for every subcommand. */
-import { decodeByLine, decodeBytesWithCharset } from '../lessons/submissions/decodeAnswersFile';
+import { decodeByLine, decodeBytesWithCharset } from '../lessons/decodeAnswersFile';
 import { decodeTextFile } from '../scenario/decodeTextFile';
 import type { Result } from '../scenario/types';
 

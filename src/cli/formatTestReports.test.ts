@@ -4,7 +4,7 @@ import { findAssignment } from '../assignments/assignmentCatalog';
 import { runAssignment } from '../assignments/runAssignment';
 import type { Assignment } from '../assignments/types';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
-import { formatGradesCsv } from '../assignments/grading/gradedSubmissions';
+import { formatGradesCsv } from '../grading/programs/gradedSubmissions';
 import { buildReport, failWithoutRun } from '../assignments/testResults';
 import { formatGradesTable, formatTestReport } from './formatTestReports';
 

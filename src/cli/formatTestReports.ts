@@ -1,6 +1,6 @@
 /** Formats the results of an assignment's tests as text, for one program and for a class. */
-import type { GradedSubmission } from '../assignments/grading/gradedSubmissions';
-import { countPassed, findFirstFailure, listNotes } from '../assignments/grading/gradedSubmissions';
+import type { GradedSubmission } from '../grading/programs/gradedSubmissions';
+import { countPassed, findFirstFailure, listNotes } from '../grading/programs/gradedSubmissions';
 import { isUngraded } from '../assignments/testResults';
 import type { AssignmentReport, TestFailure, TestResult } from '../assignments/types';
 import { listStandaloneConclusions } from '../diagnosis/formatDetails';

@@ -1,12 +1,12 @@
 /** Tests the options and outputs of `grade` for a homework. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
-import { formatSubmissionFile } from '../lessons/homework/submission';
+import { formatSubmissionFile } from '../lessons/submission';
 import {
   loadSampleHomework,
   solveHomework,
   toSubmissionUrl,
-} from '../lessons/testing/sampleHomework';
+} from '../grading/testing/sampleHomework';
 import { runCommandLine } from './commandLineProgram';
 
 const homework = readFileSync('examples/homework.json', 'utf8');

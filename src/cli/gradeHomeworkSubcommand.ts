@@ -1,8 +1,8 @@
 /** The `grade` subcommand for a homework lesson: points for each student, flags and gradebook files. */
-import { gradeHomework } from '../lessons/homework/gradeHomework';
-import type { ClassGrades, StudentGrade } from '../lessons/homework/gradeTypes';
-import type { Gradebook } from '../lessons/homework/gradesCsv';
-import { formatGradesCsv, formatGradesCsvFile, listReasons } from '../lessons/homework/gradesCsv';
+import { gradeHomework } from '../grading/homework/gradeHomework';
+import type { ClassGrades, StudentGrade } from '../grading/gradeTypes';
+import type { Gradebook } from '../grading/gradebooks/gradesCsv';
+import { formatGradesCsv, formatGradesCsvFile, listReasons } from '../grading/gradebooks/gradesCsv';
 import type { LoadedLesson } from '../lessons/readLesson';
 import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { ExitCode } from './exitCodesAndErrors';

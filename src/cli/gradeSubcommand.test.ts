@@ -3,8 +3,8 @@ import { beforeAll, expect, it } from 'vitest';
 import {
   GRADING_TEST_LESSON,
   createSampleClassSubmissions,
-} from '../lessons/testing/sampleAnswers';
-import type { SampleClassSubmissions } from '../lessons/testing/sampleAnswers';
+} from '../grading/testing/sampleAnswers';
+import type { SampleClassSubmissions } from '../grading/testing/sampleAnswers';
 import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';
 

@@ -6,11 +6,11 @@ import {
   formatGradedAnswersCsv,
   formatGradedAnswersCsvFile,
   makeAnswerLinksAbsolute,
-} from '../lessons/gradedAnswersCsv';
-import type { GradedAnswer, GradingJob } from '../lessons/grading';
-import { startGradingAnswers as gradeAnswers } from '../lessons/grading';
+} from '../grading/tasks/gradedAnswersCsv';
+import type { GradedAnswer, GradingJob } from '../grading/tasks/grading';
+import { startGradingAnswers as gradeAnswers } from '../grading/tasks/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
-import { decodeAnswersFile } from '../lessons/submissions/decodeAnswersFile';
+import { decodeAnswersFile } from '../lessons/decodeAnswersFile';
 import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';

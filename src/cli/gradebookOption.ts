@@ -1,8 +1,8 @@
 /** The option `--gradebook` of `grade` and `test`. */
-import type { ClassGrades } from '../lessons/homework/gradeTypes';
-import type { Gradebook } from '../lessons/homework/gradesCsv';
-import { GRADEBOOKS, listGradebookStudents } from '../lessons/homework/gradesCsv';
-import { findExportedColumns, findWorksheetProblem } from '../lessons/homework/moodleWorksheet';
+import type { ClassGrades } from '../grading/gradeTypes';
+import type { Gradebook } from '../grading/gradebooks/gradesCsv';
+import { GRADEBOOKS, listGradebookStudents } from '../grading/gradebooks/gradesCsv';
+import { findExportedColumns, findWorksheetProblem } from '../grading/gradebooks/moodleWorksheet';
 import { createUsageError } from './exitCodesAndErrors';
 import type { CliArgs } from './optionParsing';
 import { parseChoiceOption } from './optionParsing';

@@ -1,6 +1,6 @@
 /** Reads the file that `--roster` names, and reports on stderr what was read. */
-import type { Roster } from '../lessons/homework/roster';
-import { openRosterFile } from '../lessons/homework/rosterFile';
+import type { Roster } from '../grading/rosters/roster';
+import { openRosterFile } from '../grading/rosters/rosterFile';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import {
   createInvalidInputError,

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { findAssignment } from '../assignments/assignmentCatalog';
-import { collectPrograms } from '../assignments/grading/collectPrograms';
-import { readInputFiles } from '../lessons/homework/submissionFiles';
+import { collectPrograms } from '../grading/programs/collectPrograms';
+import { readInputFiles } from '../grading/submissions/submissionFiles';
 import { readSubmissionInputs } from './readSubmissionInputs';
 import { createProcessIo } from './stdioAndFileAccess';
 

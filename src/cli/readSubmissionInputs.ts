@@ -1,8 +1,8 @@
 /** Reads the files, folders and stdin that are given to `grade` and `test`. */
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import type { ContentFilter, InputFile } from '../lessons/homework/submissionFiles';
-import { isSystemFile } from '../lessons/homework/systemFiles';
+import type { ContentFilter, InputFile } from '../grading/submissions/submissionFiles';
+import { isSystemFile } from '../grading/submissions/systemFiles';
 import { MAX_HOMEWORK_INPUT_BYTES } from '../lessons/limits';
 import { createUsageError } from './exitCodesAndErrors';
 import { readInputBytes } from './loadInput';

@@ -9,7 +9,7 @@ import {
   LOW_STAKES_WARNING,
   buildScormPackage,
   describePackageSize,
-} from '../scorm/buildScormPackage';
+} from '../grading/scorm/buildScormPackage';
 import { BUNDLE_FOLDER } from './bundleFolder';
 import type { ExitCode } from './exitCodesAndErrors';
 import {

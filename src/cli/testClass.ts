@@ -1,14 +1,14 @@
 /** The `test` subcommand for a folder or a ZIP file of submissions. */
-import { hasSeveralPrograms, mayHoldProgram } from '../assignments/grading/chooseProgram';
-import { collectPrograms } from '../assignments/grading/collectPrograms';
-import { flagEqualPrograms } from '../assignments/grading/flagEqualPrograms';
-import { formatGradesCsv, listGradedSubmissions } from '../assignments/grading/gradedSubmissions';
-import type { Grader } from '../assignments/grading/testSubmission';
-import { testSubmissions } from '../assignments/grading/testSubmission';
-import { toClassGrades } from '../assignments/grading/toClassGrades';
+import { hasSeveralPrograms, mayHoldProgram } from '../grading/programs/chooseProgram';
+import { collectPrograms } from '../grading/programs/collectPrograms';
+import { flagEqualPrograms } from '../grading/programs/flagEqualPrograms';
+import { formatGradesCsv, listGradedSubmissions } from '../grading/programs/gradedSubmissions';
+import type { Grader } from '../grading/programs/testSubmission';
+import { testSubmissions } from '../grading/programs/testSubmission';
+import { toClassGrades } from '../grading/programs/toClassGrades';
 import { buildReport } from '../assignments/testResults';
-import type { StudentGrade } from '../lessons/homework/gradeTypes';
-import { formatGradesCsvFile } from '../lessons/homework/gradesCsv';
+import type { StudentGrade } from '../grading/gradeTypes';
+import { formatGradesCsvFile } from '../grading/gradebooks/gradesCsv';
 import { BYTE_ORDER_MARK } from '../lib/csvWriter';
 import { parseShardOption } from './batchOptions';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';

@@ -1,15 +1,15 @@
 /** The `test` subcommand: tests one program against an assignment, or grades a class's submissions. */
 import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
-import type { ChosenProgram, ProgramChoice } from '../assignments/grading/chooseProgram';
+import type { ChosenProgram, ProgramChoice } from '../grading/programs/chooseProgram';
 import {
   MAX_PROGRAM_BYTES,
   chooseProgram,
   mayHoldProgram,
   readProgram,
-} from '../assignments/grading/chooseProgram';
-import type { Grader } from '../assignments/grading/testSubmission';
-import { testSubmission } from '../assignments/grading/testSubmission';
-import { isArchive, unpackFiles } from '../lessons/homework/submissionFiles';
+} from '../grading/programs/chooseProgram';
+import type { Grader } from '../grading/programs/testSubmission';
+import { testSubmission } from '../grading/programs/testSubmission';
+import { isArchive, unpackFiles } from '../grading/submissions/submissionFiles';
 import { formatProgramWarning } from '../lib/programWarnings';
 import { loadAssignmentInput } from './assignmentSubcommand';
 import { parseJobsOption } from './batchOptions';

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Assignment } from '../assignments/types';
-import { formatGradesCsv } from '../assignments/grading/gradedSubmissions';
+import { formatGradesCsv } from '../grading/programs/gradedSubmissions';
 import { formatTestReport } from './formatTestReports';
 import { runCli } from './testing/runCli';
 import { testUnderWatchdog } from './testUnderWatchdog';

@@ -5,7 +5,7 @@ import { mapValues } from '../../lib/mapValues';
 import { encodeLessonLink, instantiateLesson, readLesson, readLessonLink } from '../index';
 import type { LoadedLesson } from '../index';
 import { ask, unwrap } from '../testing/loadTestLesson';
-import { gradeAtOnce, solveHomework, toSubmissionUrl } from '../testing/sampleHomework';
+import { gradeAtOnce, solveHomework, toSubmissionUrl } from '../../grading/testing/sampleHomework';
 import { DRAW_POOL_SIZE, formatAcceptedDraws } from './drawPool';
 import { recordVariants } from './recordVariants';
 

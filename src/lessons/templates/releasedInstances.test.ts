@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { FIRST_REVISION, withFormerAlgorithm } from '../../scenario/formerReleases';
 import { getCurrentVersions } from '../../scenario/simulatorVersions';
-import { decodeSubmission } from '../homework/submission';
+import { decodeSubmission } from '../submission';
 import {
   computeCorrectResponse,
   formatResponse,
@@ -21,7 +21,7 @@ import {
 import type { LoadedLessonScene } from '../index';
 import recorded from '../testing/firstReleaseHomework.json';
 import { loadScene, unwrap } from '../testing/loadTestLesson';
-import { gradeAtOnce, toSubmissionUrl } from '../testing/sampleHomework';
+import { gradeAtOnce, toSubmissionUrl } from '../../grading/testing/sampleHomework';
 import second from '../testing/secondReleaseHomework.json';
 import { recordVariants } from './recordVariants';
 

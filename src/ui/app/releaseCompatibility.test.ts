@@ -8,7 +8,7 @@ import { findVersionWarning } from '../../scenario/versionWarning';
 import { addVersionsToScenario } from '../../scenario/simulatorVersions';
 import { createSession } from '../../session/createSession';
 import { findLessonByTitle, findTaskByTitle } from '../../lessons/findByCurrentOrFormerTitle';
-import { startGradingAnswers, findLessonTitleInAnswers } from '../../lessons/grading';
+import { startGradingAnswers, findLessonTitleInAnswers } from '../../grading/tasks/grading';
 import { loadLessonCatalog } from '../../lessons/lessonCatalog';
 import { readTaskSolutions } from '../../lessons/readTaskSolutions';
 import releasedSceneTitles from '../../lessons/testing/releasedSceneTitles.json';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { readLesson } from '../../../lessons';
 import { unwrap } from '../../../lessons/testing/loadTestLesson';
-import { gradeAtOnce, toSubmissionUrl } from '../../../lessons/testing/sampleHomework';
+import { gradeAtOnce, toSubmissionUrl } from '../../../grading/testing/sampleHomework';
 import { FIRST_REVISION, withFormerAlgorithm } from '../../../scenario/formerReleases';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';

@@ -1,17 +1,17 @@
 /** Saves the grades in detail, or for a gradebook. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClassGrades } from '../../../lessons/homework/gradeTypes';
-import type { Gradebook } from '../../../lessons/homework/gradesCsv';
+import type { ClassGrades } from '../../../grading/gradeTypes';
+import type { Gradebook } from '../../../grading/gradebooks/gradesCsv';
 import {
   GRADEBOOKS,
   formatGradesCsvFile,
   listGradebookStudents,
-} from '../../../lessons/homework/gradesCsv';
+} from '../../../grading/gradebooks/gradesCsv';
 import {
   findExportedColumns,
   findWorksheetProblem,
-} from '../../../lessons/homework/moodleWorksheet';
+} from '../../../grading/gradebooks/moodleWorksheet';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { Button } from '../../components/Button';

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roundDecimal } from '../../../lib/roundDecimal';
 import type { Activity } from '../../../assignments/activity';
-import type { ClassGrades } from '../../../lessons/homework/gradeTypes';
+import type { ClassGrades } from '../../../grading/gradeTypes';
 import { Checkbox } from '../../components/Checkbox';
 import { Select } from '../../components/Select';
 import { TextField } from '../../components/TextField';

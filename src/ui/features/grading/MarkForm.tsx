@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { MarkChange, StudentGrade } from '../../../lessons/homework/gradeTypes';
-import { isDecision } from '../../../lessons/homework/markChanges';
+import type { MarkChange, StudentGrade } from '../../../grading/gradeTypes';
+import { isDecision } from '../../../grading/gradebooks/markChanges';
 import { sumPoints } from '../../../lessons/sumPoints';
 import { Button } from '../../components/Button';
 import { TextField } from '../../components/TextField';

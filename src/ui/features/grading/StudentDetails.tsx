@@ -3,7 +3,7 @@ import { Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { StudentGrade } from '../../../lessons/homework/gradeTypes';
+import type { StudentGrade } from '../../../grading/gradeTypes';
 import { Button } from '../../components/Button';
 import { Chip } from '../../components/Chip';
 import { TextWithCode } from '../../components/TextWithCode';

@@ -4,11 +4,11 @@ import type { LoadedLesson } from '../../../lessons';
 import {
   formatGradedAnswersCsvFile,
   makeAnswerLinksAbsolute,
-} from '../../../lessons/gradedAnswersCsv';
-import type { GradedAnswer } from '../../../lessons/grading';
-import { startGradingAnswers } from '../../../lessons/grading';
-import type { StudentGrade } from '../../../lessons/homework/gradeTypes';
-import { readInputFiles } from '../../../lessons/homework/submissionFiles';
+} from '../../../grading/tasks/gradedAnswersCsv';
+import type { GradedAnswer } from '../../../grading/tasks/grading';
+import { startGradingAnswers } from '../../../grading/tasks/grading';
+import type { StudentGrade } from '../../../grading/gradeTypes';
+import { readInputFiles } from '../../../grading/submissions/submissionFiles';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { formatProblems } from '../../lib/labels/formatProblems';
 import { getShareUrl } from '../../lib/shareUrl';

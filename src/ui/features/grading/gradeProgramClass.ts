@@ -1,15 +1,15 @@
 /** Tests a class's programs in web workers. */
-import { collectPrograms } from '../../../assignments/grading/collectPrograms';
-import { flagEqualPrograms } from '../../../assignments/grading/flagEqualPrograms';
+import { collectPrograms } from '../../../grading/programs/collectPrograms';
+import { flagEqualPrograms } from '../../../grading/programs/flagEqualPrograms';
 import {
   formatGradesCsv,
   listGradedSubmissions,
-} from '../../../assignments/grading/gradedSubmissions';
-import type { Grader, TestedProgram } from '../../../assignments/grading/testSubmission';
-import { testSubmissions } from '../../../assignments/grading/testSubmission';
-import { describeFailedTest, toClassGrades } from '../../../assignments/grading/toClassGrades';
+} from '../../../grading/programs/gradedSubmissions';
+import type { Grader, TestedProgram } from '../../../grading/programs/testSubmission';
+import { testSubmissions } from '../../../grading/programs/testSubmission';
+import { describeFailedTest, toClassGrades } from '../../../grading/programs/toClassGrades';
 import type { Assignment } from '../../../assignments/types';
-import type { InputFile } from '../../../lessons/homework/submissionFiles';
+import type { InputFile } from '../../../grading/submissions/submissionFiles';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
 import { getShareUrl } from '../../lib/shareUrl';
 import { testInWorker } from '../../lib/workers/testInWorker';

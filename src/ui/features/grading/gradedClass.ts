@@ -1,7 +1,7 @@
 /** What the grading page needs from each kind of activity. */
-import type { ClassGrades } from '../../../lessons/homework/gradeTypes';
-import type { Roster } from '../../../lessons/homework/roster';
-import type { InputFile } from '../../../lessons/homework/submissionFiles';
+import type { ClassGrades } from '../../../grading/gradeTypes';
+import type { Roster } from '../../../grading/rosters/roster';
+import type { InputFile } from '../../../grading/submissions/submissionFiles';
 
 /** The files that the lecturer added in one step. */
 export interface Upload {

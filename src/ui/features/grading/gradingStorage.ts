@@ -3,7 +3,7 @@ import { createStore as createDatabase, del, get, set } from 'idb-keyval';
 import { createStore } from 'zustand/vanilla';
 import { getActivityId } from '../../../assignments/activity';
 import type { AssignmentJob, AssignmentReport } from '../../../assignments/types';
-import type { InputFile } from '../../../lessons/homework/submissionFiles';
+import type { InputFile } from '../../../grading/submissions/submissionFiles';
 import { requestPersistentStorage } from '../../lib/browserStorage';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
 import type { Upload } from './gradedClass';

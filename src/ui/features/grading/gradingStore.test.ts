@@ -4,7 +4,7 @@ import { readActivityText } from '../../../assignments/activity';
 import {
   GRADING_TEST_LESSON,
   createSampleClassSubmissions,
-} from '../../../lessons/testing/sampleAnswers';
+} from '../../../grading/testing/sampleAnswers';
 import { requireValue } from '../../lib/labels/formatProblems';
 import {
   cancelGrading,

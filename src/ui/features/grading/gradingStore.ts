@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { Activity } from '../../../assignments/activity';
 import { getActivityDocument, getActivityId } from '../../../assignments/activity';
-import { openRosterFile } from '../../../lessons/homework/rosterFile';
+import { openRosterFile } from '../../../grading/rosters/rosterFile';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { checkTaskAnswers } from './checkTaskAnswers';
 import type { GradedClass, GradingJob, Upload } from './gradedClass';

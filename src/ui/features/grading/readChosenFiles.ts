@@ -1,6 +1,6 @@
 /** Reads the files and folders that the user chose or dropped. */
-import type { ContentFilter } from '../../../lessons/homework/submissionFiles';
-import { isSystemFile } from '../../../lessons/homework/systemFiles';
+import type { ContentFilter } from '../../../grading/submissions/submissionFiles';
+import { isSystemFile } from '../../../grading/submissions/systemFiles';
 import { MAX_HOMEWORK_INPUT_BYTES } from '../../../lessons/limits';
 import type { Upload } from './gradedClass';
 

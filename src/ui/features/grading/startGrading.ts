@@ -6,10 +6,10 @@ import {
   toLessonActivity,
 } from '../../../assignments/activity';
 import { findLessonByTitle } from '../../../lessons/findByCurrentOrFormerTitle';
-import { findLessonTitleInAnswers } from '../../../lessons/grading';
+import { findLessonTitleInAnswers } from '../../../grading/tasks/grading';
 import { loadBuiltInLesson } from '../../../lessons';
-import { decodeSubmission } from '../../../lessons/homework/submission';
-import { readInputFiles } from '../../../lessons/homework/submissionFiles';
+import { decodeSubmission } from '../../../lessons/submission';
+import { readInputFiles } from '../../../grading/submissions/submissionFiles';
 import { requireValue } from '../../lib/labels/formatProblems';
 import type { GradingRequest } from '../../state/actions/openGradingPage';
 import { gradingRequestStore } from '../../state/actions/openGradingPage';

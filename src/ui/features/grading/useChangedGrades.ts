@@ -2,14 +2,14 @@
 import { useEffect, useMemo, useReducer } from 'react';
 import type { Activity } from '../../../assignments/activity';
 import { getActivityId } from '../../../assignments/activity';
-import type { ClassGrades, MarkChange } from '../../../lessons/homework/gradeTypes';
-import type { MarkContext, SavedChange } from '../../../lessons/homework/markChanges';
+import type { ClassGrades, MarkChange } from '../../../grading/gradeTypes';
+import type { MarkContext, SavedChange } from '../../../grading/gradebooks/markChanges';
 import {
   applyChange,
   createChangeMatcher,
   isDecision,
   recordChange,
-} from '../../../lessons/homework/markChanges';
+} from '../../../grading/gradebooks/markChanges';
 import { hashText } from '../../../lib/rollingHash';
 import type { StorageKey } from '../../lib/browserStorage';
 import { readLocalStorage, removeLocalStorage, watchOtherTabs } from '../../lib/browserStorage';

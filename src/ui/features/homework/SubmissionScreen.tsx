@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { LoadedLesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
 import { finishSceneDryRun } from '../../../lessons';
-import { encodeSubmissionLink } from '../../../lessons/homework/submission';
+import { encodeSubmissionLink } from '../../../lessons/submission';
 import { Button } from '../../components/Button';
 import type { CopyFieldElement } from '../../components/CopyField';
 import { CopyField } from '../../components/CopyField';

@@ -1,8 +1,8 @@
 /** Turns the student's saved work into a submission. */
 import type { LoadedLesson, LoadedLessonScene } from '../../../lessons';
-import { hashOptions } from '../../../lessons/homework/followChoice';
-import type { HomeworkSubmission } from '../../../lessons/homework/submission';
-import { formatSubmissionFile, getSubmissionFileName } from '../../../lessons/homework/submission';
+import { hashOptions } from '../../../grading/homework/followChoice';
+import type { HomeworkSubmission } from '../../../lessons/submission';
+import { formatSubmissionFile, getSubmissionFileName } from '../../../lessons/submission';
 import { downloadText } from '../../lib/download';
 import {
   findSavedWork,

@@ -4,7 +4,7 @@ import {
   gradeAtOnce,
   loadSampleHomework,
   toSubmissionUrl,
-} from '../../../lessons/testing/sampleHomework';
+} from '../../../grading/testing/sampleHomework';
 import { findSavedWork, saveWork, startPreviewWork } from '../../state/stores/homeworkStore';
 import { buildSubmission } from './buildSubmission';
 

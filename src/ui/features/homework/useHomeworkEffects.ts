@@ -1,6 +1,6 @@
 /** React hooks that save a student's work, and keep it and a question's run from being inspected. */
 import { useEffect } from 'react';
-import { getUserCommands } from '../../../lessons/homework/submission';
+import { getUserCommands } from '../../../lessons/submission';
 import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { watchOtherTabs } from '../../lib/browserStorage';

@@ -11,7 +11,7 @@ import {
   LOW_STAKES_WARNING,
   buildScormPackage,
   describePackageSize,
-} from '../../../scorm/buildScormPackage';
+} from '../../../grading/scorm/buildScormPackage';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
 import { isSingleFileBuild } from '../../lib/detectHosting';

@@ -1,7 +1,7 @@
 /** What a SCORM session needs from each kind of activity. */
 import type { App } from '../../state/context/appContext';
 import type { Student } from '../../state/stores/homeworkStore';
-import type { PackagedActivity } from '../../../scorm/packagedActivity';
+import type { PackagedActivity } from '../../../grading/scorm/packagedActivity';
 
 export interface Assessment {
   /** The score, from 0 to 1. */

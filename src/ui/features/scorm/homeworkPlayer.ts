@@ -1,9 +1,9 @@
 /** Plays homework in a SCORM package, with the variant of the student whom the LMS names. */
 import i18next from 'i18next';
 import { readLessonText } from '../../../lessons';
-import { scoreSubmission } from '../../../lessons/homework/scoreSubmission';
-import { createStudentInstance, listGradeColumns } from '../../../lessons/homework/studentInstance';
-import { encodeSubmissionLink } from '../../../lessons/homework/submission';
+import { scoreSubmission } from '../../../grading/homework/scoreSubmission';
+import { createStudentInstance, listGradeColumns } from '../../../grading/homework/studentInstance';
+import { encodeSubmissionLink } from '../../../lessons/submission';
 import { sumPoints } from '../../../lessons/sumPoints';
 import { writeLocalStorage } from '../../lib/browserStorage';
 import { requireValue } from '../../lib/labels/formatProblems';

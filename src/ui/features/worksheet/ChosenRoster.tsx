@@ -2,8 +2,8 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Roster } from '../../../lessons/homework/roster';
-import { openRosterFile } from '../../../lessons/homework/rosterFile';
+import type { Roster } from '../../../grading/rosters/roster';
+import { openRosterFile } from '../../../grading/rosters/rosterFile';
 import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import type { Result } from '../../../scenario/types';
 import { Button } from '../../components/Button';

@@ -1,0 +1,153 @@
+/** Writes grades as CSV: in detail, or for the gradebook import of Moodle or Canvas. */
+import type { CsvValue } from '../../lib/csvWriter';
+import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
+import { groupBy } from '../../lib/groupBy';
+import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
+import type { ClassGrades, StudentGrade } from '../gradeTypes';
+import { describeChange } from './markChanges';
+import { escapeComment, listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
+import type { IdentifierKind } from '../rosters/rosterColumns';
+import { getIdentifierKind, isEmailAddress } from '../rosters/rosterColumns';
+
+export const GRADEBOOKS = ['moodle-worksheet', 'moodle', 'canvas'] as const;
+export type Gradebook = (typeof GRADEBOOKS)[number];
+
+type Rows = readonly (readonly CsvValue[])[];
+
+/** Returns a sentence for each question or task that lost points. */
+export const listReasons = ({ columns }: ClassGrades, { scores }: StudentGrade): string[] =>
+  scores.flatMap(({ reason, alternative }, x) =>
+    reason === undefined ? [] : `“${alternative ?? columns[x]?.title}”: ${reason}`,
+  );
+
+/** An acceptance shows only its note, so that the student does not learn of a flag. */
+function listFeedback(grades: ClassGrades, student: StudentGrade): string[] {
+  const { change } = student;
+  const decision = change?.total === undefined ? [change?.note ?? ''] : describeChange(student);
+  const sentences = decision
+    .filter(Boolean)
+    .map((text) => text.replace(/[\p{L}\p{N}]["”)]?$/u, '$&.'));
+  const [first, ...others] = student.scores.map(({ reason }) => reason);
+  const isOneReason =
+    first !== undefined && others.length > 0 && others.every((one) => one === first);
+  return [...sentences, ...(isOneReason ? [first] : listReasons(grades, student))];
+}
+
+/**
+ * Returns the students in a gradebook file. Moodle aborts the import at an unknown student, and both
+ * systems erase an existing grade if its cell is empty, so those rows are left out.
+ */
+export function listGradebookStudents(grades: ClassGrades, gradebook?: Gradebook): StudentGrade[] {
+  if (gradebook === 'moodle-worksheet') return listWorksheetStudents(grades);
+  const graded = grades.students.filter(({ status }) => status === 'graded');
+  if (grades.hasRoster) return graded.filter(({ roster }) => roster !== null);
+  // If two students entered one ID, its owner could get the other's grade.
+  const byId = groupBy(graded, ({ id }) => normalizeStudentId(id));
+  return [...byId].flatMap(([id, group]) => (id !== '' && group.length === 1 ? group : []));
+}
+
+function findRosterCell({ roster }: StudentGrade, kind: IdentifierKind): string | undefined {
+  return Object.entries(roster ?? {}).find(([header]) => getIdentifierKind(header) === kind)?.[1];
+}
+
+/** The ID stands in for the student number, unless it is an email address or the roster has both. */
+const getStudentNumber = (student: StudentGrade): string =>
+  findRosterCell(student, 'number') ?? (isEmailAddress(student.id) ? '' : student.id);
+
+const getEmail = ({ id, email }: StudentGrade): string => email || (isEmailAddress(id) ? id : '');
+
+function listDetailedRows(grades: ClassGrades, base: string): Rows {
+  const { columns, maxTotal, students } = grades;
+  const titles = columns.map(({ title, maxPoints }) => `${title} (max ${maxPoints})`);
+  const last = ['Flags', 'Reasons', 'Notes', 'File', 'Link'];
+  return [
+    ['Student ID', 'Name', 'Email', 'Status', ...titles, `Total (max ${maxTotal})`, ...last],
+    ...students.map((student) => [
+      student.id,
+      student.name,
+      student.email,
+      student.status,
+      ...columns.map((_, x) => student.scores[x]?.points),
+      student.total,
+      student.flags.map(({ message }) => message).join(' '),
+      listReasons(grades, student).join(' '),
+      [...student.notes, ...describeChange(student)].join(' '),
+      student.source,
+      student.link && base + student.link,
+    ]),
+  ];
+}
+
+/** Moodle lets the lecturer map the columns. It needs one that identifies every student. */
+function listMoodleRows(grades: ClassGrades): Rows {
+  const students = listGradebookStudents(grades);
+  const candidates: readonly (readonly [string, (student: StudentGrade) => string])[] = [
+    ['ID number', getStudentNumber],
+    ['Email address', getEmail],
+    ['Username', (student) => findRosterCell(student, 'login') ?? ''],
+  ];
+  // For an empty identifier, Moodle gives the grade to the student of the previous row.
+  const complete = candidates.filter(([, getCell]) => students.every((one) => getCell(one) !== ''));
+  const identifiers: typeof candidates = complete.length > 0 ? complete : [['ID', ({ id }) => id]];
+  return [
+    [...identifiers.map(([header]) => header), 'Full name', grades.lesson, 'Feedback'],
+    ...students.map((student) => [
+      ...identifiers.map(([, getCell]) => getCell(student)),
+      student.name,
+      student.total,
+      escapeComment(listFeedback(grades, student).join(' ')),
+    ]),
+  ];
+}
+
+/**
+ * Canvas requires these first columns, and takes every further one for an assignment. It finds a
+ * student by its own ID, then by the SIS IDs, then by name.
+ */
+function listCanvasRows(grades: ClassGrades): Rows {
+  const { lesson, maxTotal, students } = grades;
+  // The header of an existing assignment ends with its number, as in "Homework 1 (4711)".
+  const exported = Object.keys(students.find(({ roster }) => roster !== null)?.roster ?? {});
+  const assignment = exported.find((header) => header.replace(/ \(\d+\)$/, '') === lesson);
+  return [
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', assignment ?? lesson],
+    ['Points Possible', '', '', '', '', maxTotal],
+    ...listGradebookStudents(grades).map((student) => {
+      const { name, roster, total } = student;
+      const section = roster?.['Section'];
+      const isFromCanvas = section !== undefined && roster?.['SIS Login ID'] !== undefined;
+      return [
+        // A student's own text must not turn the row into the one that sets the points.
+        (name || student.id).replaceAll('Points Possible', ''),
+        isFromCanvas ? roster['ID'] : '',
+        isFromCanvas ? roster['SIS User ID'] : getStudentNumber(student),
+        findRosterCell(student, 'login') ?? getEmail(student),
+        section,
+        total,
+      ];
+    }),
+  ];
+}
+
+const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\r\n`).join('');
+const formatRows = (rows: Rows): string => joinLines(rows.map(formatCsvRow));
+
+/** `base` is the app's URL, which makes the links in the detailed table clickable. */
+export function formatGradesCsv(grades: ClassGrades, gradebook?: Gradebook, base = ''): string {
+  if (gradebook === undefined) return formatRows(listDetailedRows(grades, base));
+  if (gradebook === 'moodle-worksheet')
+    return joinLines(
+      listWorksheetLines(grades, (one) =>
+        [`Points: ${one.total} of ${grades.maxTotal}.`, ...listFeedback(grades, one)].join(' '),
+      ),
+    );
+  return formatRows(gradebook === 'moodle' ? listMoodleRows(grades) : listCanvasRows(grades));
+}
+
+/** The file that the page and `grade --out` save. Only the one for spreadsheets needs a byte order mark. */
+export const formatGradesCsvFile = (
+  grades: ClassGrades,
+  gradebook?: Gradebook,
+  base = '',
+): string =>
+  (gradebook === undefined ? BYTE_ORDER_MARK : '') + formatGradesCsv(grades, gradebook, base);

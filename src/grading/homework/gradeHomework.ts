@@ -1,0 +1,248 @@
+/** Grades a class's homework, with one result for each student. The page and the CLI both use it. */
+import { groupBy } from '../../lib/groupBy';
+import type { Result } from '../../scenario/types';
+import { failWithProblem } from '../../scenario/validationProblems';
+import { MAX_GRADED_ANSWERS } from '../../lessons/limits';
+import type { LoadedLesson } from '../../lessons/readLesson';
+import { sumPoints } from '../../lessons/sumPoints';
+import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
+import type { AssignedItem, Person } from '../submissions/assignToStudents';
+import { assignToStudents } from '../submissions/assignToStudents';
+import type { Attempt, StudentWork } from './flagSubmissions';
+import { countMismatches, createFlagger, isIdUnverifiable } from './flagSubmissions';
+import type { ClassGrades, StudentGrade } from '../gradeTypes';
+import { noteGroup, warnOfAnonymity } from '../rosters/lmsAccounts';
+import type { ReceivedItem } from '../submissions/receiveSubmissions';
+import { receiveSubmissions } from '../submissions/receiveSubmissions';
+import type { Roster } from '../rosters/roster';
+import { listUnclearNamesakes } from '../rosters/rosterIndex';
+import { warnOfStaff } from '../rosters/rosterNotes';
+import { findMismatchedScenes, scoreSubmission } from './scoreSubmission';
+import { describeSender } from '../submissions/senders';
+import type { StudentInstance } from './studentInstance';
+import { createStudentInstance, listGradeColumns } from './studentInstance';
+import type { InputFile } from '../submissions/submissionFiles';
+
+export interface GradingProgress {
+  readonly done: number;
+  /** Null while the files are being read. */
+  readonly all: number | null;
+}
+
+/** Yields after each short slice of work. */
+type Work<T> = AsyncGenerator<GradingProgress, T>;
+
+/** Runs `work`, and yields `progress` whenever it pauses. */
+function* withProgress<T>(
+  work: Generator<void, T>,
+  progress: GradingProgress,
+): Generator<GradingProgress, T> {
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done === true) return step.value;
+    yield progress;
+  }
+}
+
+/** Rejects another lesson's submission. One with most of these questions means that the lesson was renamed. */
+function checkLesson(item: ReceivedItem, title: string, instance: StudentInstance): ReceivedItem {
+  const { submission } = item;
+  if (submission === null || submission.lesson === title) return item;
+  if (2 * findMismatchedScenes(submission, instance).length < instance.length) return item;
+  const problem = `The submission of ${submission.studentId} is for another lesson, "${submission.lesson}".`;
+  return { ...item, submission: null, problem, claimedId: submission.studentId };
+}
+
+/** The latest submission counts, but never another student's in place of the student's own. */
+function chooseAttempt(attempts: readonly Attempt[]): Attempt | null {
+  const own = attempts.filter(({ owner }) => owner === undefined);
+  const getTime = ({ submission }: Attempt): number => submission.createdAtMs ?? 0;
+  return (
+    (own.length > 0 ? own : attempts).toSorted((a, b) => getTime(a) - getTime(b)).at(-1) ?? null
+  );
+}
+
+const describeProblem = ({ source, problem }: ReceivedItem): string =>
+  source === '' ? `${problem}` : `${source}: ${problem}`;
+
+function describeUnassigned(item: AssignedItem): string {
+  const { sender, source, problem } = item;
+  const who =
+    sender === null || (source.includes(sender.name) && sender.kind === 'label')
+      ? ''
+      : describeSender(sender);
+  return [source, who, problem ?? 'No submission link was found.'].filter(Boolean).join(': ');
+}
+
+function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedItem[]): string[] {
+  const count = new Set(attempts.map(({ link }) => link)).size;
+  // Next to a submission, a file without a link is just a comment or a drawing.
+  const problems = items.filter(
+    ({ problem, link }) => problem && (counted === null || link !== ''),
+  );
+  return [
+    ...noteGroup(counted?.sender),
+    ...(count > 1
+      ? [`Sent ${count} submissions. The latest with the student's own ID counts.`]
+      : []),
+    ...new Set(problems.map(describeProblem)),
+  ];
+}
+
+type Marks = Pick<StudentGrade, 'total' | 'scores' | 'scoresIfAccepted'>;
+
+function* scoreAttempt(attempt: Attempt | null): Generator<void, Marks> {
+  if (attempt === null) return { total: null, scores: [] };
+  const earned = yield* scoreSubmission(attempt.submission, attempt.instance);
+  if (attempt.owner === undefined)
+    return { total: sumPoints(earned.map(({ points }) => points)), scores: earned };
+  // Reasons can reach the student as feedback, so they do not name the other student.
+  const scores = earned.map(({ reason, ...score }) => ({
+    ...score,
+    points: 0,
+    reason:
+      reason === undefined
+        ? "Correct, but for another student's ID."
+        : "The submission has another student's ID, and no correct answer to this question.",
+  }));
+  return { total: 0, scores, scoresIfAccepted: earned };
+}
+
+/** Leaves out the roster's namesakes who have their rows as accounts. */
+function removeUnclearNamesakes(
+  people: readonly Person[],
+  items: readonly AssignedItem[],
+): Person[] {
+  const senders = new Set(items.map(({ person }) => person));
+  const namesakes = listUnclearNamesakes(
+    people.flatMap((one) => (senders.has(one) ? [] : (one.onRoster ?? []))),
+    people.flatMap(({ account }) => (account?.lmsId ? account.name : [])),
+  );
+  return people.filter(({ onRoster }) => !onRoster || !namesakes.includes(onRoster));
+}
+
+const warnOfUnverifiedIds = (works: readonly StudentWork[]): string[] =>
+  works.some(({ counted }) => counted && isIdUnverifiable(counted))
+    ? [
+        'The roster has no student numbers, so the IDs that students entered were checked only against each other.',
+      ]
+    : [];
+
+function listWarnings(works: readonly StudentWork[], students: readonly StudentGrade[]): string[] {
+  const isChanged = students.some(({ flags }) =>
+    flags.some(({ kind }) => kind === 'lessonChanged'),
+  );
+  if (!isChanged) return [];
+  const count = countMismatches(works);
+  return [
+    `${count} ${count === 1 ? 'submission does' : 'submissions do'} not match this version of the lesson. If you edited the lesson after handing it out, grade with the version that the students got.`,
+  ];
+}
+
+function listUnanswerableQuestions(works: readonly StudentWork[]): string[] {
+  const scenes = works.flatMap(({ counted }) => counted?.instance ?? []);
+  const warnings = scenes.flatMap(({ questionId, answeredByRelease }) =>
+    answeredByRelease === undefined
+      ? []
+      : `The simulator has been corrected, and some variants of "${questionId}" no longer have exactly one correct answer. They were graded with the answer that version ${answeredByRelease} gave, so check this question.`,
+  );
+  return [...new Set(warnings)];
+}
+
+/** Fails only if the lesson cannot be graded, or there are too many submissions. */
+export async function* gradeHomework(
+  lesson: LoadedLesson,
+  files: readonly InputFile[],
+  roster: Roster | null,
+): Work<Result<ClassGrades>> {
+  const { title } = lesson.lesson;
+  const columns = listGradeColumns(lesson);
+  if (columns.length === 0)
+    return failWithProblem('', 'The lesson has no questions or tasks.', 'Choose another lesson.');
+  const received = yield* withProgress(receiveSubmissions(files), { done: 0, all: null });
+  const submitted = received.flatMap(({ submission }) => submission?.studentId ?? []);
+  if (submitted.length > MAX_GRADED_ANSWERS) {
+    const problem = `There are more than ${MAX_GRADED_ANSWERS} submissions.`;
+    return failWithProblem('', problem, 'Grade one section at a time.');
+  }
+
+  const rosterIds = roster?.students.map(({ id }) => id) ?? [];
+  const ids = groupBy([...submitted, ...rosterIds], normalizeStudentId);
+  const instances = new Map<string, StudentInstance>();
+  // Each student takes two steps: recreating the instance, and scoring.
+  const all = 2 * ids.size;
+  for (const [key, [id = '']] of ids) {
+    const instance = await createStudentInstance(lesson, id);
+    if (!instance.ok) return instance;
+    instances.set(key, instance.value);
+    yield { done: instances.size, all };
+  }
+  const getInstance = (id: string): StudentInstance => instances.get(normalizeStudentId(id)) ?? [];
+
+  const checked = received.map((item) =>
+    checkLesson(item, title, getInstance(item.submission?.studentId ?? '')),
+  );
+  const { people, items } = assignToStudents(checked, roster?.students ?? []);
+  const itemsByPerson = groupBy(items, ({ person }) => person);
+  const works = people.map((person): StudentWork => {
+    const attempts = (itemsByPerson.get(person) ?? []).flatMap(({ submission, ...item }) =>
+      submission
+        ? { ...item, person, submission, instance: getInstance(submission.studentId) }
+        : [],
+    );
+    const counted = chooseAttempt(attempts);
+    const own = counted?.owner === undefined ? counted?.instance : undefined;
+    return {
+      person,
+      attempts,
+      counted,
+      instance: own ?? instances.get(normalizeStudentId(person.id)) ?? null,
+    };
+  });
+
+  const listFlags = createFlagger(works);
+  const students: StudentGrade[] = [];
+  const listed = new Set(removeUnclearNamesakes(people, items));
+  for (const work of works.filter(({ person }) => listed.has(person))) {
+    const { person, counted } = work;
+    const sent = itemsByPerson.get(person) ?? [];
+    const lmsId = [counted, ...sent].find((one) => one?.sender?.lmsId)?.sender?.lmsId;
+    const progress = { done: Math.min(all, ids.size + students.length), all };
+    const marks = yield* withProgress(scoreAttempt(counted), progress);
+    const notes = listNotes(work, sent);
+    // The roster decides who is missing. An empty row in a table may be a total or a teacher.
+    if (roster !== null && !person.onRoster && counted === null && notes.length === 0) continue;
+    const own = counted?.owner === undefined ? counted?.submission : undefined;
+    students.push({
+      id: person.onRoster?.id ?? own?.studentId.trim() ?? person.id,
+      name: person.name || (own?.name ?? ''),
+      email: person.email,
+      status: counted !== null ? 'graded' : notes.length > 0 ? 'unreadable' : 'missing',
+      ...marks,
+      flags: listFlags(work),
+      notes,
+      source: counted?.source ?? '',
+      link: counted?.link ?? '',
+      roster: person.onRoster?.columns ?? null,
+      ...(lmsId && { lmsId }),
+    });
+  }
+  const value: ClassGrades = {
+    lesson: title,
+    columns,
+    maxTotal: sumPoints(columns.map(({ maxPoints }) => maxPoints)),
+    hasRoster: roster !== null,
+    students,
+    unassigned: (itemsByPerson.get(null) ?? []).map(describeUnassigned),
+    warnings: [
+      ...listWarnings(works, students),
+      ...listUnanswerableQuestions(works),
+      ...warnOfUnverifiedIds(works),
+      ...warnOfAnonymity(students),
+      ...warnOfStaff(
+        roster?.header ?? [],
+        students.some(({ status }) => status === 'missing'),
+      ),
+    ],
+  };
+  return { ok: true, value };
+}

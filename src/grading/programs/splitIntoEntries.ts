@@ -1,0 +1,102 @@
+/** Splits a folder or a ZIP file into the files and subfolders that students sent. */
+import type { Sender } from '../submissions/senders';
+import { findLmsSender, findSenderInPath, isAnonymousInCanvas } from '../submissions/senders';
+import type { InputFile, UnpackedFile } from '../submissions/submissionFiles';
+import { unpackFiles } from '../submissions/submissionFiles';
+import { groupBy } from '../../lib/groupBy';
+import { isProgramFile, mayHoldProgram } from './chooseProgram';
+
+/** The lecturer's own files, such as the assignment and earlier grades. */
+const COURSE_FILE = /^[^/]+\.(csv|json|md|pyi)$/i;
+
+/** A file or subfolder that one student sent. */
+export interface SubmittedEntry {
+  readonly name: string;
+  readonly sender: Sender;
+  readonly files: readonly UnpackedFile[];
+  readonly mayBeCourseFile: boolean;
+}
+
+const getTopName = (path: string): string => path.replace(/\/.*/s, '');
+
+const removeTopName = (files: readonly UnpackedFile[]): UnpackedFile[] =>
+  files.map((file) => ({ ...file, path: file.path.replace(/^[^/]*\//, '') }));
+
+/** Paths become relative to the folder or ZIP file, and to a folder that was zipped as a whole. */
+function removeRoot(files: readonly UnpackedFile[]): UnpackedFile[] {
+  const inner = removeTopName(files);
+  const top = getTopName(inner[0]?.path ?? '');
+  const isZippedFolder =
+    /\.zip$/i.test(getTopName(files[0]?.path ?? '')) &&
+    findLmsSender(top) === null &&
+    inner.every(({ path }) => path.startsWith(`${top}/`));
+  return isZippedFolder ? removeTopName(inner) : inner;
+}
+
+/** Moodle's names are unmistakable at any depth. */
+function getEntryName({ path }: UnpackedFile): string {
+  const names = path.split('/');
+  const at = names.findIndex((name) => findLmsSender(name)?.lmsId?.column === 'Identifier');
+  return names.slice(0, Math.max(0, at) + 1).join('/');
+}
+
+/** Names such as `lab_2_4711_ring.js` look like Canvas's, whose first number differs for each student. */
+function createAccountFinder(entryNames: readonly string[]): (path: string) => Sender | null {
+  const accounts = entryNames.flatMap((name) => findLmsSender(name)?.lmsId?.value ?? []);
+  const isCanvas = accounts.length === 1 || new Set(accounts).size > 1;
+  return (path) => {
+    const account = findLmsSender(path);
+    return isCanvas ||
+      isAnonymousInCanvas(account?.lmsId) ||
+      account?.lmsId?.column === 'Identifier'
+      ? account
+      : null;
+  };
+}
+
+/** If a later download has a program from the same account, it replaces the account's earlier files. */
+function keepLatest(downloads: readonly (readonly UnpackedFile[])[]): UnpackedFile[] {
+  return downloads.reduce<UnpackedFile[]>((earlier, files) => {
+    const findAccount = createAccountFinder([...new Set([...earlier, ...files].map(getEntryName))]);
+    const getAccount = ({ path }: UnpackedFile): string | undefined =>
+      findAccount(path)?.lmsId?.value;
+    const replaced = new Set(
+      files
+        .filter(({ path }) => isProgramFile(path))
+        .map(getAccount)
+        .filter(Boolean),
+    );
+    return [...earlier.filter((file) => !replaced.has(getAccount(file))), ...files];
+  }, []);
+}
+
+/** The paths of `input` start with the name of the folder or ZIP file. */
+export function splitIntoEntries(input: readonly InputFile[]): SubmittedEntry[] {
+  const roots = groupBy([...unpackFiles(input, mayHoldProgram)], ({ path }) => getTopName(path));
+  const names = new Set(input.map(({ path }) => getTopName(path).normalize('NFC')));
+  const groups = [
+    ...groupBy(
+      keepLatest([...names].map((name) => removeRoot(roots.get(name) ?? []))),
+      getEntryName,
+    ),
+  ]
+    // A hidden file or folder is a tool's, unless it holds a program.
+    .filter(
+      ([name, files]) =>
+        name !== '' && (!name.startsWith('.') || files.some(({ path }) => isProgramFile(path))),
+    )
+    // The order does not depend on the locale, so that all shards agree on it.
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  const findAccount = createAccountFinder(groups.map(([name]) => name));
+  return groups.map(([name, files]) => {
+    const account = findAccount(name);
+    // A dot in a folder's name does not start an extension.
+    const isFolder = files[0]?.path !== name && !/\.zip$/i.test(name);
+    return {
+      name,
+      sender: account ?? findSenderInPath(isFolder ? `${name}.folder` : name),
+      files,
+      mayBeCourseFile: account === null && !isFolder && COURSE_FILE.test(name),
+    };
+  });
+}

@@ -1,0 +1,107 @@
+/** Determines who sent a submission, from an LMS's file name, a table row, an email or nearby text. */
+import type { StudentSubmission } from '../submissions/types';
+import {
+  findIdentifierColumns,
+  findNameColumns,
+  getIdentifierKind,
+  isEmailAddress,
+} from '../rosters/rosterColumns';
+
+export interface Sender {
+  /**
+   * `account`: an LMS or a table identifies one person. `email`: anyone may have sent it, also for
+   * someone else. `label`: text or a file name that may or may not name a student.
+   */
+  readonly kind: 'account' | 'email' | 'label';
+  readonly name: string;
+  /** IDs, usernames and email addresses. */
+  readonly ids: readonly string[];
+  /** The LMS's own number for the student, as it appears in a column of the LMS's exports. */
+  readonly lmsId?: { readonly column: 'ID' | 'Identifier'; readonly value: string };
+  /** The group that handed in the file for this member. */
+  readonly group?: string;
+  /** Why the name and the number may not be one student's, and whether the number still counts. */
+  readonly mismatch?: { readonly message: string; readonly isCredited: boolean };
+}
+
+/** `Ada Lovelace_4711_assignsubmission_file`, as a folder or at the start of a file name. The default group has no number. */
+const MOODLE_PATH = /(?:^|\/)([^/]+?)(?:_(\d+))?_assignsubmission_/;
+export const DEFAULT_GROUP_NUMBER = '0';
+/** `LATE_anon_aB3xZ_9001_ring.js`. No export of Canvas says whose code that is. */
+const ANONYMOUS_CANVAS_PATH =
+  /(?:^|\/)(?:LATE_)?(anon_[a-zA-Z\d]{5})_(?:\d+_|(?:text|link)\.html$)/;
+/** `lovelaceada_LATE_501_9001_homework.txt`, `lovelaceada_501_text.html` or `…_link.html`. */
+const CANVAS_PATH =
+  /(?:^|\/)([^\p{Lu}\s/._-]+)_(?:LATE_)?(\d+)_(?:(?:question_\d+_)?\d+_[^/]+(?:\/.*)?|(?:text|link)\.html)$/u;
+
+export function findLmsSender(path: string): Sender | null {
+  const moodle = MOODLE_PATH.exec(path);
+  const [, code] = ANONYMOUS_CANVAS_PATH.exec(path) ?? [];
+  if (moodle === null && code !== undefined)
+    return { kind: 'account', name: '', ids: [], lmsId: { column: 'ID', value: code } };
+  const [, name, value = DEFAULT_GROUP_NUMBER] = moodle ?? CANVAS_PATH.exec(path) ?? [];
+  if (name === undefined) return null;
+  return { kind: 'account', name, ids: [], lmsId: { column: moodle ? 'Identifier' : 'ID', value } };
+}
+
+export const isAnonymousInCanvas = (lmsId: Sender['lmsId']): boolean =>
+  lmsId?.value.startsWith('anon_') === true;
+
+/** Short numbers, as in "Homework 2", are not taken for IDs. */
+const findIdsInText = (text: string): string[] =>
+  text
+    .split(/[\s,;:<>()[\]/]+/)
+    .flatMap((word) => (isEmailAddress(word) ? [word] : word.split(/[_-]/)))
+    .filter((word) => isEmailAddress(word) || (word.length >= 4 && /\d/.test(word)));
+
+/** Reads names such as `homework-s123.txt`, `Ada Lovelace.txt` and `s123/answers.txt`. */
+export function findSenderInPath(path: string): Sender {
+  const [file = '', folder = ''] = path.split('/').toReversed();
+  const stem = file.replace(/(?: ?\(\d+\))?\.\w+$/, '');
+  return { kind: 'label', name: stem, ids: findIdsInText(`${stem} ${folder}`) };
+}
+
+export function findSenderInText({ note, columns = {} }: StudentSubmission): Sender | null {
+  const { Email: address, Subject: subject } = columns;
+  if (address !== undefined && subject !== undefined)
+    return { kind: 'email', name: note === address ? '' : note, ids: address ? [address] : [] };
+  const header = Object.keys(columns);
+  const cells = Object.values(columns);
+  const name = findNameColumns(header)
+    .flatMap((x) => cells[x] || [])
+    .join(' ');
+  const identifiers = findIdentifierColumns(header).filter((x) => cells[x]);
+  // A bare "ID" can be a row number, as in the exports of Microsoft Forms.
+  const ids = identifiers
+    .filter((x) => getIdentifierKind(header[x] ?? '') !== 'id' || identifiers.length === 1)
+    .flatMap((x) => cells[x] ?? []);
+  if (ids.length > 0) return { kind: 'account', name, ids };
+  return note === '' ? null : { kind: 'label', name: name || note, ids: findIdsInText(note) };
+}
+
+export const describeSender = ({ name, ids, lmsId }: Sender): string =>
+  name || (ids[0] ?? lmsId?.value ?? 'unknown');
+
+export const splitName = (name: string): string[] =>
+  name
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\p{M}'’]/gu, '')
+    .match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** The name's letters in sorted order, so that "Ada Lovelace" equals Canvas's "lovelaceada". */
+export const getNameKey = (name: string): string =>
+  [...splitName(name).join('')].toSorted((a, b) => Number(a > b) - Number(a < b)).join('');
+
+/** True if one name is the other, possibly reordered or without some of its parts. */
+export function areNamesCompatible(a: string, b: string): boolean {
+  const [short = [], long = []] = [a, b].map(splitName).toSorted((x, y) => x.length - y.length);
+  if (short.length === 0) return false;
+  return getNameKey(a) === getNameKey(b) || short.every((word) => long.includes(word));
+}
+
+/** The name's words in sorted order. Unlike their letters, they tell "Amy Lee" from "May Lee". */
+export const getNameWords = (name: string): string =>
+  splitName(name)
+    .toSorted((a, b) => Number(a > b) - Number(a < b))
+    .join(' ');
