@@ -1,7 +1,7 @@
 /** The CPU time to test one correct solution and with `--class`, to grade a class. As in the CLI, each submission starts a new thread. */
 import { findAssignment } from '../src/assignments/assignmentCatalog';
 import { readSolution } from '../src/assignments/testing/sampleSolutions';
-import { testUnderWatchdog } from '../src/cli/testUnderWatchdog';
+import { testUnderWatchdog } from '../src/cli/workers/testUnderWatchdog';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../src/programs/examples';
 import { getCpuSeconds } from './measure';
 import type { Bench, BenchResult } from './types';

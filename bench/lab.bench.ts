@@ -4,8 +4,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { runJobsInWorkerPool } from '../src/cli/workerPool';
-import { startWorker } from '../src/cli/workerProtocol';
+import { runJobsInWorkerPool } from '../src/cli/workers/workerPool';
+import { startWorker } from '../src/cli/workers/workerProtocol';
 import { runScenarioBatch } from '../src/experiments/batchRunner';
 import type { BatchResult } from '../src/experiments/batchRunner';
 import { runBatchExperiment } from '../src/experiments/runBatchExperiment';

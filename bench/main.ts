@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isPoolWorkerThread, listenForWorkerJobs } from '../src/cli/worker';
+import { isPoolWorkerThread, listenForWorkerJobs } from '../src/cli/workers/worker';
 import { measureReferenceNs } from './reference.bench';
 import { createReport } from './report';
 import type { Bench, MeasuredResult } from './types';

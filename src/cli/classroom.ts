@@ -22,7 +22,7 @@ import {
   loadLessonInput,
   loadScenarioInput,
   readFileIfExists,
-} from './loadInput';
+} from './input/loadInput';
 import { omitTeacherNotes } from '../lessons/omitTeacherNotes';
 import { LINK_REACH_TEXTS, getLinkReach } from '../scenario/linkReach';
 

@@ -5,8 +5,8 @@
 import { Command, CommanderError } from 'commander';
 import { version } from '../../package.json';
 import { ProgramError } from '../lib/programError';
-import type { CliArgs } from './optionParsing';
-import { parseChoiceOption, formatDidYouMean } from './optionParsing';
+import type { CliArgs } from './options/optionParsing';
+import { parseChoiceOption, formatDidYouMean } from './options/optionParsing';
 import { INSTALLED_PROGRAM_NAME, getProgramName } from './programName';
 import type { ExitCode } from './exitCodesAndErrors';
 import {
@@ -17,11 +17,11 @@ import {
   formatProgramErrorLines,
 } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
-import type { EnvironmentVariables } from './optionsSwallowedByNpm';
-import { reconstructCommandLine } from './optionsSwallowedByNpm';
-import type { Subcommand } from './subcommandDefinitions';
-import { REPORT_FORMAT_OPTION, SUBCOMMANDS } from './subcommandDefinitions';
-import { getTerminalOutputWidth } from './terminalFormatting';
+import type { EnvironmentVariables } from './options/optionsSwallowedByNpm';
+import { reconstructCommandLine } from './options/optionsSwallowedByNpm';
+import type { Subcommand } from './commands/subcommandDefinitions';
+import { REPORT_FORMAT_OPTION, SUBCOMMANDS } from './commands/subcommandDefinitions';
+import { getTerminalOutputWidth } from './output/terminalFormatting';
 
 const EXAMPLES = [
   'list --format text',

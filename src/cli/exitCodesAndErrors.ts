@@ -5,7 +5,7 @@
 import { formatProgramError } from '../lib/programError';
 import type { ProgramErrorDetails } from '../lib/programError';
 import type { Problem } from '../scenario/types';
-import { stripControlCharacters } from './terminalFormatting';
+import { stripControlCharacters } from './output/terminalFormatting';
 
 export const EXIT_CODES = {
   fine: 0,

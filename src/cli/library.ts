@@ -5,16 +5,16 @@
 import { ASSIGNMENT_IDS, findAssignment } from '../assignments/assignmentCatalog';
 import { readAssignment, readAssignmentText } from '../assignments/readAssignment';
 import type { AssignmentReport, TestResult } from '../assignments/types';
-import { testUnderWatchdog } from './testUnderWatchdog';
+import { testUnderWatchdog } from './workers/testUnderWatchdog';
 import type { Problem, Scenario } from '../scenario/types';
-import type { RunReport as Summary } from './runReport';
+import type { RunReport as Summary } from './output/runReport';
 import { allowAllPrograms } from '../programs/allowPrograms';
 import { findCounterexample } from '../fuzz/search/findCounterexample';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import { loadSearchTarget } from '../fuzz/search/searchTarget';
 import type { SearchOptions } from '../fuzz/search/types';
-import { buildFuzzReport } from './fuzzReport';
-import type { FuzzReport as FuzzResult } from './fuzzReport';
+import { buildFuzzReport } from './output/fuzzReport';
+import type { FuzzReport as FuzzResult } from './output/fuzzReport';
 import {
   instantiateLesson as drawLesson,
   readLesson,
@@ -41,7 +41,7 @@ import type { ProgramLanguage } from '../lib/programLanguage';
 import { renderBareFigureSvg } from '../export/solution/bareFigure';
 import { renderSolutionHtml } from '../export/solution/solutionDocument';
 import { runExercise, solveExercise } from '../export/solution/workedSolution';
-import { buildRunReport } from './runReport';
+import { buildRunReport } from './output/runReport';
 import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
 import { iterateTraceEvents } from '../session/traceJsonExport';

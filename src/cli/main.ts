@@ -1,7 +1,7 @@
 /** The entry point of the CLI (`npm run -s sim -- <subcommand>`) and of its worker threads. */
 import { dirname } from 'node:path';
 import { BUNDLE_FOLDER } from './bundleFolder';
-import { isPoolWorkerThread, listenForWorkerJobs } from './worker';
+import { isPoolWorkerThread, listenForWorkerJobs } from './workers/worker';
 
 if (isPoolWorkerThread()) {
   listenForWorkerJobs();
@@ -15,7 +15,7 @@ if (isPoolWorkerThread()) {
   // Imported lazily, because worker threads do not need the subcommands and would start more
   // slowly.
   const [{ runGuardedCommandLine }, { createProcessIo }] = await Promise.all([
-    import('./guardedCommandLine'),
+    import('./workers/guardedCommandLine'),
     import('./stdioAndFileAccess'),
   ]);
   const root = dirname(BUNDLE_FOLDER);

@@ -5,10 +5,10 @@
 import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import type { OutputConflictGuard, OutputFileOptions } from './outputConflictGuard';
-import { createOutputConflictGuard } from './outputConflictGuard';
-import type { LineWriter } from './atomicFileWriter';
-import { openAtomicWriter } from './atomicFileWriter';
+import type { OutputConflictGuard, OutputFileOptions } from './output/outputConflictGuard';
+import { createOutputConflictGuard } from './output/outputConflictGuard';
+import type { LineWriter } from './output/atomicFileWriter';
+import { openAtomicWriter } from './output/atomicFileWriter';
 
 export type { LineWriter };
 

@@ -4,9 +4,9 @@ import type { Assignment, AssignmentReport } from '../../assignments/types';
 import { formatProgramWarning } from '../../lib/programWarnings';
 import { EXIT_CODES } from '../exitCodesAndErrors';
 import type { ExitCode } from '../exitCodesAndErrors';
-import { formatTestDetails, formatTestReport, formatTotals } from '../formatTestReports';
+import { formatTestDetails, formatTestReport, formatTotals } from '../output/formatTestReports';
 import type { CliIo } from '../stdioAndFileAccess';
-import { stripControlCharacters } from '../terminalFormatting';
+import { stripControlCharacters } from '../output/terminalFormatting';
 
 const WIDTH = 100;
 

@@ -11,7 +11,7 @@ import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
-import type { RunReport } from '../../cli/runReport';
+import type { RunReport } from '../../cli/output/runReport';
 import { runCli } from '../../cli/testing/runCli';
 import type { Algorithm, Command } from '../../engine/protocol';
 import { renderWorksheetHtml } from '../../export/exam/worksheetDocument';
