@@ -1,7 +1,7 @@
 /** The kernel's throughput relative to the reference loop, and the cost per event as the cluster grows. */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
-import type { RunSpec } from '../src/engine/runSpec';
+import type { RunSpec } from '../src/engine/types/runSpec';
 import { createTestRunSpec } from '../src/engine/testing/clusterDriver';
 import { Trace } from '../src/engine/packedTrace';
 import { measureNsPerEvent } from './measure';

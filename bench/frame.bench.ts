@@ -3,8 +3,8 @@
  * time. Rendering is measured in e2e/bench.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { advanceAutoPlayback } from '../src/narration/advanceAutoPlayback';
-import type { AutoPlaybackState } from '../src/narration/advanceAutoPlayback';
+import { advanceAutoPlayback } from '../src/narration/pacing/advanceAutoPlayback';
+import type { AutoPlaybackState } from '../src/narration/pacing/advanceAutoPlayback';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';

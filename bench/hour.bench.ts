@@ -3,7 +3,7 @@
  * time to simulate, to seek and to find the key events. Needs `--expose-gc`.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { getKeyEvents } from '../src/narration/keyEventList';
+import { getKeyEvents } from '../src/narration/key-events/keyEventList';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';

@@ -12,7 +12,7 @@ import type { SearchRangeResult, SearchTarget } from '../src/fuzz/search/types';
 import { loadProperties } from '../src/properties/registry';
 import type { Property } from '../src/properties/types';
 import type { Scenario } from '../src/scenario/types';
-import { validateScenario } from '../src/scenario/validateScenario';
+import { validateScenario } from '../src/scenario/validation/validateScenario';
 import { ALL_MUTANTS } from '../src/tests/mutants/allMutants';
 import { FuzzTrialCache, runFuzzTrialsOnMutant } from '../src/tests/mutants/fuzzMutant';
 import { getCpuSeconds } from './measure';

@@ -10,7 +10,7 @@ import { loadProperties } from '../src/properties/registry';
 import { buildRunSpec } from '../src/scenario/buildRunSpec';
 import type { Scenario } from '../src/scenario/types';
 import { defineAlgorithm } from '../src/sdk/defineAlgorithm';
-import { RunRecorder } from '../src/session/runRecorder';
+import { RunRecorder } from '../src/session/replay/runRecorder';
 import type { Bench, BenchResult } from './types';
 
 const RUNS = 100;

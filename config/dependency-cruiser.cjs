@@ -10,7 +10,7 @@ const REGISTRY = '^src/algorithms/registry\\.ts$';
 /** A pure view of a run from inside an embedded protocol, for its checkers and captions. */
 const EMBEDDED_VIEW = '^src/engine/embeddedView\\.ts$';
 /** Explains why a command had no effect. */
-const NO_EFFECT_REASONS = '^src/engine/skipReasons\\.ts$';
+const NO_EFFECT_REASONS = '^src/engine/commands/skipReasons\\.ts$';
 const WORKLOAD_TYPES = '^src/workloads/[^/]+/protocol/types\\.ts$';
 const ALGORITHM_TYPES = '^src/algorithms/[^/]+/protocol/.*types\\.ts$';
 /** The folders that check an algorithm or workload. They have separate rules. */
@@ -82,12 +82,7 @@ const ALLOWED_IMPORTS = {
     ],
   },
   measure: {
-    internal: [
-      SHARED_TYPES,
-      SESSION_TYPES,
-      '^src/(engine/packedTrace|properties/isUncontested)\\.ts$',
-      ...modulePaths('lib'),
-    ],
+    internal: [SHARED_TYPES, SESSION_TYPES, '^src/engine/packedTrace\\.ts$', ...modulePaths('lib')],
     packages: [],
   },
   session: {
@@ -113,7 +108,7 @@ const ALLOWED_IMPORTS = {
       SHARED_TYPES,
       SESSION_TYPES,
       NO_EFFECT_REASONS,
-      '^src/session/describeCommand\\.ts$',
+      '^src/session/commands/describeCommand\\.ts$',
       ...modulePaths('measure', 'lib'),
     ],
     packages: [],
@@ -122,7 +117,7 @@ const ALLOWED_IMPORTS = {
     internal: [
       SHARED_TYPES,
       SESSION_TYPES,
-      '^src/session/(logGrid|displayUnit)\\.ts$',
+      '^src/session/(logs/logGrid|displayUnit)\\.ts$',
       ...modulePaths('narration', 'measure', 'lib'),
     ],
     packages: ['d3'],
@@ -135,7 +130,7 @@ const ALLOWED_IMPORTS = {
   styles: { internal: [], packages: [] },
   export: {
     internal: [
-      '^src/scenario/(findRandomSetting|initialTermsValidation|exercise/definitions)\\.ts$',
+      '^src/scenario/(findRandomSetting|validation/initialTermsValidation|exercise/definitions)\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'drawing', 'render', 'i18n', 'styles', 'lib'),
       ...modulePaths('lessons', 'measure'),
@@ -238,7 +233,7 @@ const ALLOWED_IMPORTS = {
         'diagnosis',
         'grading',
       ),
-      '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
+      '^src/lib/(programs/\\w+|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr', 'fflate'],
   },

@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../src/algorithms/registry';
-import { listFormulas } from '../src/session/exerciseAnswer';
+import { listFormulas } from '../src/session/exercises/exerciseAnswer';
 import { isRequiredToHaveAllDocsAndTests } from '../src/algorithms/testing/completeAlgorithms';
 import { ROOT } from './lib/project.mjs';
 

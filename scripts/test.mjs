@@ -72,7 +72,7 @@ const createUnitStage = (name, path) => ({ name, run: () => runUnitTests('all', 
 const PARTIAL_STAGES = [
   createUnitStage('faults', 'src/tests/fault-table'),
   createUnitStage('links', 'src/scenario'),
-  createUnitStage('sentences', 'src/narration/captionAccuracy'),
+  createUnitStage('sentences', 'src/narration/captions/captionAccuracy'),
   { name: 'long', run: () => runBrowserTests('full') },
   { name: 'slow', run: () => runBrowserTests('full') },
   { name: 'matrix', run: () => runBrowserTests('all', ['e2e/export/']) },

@@ -104,7 +104,7 @@ const REQUIRED_FILES = [
 ];
 /** The layout in ARCHITECTURE.md. */
 const ALLOWED_PATH =
-  /^((index|scenarios|exercise|embedded|metrics)\.ts$|README\.md$|(lesson|practice)[\w-]*\.json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
+  /^((index|scenarios|exercise|embedded|metrics)\.ts$|README\.md$|lessons\/(lesson|practice).*json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
 
 describe('algorithm folders', () => {
   it('all have the same layout, as do the workloads', () => {

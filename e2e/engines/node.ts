@@ -12,7 +12,7 @@ export {
   toComparableRecording,
   formatRunDivergence,
   findFirstDivergence,
-} from '../../src/session/findRunDivergence';
+} from '../../src/session/replay/findRunDivergence';
 
 /** The `workerData` value that tells this module it was started as a worker thread. */
 const WORKER_DATA = 'conclave:engines';

@@ -1,5 +1,5 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
-import { decodeShareLink } from '../../src/scenario/shareLink';
+import { decodeShareLink } from '../../src/scenario/links/shareLink';
 import { Caption } from '../support/captionPageObject';
 import { ExportPage } from '../support/exportPageObject';
 import { FirstScreen } from '../support/firstScreenPageObject';

@@ -1,6 +1,6 @@
 /** Tests the lesson editor: autosave, editing scenes, preview and saving as a file. */
 import type { Lesson } from '../../src/lessons/types';
-import { decodeJsonFragment } from '../../src/scenario/urlFragmentCodec';
+import { decodeJsonFragment } from '../../src/scenario/links/urlFragmentCodec';
 import { ConclavePage } from '../support/conclavePageObject';
 import { clearFocus } from '../support/keyboardFocus';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';

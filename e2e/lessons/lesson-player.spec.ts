@@ -2,7 +2,7 @@
  * Tests taking a lesson by keyboard and by touch. Questions come before playback, playback stops at
  * the end of each scene, and the user's previous run is restored afterward.
  */
-import { getReadingTimeMs } from '../../src/narration/captionReadingTime';
+import { getReadingTimeMs } from '../../src/narration/pacing/captionReadingTime';
 import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { dropFile } from '../support/dropFile';
 import { ErrorPage } from '../support/errorPageObject';

@@ -1,7 +1,7 @@
 /** Writing, running and sharing a program, the consent that a shared program needs, and programs that misbehave. */
 import type { Page } from 'playwright/test';
-import { ENGINE_VERSION } from '../../src/engine/runSpec';
-import { encodeShareLink } from '../../src/scenario/shareLink';
+import { ENGINE_VERSION } from '../../src/engine/types/runSpec';
+import { encodeShareLink } from '../../src/scenario/links/shareLink';
 import { ConclavePage } from '../support/conclavePageObject';
 import { ModesPage } from '../support/modesPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';

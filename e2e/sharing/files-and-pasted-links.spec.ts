@@ -1,6 +1,6 @@
 /** Tests saving runs as files, and opening files and links in the forms in which people pass them on. */
 import { algorithm as raft } from '../../src/algorithms/raft/index';
-import { getCurrentVersions } from '../../src/scenario/simulatorVersions';
+import { getCurrentVersions } from '../../src/scenario/versions/simulatorVersions';
 import { EmbedPage } from '../support/embedPageObject';
 import { ErrorPage } from '../support/errorPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';

@@ -1,5 +1,5 @@
 /** Tests that a share link reproduces a run exactly, and that the URL always contains the current run. */
-import { decodeShareLink } from '../../src/scenario/shareLink';
+import { decodeShareLink } from '../../src/scenario/links/shareLink';
 import type { SavedViewSettings, Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';

@@ -3,8 +3,8 @@
  * state only from the page and the URL.
  */
 import type { Locator, Page } from 'playwright/test';
-import type { DecodedShareLink } from '../../src/scenario/shareLink';
-import { decodeShareLink } from '../../src/scenario/shareLink';
+import type { DecodedShareLink } from '../../src/scenario/links/shareLink';
+import { decodeShareLink } from '../../src/scenario/links/shareLink';
 import type { Point } from './geometry';
 import { getBox, getCenter } from './geometry';
 import { parseFirstDisplayedTimeMs, DISPLAYED_TIME_PATTERN } from './parseDisplayedTime';

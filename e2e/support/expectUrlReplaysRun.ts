@@ -8,7 +8,7 @@ import { loadAlgorithm } from '../../src/algorithms/registry';
 import { Kernel } from '../../src/engine/kernel';
 import { buildRunSpec } from '../../src/scenario/buildRunSpec';
 import type { ShareLinkContent } from '../../src/scenario/types';
-import { validateDecodedLink } from '../../src/scenario/shareLink';
+import { validateDecodedLink } from '../../src/scenario/links/shareLink';
 import { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 

@@ -5,7 +5,7 @@
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import { selectAlgorithmVariant } from '../../src/engine/algorithmVariants';
 import type { Command, InFlightMessage } from '../../src/engine/protocol';
-import { supportsInitialState } from '../../src/scenario/algorithmCompatibility';
+import { supportsInitialState } from '../../src/scenario/editing/algorithmCompatibility';
 import type { Scenario } from '../../src/scenario/types';
 import type { MomentPredicateInput, RunMomentWithShareLink } from './runMomentShareLinks';
 import { getSelfDeclaredLeaders, findHighestScoringMoment } from './runMomentShareLinks';

@@ -5,8 +5,8 @@
 import { Kernel } from '../../src/engine/kernel';
 import type { Algorithm, InFlightMessage, NodeId, WorldView } from '../../src/engine/protocol';
 import { buildRunSpec } from '../../src/scenario/buildRunSpec';
-import { encodeShareLink } from '../../src/scenario/shareLink';
-import { getCurrentVersions } from '../../src/scenario/simulatorVersions';
+import { encodeShareLink } from '../../src/scenario/links/shareLink';
+import { getCurrentVersions } from '../../src/scenario/versions/simulatorVersions';
 import { loadAlgorithmWithWorkload } from '../../src/scenario/loadWorkload';
 import type { SimulatorVersions, Scenario } from '../../src/scenario/types';
 

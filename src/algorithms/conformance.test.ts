@@ -25,7 +25,7 @@ import {
   createFaultyRunSpec,
   listParamVariations,
 } from './testing/conformanceRuns';
-import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../scenario/library/loadAlgorithmPresets';
 import { PLACEHOLDER } from '../lib/textFormats';
 
 describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s', (_, one) => {

@@ -6,14 +6,14 @@
 import { describe, expect, it } from 'vitest';
 import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
-import { getNonCandidateIds } from '../engine/nonCandidateNodeSpecs';
+import { getNonCandidateIds } from '../engine/nodes/nonCandidateNodeSpecs';
 import type { Algorithm } from '../engine/protocol';
 import { RandomStream } from '../lib/seededRandomStream';
 import { listSeeds } from '../lib/testing/testDepth';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_NODES } from '../scenario/limits';
-import { TOPOLOGY_KINDS } from '../scenario/topologySchema';
-import { validateScenario } from '../scenario/validateScenario';
+import { TOPOLOGY_KINDS } from '../scenario/schema/topologySchema';
+import { validateScenario } from '../scenario/validation/validateScenario';
 import { algorithmRegistry, loadAlgorithm } from './registry';
 
 const algorithms = await Promise.all(algorithmRegistry.map(({ id }) => loadAlgorithm(id)));

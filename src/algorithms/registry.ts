@@ -11,7 +11,7 @@ export interface AlgorithmModule {
 
 export interface AlgorithmRegistryEntry {
   readonly id: string;
-  /** The display name. A scenario's comes from `scenario/algorithmEntries.ts`, which knows the special cases. */
+  /** The display name. A scenario's comes from `scenario/library/algorithmEntries.ts`, which knows the special cases. */
   readonly name: string;
   /**
    * True if the algorithm's sources assume FIFO channels, so that scenarios created in the UI

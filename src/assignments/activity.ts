@@ -1,7 +1,7 @@
 /** What a lecturer hands out: a lesson, a homework, a practice topic or a programming assignment. */
 import type { LoadedLesson } from '../lessons';
 import { readLessonText } from '../lessons';
-import { looksLikeAssignment } from '../scenario/detectDocument';
+import { looksLikeAssignment } from '../scenario/parsing/detectDocument';
 import type { Result } from '../scenario/types';
 import { readAssignmentText } from './readAssignment';
 import type { Assignment } from './types';

@@ -1,6 +1,6 @@
 /** What an assignment offers in each language. Loading this file does not load the sandbox. */
-import { PROGRAM_LANGUAGES, recognizeLanguage } from '../lib/programLanguage';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { PROGRAM_LANGUAGES, recognizeLanguage } from '../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import type { Assignment } from './types';
 
 export const listLanguages = ({ language }: Assignment): readonly ProgramLanguage[] =>

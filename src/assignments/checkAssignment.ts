@@ -4,18 +4,18 @@
  */
 import type { NodeId } from '../engine/protocol';
 import { GoalChecker } from '../lessons/goalChecker';
-import { LANGUAGE_NAMES, recognizeLanguage } from '../lib/programLanguage';
+import { LANGUAGE_NAMES, recognizeLanguage } from '../lib/programs/programLanguage';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
-import { ValidationProblemCollector } from '../scenario/semanticValidation';
+import { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
 import type { Goal, Problem, Result, Scenario } from '../scenario/types';
-import { validateScenario } from '../scenario/validateScenario';
+import { validateScenario } from '../scenario/validation/validateScenario';
 import {
   createValidationProblem,
   formatOrList,
   formatValueForErrorMessage,
-} from '../scenario/validationProblems';
-import type { PathSegment } from '../scenario/validationProblems';
+} from '../scenario/validation/validationProblems';
+import type { PathSegment } from '../scenario/validation/validationProblems';
 import { RUN_METRICS } from '../measure/released/lessonMetrics';
 import { findStarter } from './assignmentLanguages';
 import { DEFAULT_NODES, isCommandStep } from './testSteps';

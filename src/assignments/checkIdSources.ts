@@ -6,7 +6,7 @@
 import type { NodeId, Step } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { capitalizeNodeName, formatNode } from '../lib/nodeNames';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import { observeCalls } from '../programs/callObserver';
 import type { Access } from '../programs/callObserver';
 import type { ProgramNodeState } from '../programs/programHandlers';

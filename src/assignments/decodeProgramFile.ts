@@ -1,6 +1,6 @@
 /** Decodes a program file, in the same way for the page and for every subcommand. */
 import { decodeByLine, decodeBytesWithCharset } from '../lessons/decodeAnswersFile';
-import { decodeTextFile } from '../scenario/decodeTextFile';
+import { decodeTextFile } from '../scenario/parsing/decodeTextFile';
 import type { Result } from '../scenario/types';
 
 /** A comment such as `# -*- coding: cp1250 -*-` in the first two lines (PEP 263). */

@@ -1,7 +1,7 @@
 /** Decides whether the nodes that can elect a leader currently agree on one. */
 import type { NodeId, NodeView, WorldView } from '../engine/protocol';
 import { formatNameList } from '../lib/formatNameList';
-import { listReachableNodes } from '../lib/graphSearch';
+import { listReachableNodes } from '../lib/graphs/graphSearch';
 import { formatNode } from '../lib/nodeNames';
 import { findWinner } from '../properties/election/createLivenessProperty';
 import type { WinningId } from '../properties/election/createLivenessProperty';

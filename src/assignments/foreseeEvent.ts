@@ -4,7 +4,7 @@
  */
 import type { Micros, Step } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import { findAgreement } from './findAgreement';
 import type { AgreementRules } from './findAgreement';
 import { watchCondition } from './programConditions';

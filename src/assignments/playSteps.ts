@@ -6,11 +6,11 @@ import type { Algorithm, Command, CommandAction, Micros } from '../engine/protoc
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import type { ScenarioSize } from '../fuzz/search/types';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import type { Property } from '../properties/types';
 import { buildCommandSpec, buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
-import { evaluateGoal } from '../session/goalEvaluation';
+import { evaluateGoal } from '../session/goals/goalEvaluation';
 import { RUN_METRICS, getMetricOverRange } from '../measure/released/lessonMetrics';
 import type { RunMetricName } from '../measure/released/lessonMetrics';
 import { runToEnd } from '../session/runToEnd';

@@ -1,15 +1,15 @@
 /** Loads a program under an assignment's rules, whatever the program declares, and measures its time scale. */
 import type { Algorithm } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import { LANGUAGE_NAMES, findLanguage } from '../lib/programLanguage';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { ProgramError } from '../lib/programs/programError';
+import { LANGUAGE_NAMES, findLanguage } from '../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import { loadProgram } from '../programs/loadProgram';
 import { loadProperties } from '../properties/registry';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { PROGRAM_ALGORITHM_ID, getLanguageKey } from '../scenario/programPolicy';
 import type { ProgramOptions, Result, Scenario } from '../scenario/types';
-import { validateScenario } from '../scenario/validateScenario';
-import { failWithProblem } from '../scenario/validationProblems';
+import { validateScenario } from '../scenario/validation/validateScenario';
+import { failWithProblem } from '../scenario/validation/validationProblems';
 import { getProgramOptions } from './assignmentProgramOptions';
 import { createAssignmentProperty, isAssignmentProperty } from './assignmentProperties';
 import type { AgreementRules } from './findAgreement';

@@ -1,22 +1,26 @@
 /** Validates an assignment file. An unknown key is an error, because ignoring a misspelled one would change grades. */
 import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
 import { createGoalSchema } from '../lessons/lessonSchema';
-import { PROGRAM_LANGUAGES } from '../lib/programLanguage';
+import { PROGRAM_LANGUAGES } from '../lib/programs/programLanguage';
 import { copyAsPlainJson, isJsonObject } from '../scenario/copyAsPlainJson';
-import { nodeOrNodeListSchema } from '../scenario/eventConditionSchema';
+import { nodeOrNodeListSchema } from '../scenario/schema/eventConditionSchema';
 import { MAX_DESCRIPTION_CODE_POINTS, MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
-import { parseJsonFile } from '../scenario/parseJsonText';
-import { ELECTION_PROPERTY_IDS } from '../scenario/scenarioSchema';
-import { customSchema, listSchema, selectSchemaByValue } from '../scenario/schemaCombinators';
-import type { FieldSchema } from '../scenario/schemaCombinators';
-import { convertZodIssues } from '../scenario/schemaErrors';
-import { anyJsonSchema, optionalKey, strictObjectSchema } from '../scenario/sharedSchemas';
+import { parseJsonFile } from '../scenario/parsing/parseJsonText';
+import { ELECTION_PROPERTY_IDS } from '../scenario/schema/scenarioSchema';
+import {
+  customSchema,
+  listSchema,
+  selectSchemaByValue,
+} from '../scenario/schema/schemaCombinators';
+import type { FieldSchema } from '../scenario/schema/schemaCombinators';
+import { convertZodIssues } from '../scenario/schema/schemaErrors';
+import { anyJsonSchema, optionalKey, strictObjectSchema } from '../scenario/schema/sharedSchemas';
 import type { Result } from '../scenario/types';
 import {
   failWithProblem,
   failWithProblems,
   formatValueForErrorMessage,
-} from '../scenario/validationProblems';
+} from '../scenario/validation/validationProblems';
 import {
   POSITIVE_TIME_BOUNDS,
   booleanSchema,
@@ -27,7 +31,7 @@ import {
   numberSchema,
   parseBoundedText,
   singleLineTextSchema,
-} from '../scenario/valueSchemas';
+} from '../scenario/schema/valueSchemas';
 import { ASSIGNMENT_PROPERTY_IDS } from './assignmentProperties';
 import { checkAssignment } from './checkAssignment';
 import { PROGRAM_CONDITION_NAMES } from './programConditions';

@@ -3,7 +3,7 @@ import { confirmViolation } from '../fuzz/search/searchGoal';
 import { minimizeList } from '../fuzz/shrink/deltaDebugging';
 import { cutAtViolation } from '../fuzz/shrink/reductions';
 import { measureScenario, shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import type { WorkBudget } from '../programs/workBudget';
 import { checkIdSources } from './checkIdSources';
 import type { RunPosition } from './foreseeEvent';

@@ -8,7 +8,7 @@ import type {
   SearchJobResult,
   SearchRangeResult,
 } from '../fuzz/search/types';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import { WorkBudget } from '../programs/workBudget';
 import type { RunFailure } from './playSteps';
 import type { PreparedProgram } from './prepareProgram';

@@ -1,5 +1,5 @@
 /** Tests one program in threads that the page or the CLI provides, and continues after a thread has been stopped. */
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import { buildReport, failWithoutRun, leaveUngraded } from './testResults';
 import type { AssignmentJob, AssignmentReport, TestResult } from './types';
 

@@ -1,5 +1,5 @@
 /** The work that a test allows a program, and the rule that skips the tests after a resource limit. */
-import type { ProgramErrorDetails, ProgramErrorKind } from '../lib/programError';
+import type { ProgramErrorDetails, ProgramErrorKind } from '../lib/programs/programError';
 import { WorkBudget } from '../programs/workBudget';
 import type { Scenario } from '../scenario/types';
 import { failWithoutRun } from './testResults';

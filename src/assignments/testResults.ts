@@ -1,7 +1,7 @@
 /** Builds results without loading the sandbox, so that a watchdog's thread can report a test that it stopped. */
-import { formatProgramError } from '../lib/programError';
-import type { ProgramErrorDetails } from '../lib/programError';
-import { mergeWarnings } from '../lib/programWarnings';
+import { formatProgramError } from '../lib/programs/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
+import { mergeWarnings } from '../lib/programs/programWarnings';
 import { awardPoints } from './awardPoints';
 import type { Assignment, AssignmentReport, TestFailure, TestResult } from './types';
 

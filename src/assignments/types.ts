@@ -2,9 +2,9 @@
 import type { CommandAction, ElectionPropertyId, NodeId } from '../engine/protocol';
 import type { Explanation } from '../diagnosis/types';
 import type { SearchFault } from '../fuzz/search/searchFaults';
-import type { ProgramErrorDetails } from '../lib/programError';
-import type { ProgramLanguage } from '../lib/programLanguage';
-import type { ProgramWarning } from '../lib/programWarnings';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
+import type { ProgramWarning } from '../lib/programs/programWarnings';
 import type { Goal, Scenario } from '../scenario/types';
 
 /** Safety properties that only assignments check. */

@@ -7,13 +7,13 @@ import { encode } from 'uqr';
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonText, loadLessonCatalog } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/lessonLinkEncoding';
-import { omitSpeakerNotes } from '../scenario/omitSpeakerNotes';
-import { parseJsonFile } from '../scenario/parseJsonText';
-import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
-import { encodeShareLink } from '../scenario/shareLink';
+import { omitSpeakerNotes } from '../scenario/links/omitSpeakerNotes';
+import { parseJsonFile } from '../scenario/parsing/parseJsonText';
+import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/library/scenarioLibrary';
+import { encodeShareLink } from '../scenario/links/shareLink';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { LoadedScenario } from '../scenario/loadScenario';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import type { Scenario } from '../scenario/types';
 import { createInvalidInputError } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
@@ -24,7 +24,7 @@ import {
   readFileIfExists,
 } from './input/loadInput';
 import { omitTeacherNotes } from '../lessons/omitTeacherNotes';
-import { LINK_REACH_TEXTS, getLinkReach } from '../scenario/linkReach';
+import { LINK_REACH_TEXTS, getLinkReach } from '../scenario/links/linkReach';
 
 export { createProcessIo } from './stdioAndFileAccess';
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
-import { ENGINE_VERSION } from '../engine/runSpec';
+import { ENGINE_VERSION } from '../engine/types/runSpec';
 import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';
 

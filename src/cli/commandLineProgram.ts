@@ -4,7 +4,7 @@
  */
 import { Command, CommanderError } from 'commander';
 import { version } from '../../package.json';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import type { CliArgs } from './options/optionParsing';
 import { parseChoiceOption, formatDidYouMean } from './options/optionParsing';
 import { INSTALLED_PROGRAM_NAME, getProgramName } from './programName';

@@ -2,10 +2,10 @@
 import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
 import { loadLessonCatalog, loadPracticeCatalog } from '../lessons/lessonCatalog';
 import { LECTURES } from '../lessons/syllabus';
-import { findClosestWord } from '../scenario/fuzzyMatch';
-import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
-import type { MaterialKind } from '../scenario/shortLinks';
-import { formatShortLink, MATERIAL_KINDS } from '../scenario/shortLinks';
+import { findClosestWord } from '../scenario/validation/fuzzyMatch';
+import { loadScenarioLibrary } from '../scenario/library/scenarioLibrary';
+import type { MaterialKind } from '../scenario/links/shortLinks';
+import { formatShortLink, MATERIAL_KINDS } from '../scenario/links/shortLinks';
 import { createUsageError } from './exitCodesAndErrors';
 
 const CATALOGS: Record<MaterialKind, () => Promise<readonly { readonly id: string }[]>> = {

@@ -2,8 +2,8 @@
  * The exit codes of the CLI, and the errors that end a subcommand with a code and a message on
  * stderr.
  */
-import { formatProgramError } from '../lib/programError';
-import type { ProgramErrorDetails } from '../lib/programError';
+import { formatProgramError } from '../lib/programs/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import type { Problem } from '../scenario/types';
 import { stripControlCharacters } from './output/terminalFormatting';
 

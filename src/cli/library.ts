@@ -34,10 +34,10 @@ import {
   looksLikeScenarioLink,
 } from '../scenario/loadScenario';
 import type { LoadedScenario } from '../scenario/loadScenario';
-import { validateScenario } from '../scenario/validateScenario';
+import { validateScenario } from '../scenario/validation/validateScenario';
 import { runToEnd } from '../session/runToEnd';
-import { PROGRAM_LANGUAGES } from '../lib/programLanguage';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { PROGRAM_LANGUAGES } from '../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import { renderBareFigureSvg } from '../export/solution/bareFigure';
 import { renderSolutionHtml } from '../export/solution/solutionDocument';
 import { runExercise, solveExercise } from '../export/solution/workedSolution';
@@ -47,7 +47,7 @@ import type { TraceEvent } from '../session/traceJsonExport';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 
 export type { Id, Json, Node, Program, State } from '../programs/api';
-export type { ProgramErrorDetails } from '../lib/programError';
+export type { ProgramErrorDetails } from '../lib/programs/programError';
 export type { AssignmentReport, ProgramLanguage, TestResult };
 export type { Lesson, LessonReport };
 export type { FuzzResult, SearchFault, SearchOptions };

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { encodeShareLink } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { encodeShareLink } from '../scenario/links/shareLink';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import type { ShareLinkContent, Scenario } from '../scenario/types';
 import { runCommandLine } from './commandLineProgram';
 

@@ -5,15 +5,15 @@
  */
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { SimulatorVersions } from '../scenario/types';
-import { hasDifferentVersions, getCurrentVersions } from '../scenario/simulatorVersions';
+import { hasDifferentVersions, getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import {
   toComparableRecording,
   formatRunDivergence,
   findFirstDivergence,
   recordRunHashes,
-} from '../session/findRunDivergence';
-import { checkLinkReproducesRun } from '../session/checkLinkReproducesRun';
+} from '../session/replay/findRunDivergence';
+import { checkLinkReproducesRun } from '../session/replay/checkLinkReproducesRun';
 import type { CliIo } from './stdioAndFileAccess';
 
 /** Longer runs are too expensive to record twice for comparison. */

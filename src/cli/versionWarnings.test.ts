@@ -1,8 +1,8 @@
 /** The CLI warns about scenarios that another version saved, and records the versions in what it writes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { packScenarioFragment } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { packScenarioFragment } from '../scenario/links/shareLink';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import { runCli } from './testing/runCli';
 
 const SCENARIO = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 600 };

@@ -1,6 +1,6 @@
 /** Formats a program's values and the run's times for one line of text. */
 import type { AnyMessage, Micros } from '../engine/protocol';
-import { formatProgramValue, readTaggedValue } from '../lib/programValues';
+import { formatProgramValue, readTaggedValue } from '../lib/programs/programValues';
 
 const MAX_VALUE_LENGTH = 80;
 

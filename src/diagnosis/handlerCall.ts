@@ -1,8 +1,8 @@
 /** One call of a program's handler in a recorded run, linked to the calls that caused it. */
 import type { AnyMessage, MessageDeliveryStatus, Micros, NodeId } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import { nameHandler } from '../lib/programApiNames';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { ProgramError } from '../lib/programs/programError';
+import { nameHandler } from '../lib/programs/programApiNames';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import type { Access, ObservedCall } from '../programs/callObserver';
 
 export type Variables = ReadonlyMap<string, unknown>;

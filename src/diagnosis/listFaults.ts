@@ -1,6 +1,6 @@
 /** Lists the faults and repairs that belong in an explanation. */
 import type { Fact } from '../engine/protocol';
-import { capitalizeCommand, describeCommandOutcome } from '../session/describeCommand';
+import { capitalizeCommand, describeCommandOutcome } from '../session/commands/describeCommand';
 import type { HandlerCall } from './handlerCall';
 import type { RecordedRun } from './recordRun';
 import type { ExplainedStep } from './types';

@@ -1,6 +1,6 @@
 /** Quotes the functions that ran in some calls. A missing line is a common bug, so functions are quoted whole. */
-import { nameHandler } from '../lib/programApiNames';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { nameHandler } from '../lib/programs/programApiNames';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import { findHandlerLines } from './describeCall';
 import { escapeInvisible, shorten } from './formatValues';
 import type { HandlerCall } from './handlerCall';

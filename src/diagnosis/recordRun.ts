@@ -10,8 +10,8 @@ import type {
   Step,
   WorldView,
 } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { ProgramError } from '../lib/programs/programError';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import { observeCalls } from '../programs/callObserver';
 import type { ObservedCall } from '../programs/callObserver';
 import type { ProgramNodeState } from '../programs/programHandlers';

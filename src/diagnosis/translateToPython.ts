@@ -1,5 +1,5 @@
 /** Explanations are worded for JavaScript. This gives a Python program's the values and names that its author knows. */
-import { translateApiNames } from '../lib/programApiNames';
+import { translateApiNames } from '../lib/programs/programApiNames';
 import type { Explanation } from './types';
 
 const LITERALS: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 /** Builds what lies under the nodes: the paper of a full mesh, and the colors of a partition's sides. */
 import type { NodeId } from '../engine/protocol';
-import type { NodeLayout, NodeLayoutTopology } from './nodeLayout';
-import { hasEdges } from './nodeLayout';
+import type { NodeLayout, NodeLayoutTopology } from './layout/nodeLayout';
+import { hasEdges } from './layout/nodeLayout';
 import type { PaperMark, PartitionTintMark, Point } from './types';
 
 /**

@@ -3,7 +3,7 @@
  * events, and has labels that suit the cluster's size.
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageLegend } from './buildLegend';
+import { buildStageLegend } from './legend/buildLegend';
 import type { Session } from '../session/types';
 import { buildStageScene, createStageSceneCache } from './buildScene';
 import {

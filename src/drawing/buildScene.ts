@@ -7,36 +7,36 @@ import type { NodeId, NodeView } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistoryIndex';
 import { listServers } from '../measure/clusterStatus';
 import type { RunView } from '../session/types';
-import { getOwnProperty } from '../lib/getOwnProperty';
-import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
+import { getOwnProperty } from '../lib/collections/getOwnProperty';
+import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './layout/chooseNodeLayout';
 import { buildGroupTints, buildPaperMark } from './backgroundMarks';
-import { buildLogGridMark, layOutLogGrid } from './logGridMarks';
+import { buildLogGridMark, layOutLogGrid } from './nodes/logGridMarks';
 import { buildCenterTextMark } from './centerTextMark';
-import { buildRecordCardMark, layOutRecordCard } from './recordCardMarks';
-import { getNodeIdFontPx } from './nodeSizes';
-import { buildMessageDropMarks } from './messageDropMarks';
-import type { MessageMarkCache } from './inFlightMessageMarks';
-import { getCurrentNetworkSettings } from './currentNetworkSettings';
-import { placeNodeLabels } from './nodeLabelPlacement';
-import type { NodeLabelPlacement } from './nodeLabelPlacement';
-import { MessagePathCache } from './messagePaths';
+import { buildRecordCardMark, layOutRecordCard } from './nodes/recordCardMarks';
+import { getNodeIdFontPx } from './layout/nodeSizes';
+import { buildMessageDropMarks } from './messages/messageDropMarks';
+import type { MessageMarkCache } from './messages/inFlightMessageMarks';
+import { getCurrentNetworkSettings } from './network/currentNetworkSettings';
+import { placeNodeLabels } from './nodes/nodeLabelPlacement';
+import type { NodeLabelPlacement } from './nodes/nodeLabelPlacement';
+import { MessagePathCache } from './messages/messagePaths';
 import {
   appendConnectionLines,
   appendParentArrow,
   buildFollowerLines,
   buildRingSuccessorArrows,
-} from './connectionLines';
-import { buildNetworkLinkMarks } from './networkLinkMarks';
-import { buildInFlightMessageMarks } from './inFlightMessageMarks';
+} from './network/connectionLines';
+import { buildNetworkLinkMarks } from './network/networkLinkMarks';
+import { buildInFlightMessageMarks } from './messages/inFlightMessageMarks';
 import {
   createNodeDrawingContext,
   buildNodeDrawingData,
   getNodeDecorations,
-} from './buildNodeMarks';
-import type { NodeDrawingContext } from './buildNodeMarks';
-import { hasEdges, interpolateNodePositions } from './nodeLayout';
-import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
-import { previewPartitionStroke } from './partitionToolGeometry';
+} from './nodes/buildNodeMarks';
+import type { NodeDrawingContext } from './nodes/buildNodeMarks';
+import { hasEdges, interpolateNodePositions } from './layout/nodeLayout';
+import type { NodeLayoutTopology, NodeLayout } from './layout/nodeLayout';
+import { previewPartitionStroke } from './network/partitionToolGeometry';
 import type {
   LogGridLayout,
   NetworkLinkMark,
@@ -53,7 +53,7 @@ import {
   getLabelAreaForZoomStep,
   getZoomStep,
   applyZoomToLayout,
-} from './stageZoom';
+} from './layout/stageZoom';
 
 /** A node layout, with the inputs that it was computed from. */
 interface CachedLayout {

@@ -2,7 +2,7 @@
 import type { Presentation } from '../engine/protocol';
 import { MIN_FONT_PX, estimateTextWidth } from './fontMetrics';
 import { doesSegmentIntersectBox } from './geometry';
-import type { NodeLayout } from './nodeLayout';
+import type { NodeLayout } from './layout/nodeLayout';
 import type { CenterTextMark, StageScene, StageViewOptions, TextMark } from './types';
 
 const TITLE_PX = 21;

@@ -1,9 +1,9 @@
 /** Tests what the cluster view uses to tell leaders, followers and kinds of network apart. */
 import { expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
-import { buildStageLegend } from './buildLegend';
+import { buildStageLegend } from './legend/buildLegend';
 import { buildStageScene } from './buildScene';
-import { getNodeLabelBoxes } from './nodeLabelLayout';
+import { getNodeLabelBoxes } from './nodes/nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageViewOptions } from './types';
 

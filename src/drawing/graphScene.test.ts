@@ -4,16 +4,16 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { describeLeaderConflict } from '../narration/leaderConflictCaptions';
+import { describeLeaderConflict } from '../narration/cluster-status/leaderConflictCaptions';
 import { formatPhrase } from '../narration/phraseFormat';
-import { getRoundEndUs } from '../narration/rounds';
-import { summarizeRound } from '../narration/roundSummary';
+import { getRoundEndUs } from '../narration/rounds/rounds';
+import { summarizeRound } from '../narration/rounds/roundSummary';
 import { createTestTranslator } from '../narration/testing/testTranslator';
 import type { Scenario } from '../scenario/types';
-import { buildStageLegend } from './buildLegend';
+import { buildStageLegend } from './legend/buildLegend';
 import { buildStageScene, createStageSceneCache } from './buildScene';
 import { doBoxesOverlap } from './geometry';
-import { previewPartitionStroke } from './partitionToolGeometry';
+import { previewPartitionStroke } from './network/partitionToolGeometry';
 import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 

@@ -8,7 +8,7 @@ import {
   findNodeAtPoint,
   isPointOnNode,
 } from './hitTest';
-import { toRelativeStagePosition } from './nodeLayout';
+import { toRelativeStagePosition } from './layout/nodeLayout';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 async function buildTestScene(nodes = 5, us = 1_010_000) {

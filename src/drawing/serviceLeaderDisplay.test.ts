@@ -3,15 +3,15 @@
  * lock holder and the service's own master. Also checks that labels fit.
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageLegend } from './buildLegend';
+import { buildStageLegend } from './legend/buildLegend';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
-import { validateScenario } from '../scenario/validateScenario';
+import { validateScenario } from '../scenario/validation/validateScenario';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
-import { getNodeLabelBoxes } from './nodeLabelLayout';
+import { getNodeLabelBoxes } from './nodes/nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene } from './types';
-import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../scenario/library/loadAlgorithmPresets';
 
 /** Creates a session from a preset, defaulting to the algorithm's first one. */
 async function loadPresetSession(algorithm: string, id?: string): Promise<Session> {

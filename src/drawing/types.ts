@@ -12,9 +12,9 @@ import type {
   RoleGlyph,
   Micros,
 } from '../engine/protocol';
-import type { LogCell } from '../session/logGrid';
-import type { NodeLabelFormat } from './labelSizes';
-import type { NodeLayoutChooser } from './nodeLayout';
+import type { LogCell } from '../session/logs/logGrid';
+import type { NodeLabelFormat } from './nodes/labelSizes';
+import type { NodeLayoutChooser } from './layout/nodeLayout';
 
 export interface Point {
   readonly x: number;

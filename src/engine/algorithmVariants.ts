@@ -2,7 +2,7 @@
  * Applies a variant's layers, rules and presentation to its algorithm. All other code receives the
  * result and never checks the variant's name.
  */
-import { getOwnProperty } from '../lib/getOwnProperty';
+import { getOwnProperty } from '../lib/collections/getOwnProperty';
 import type { Algorithm, ParamSpec } from './protocol';
 
 const variantCache = new WeakMap<Algorithm, Map<string, Algorithm>>();

@@ -2,7 +2,7 @@
  * Handles due items: delivers, drops or queues a message, fires a timer, or completes a disk write.
  * Each method handles at most one event.
  */
-import { isNodeBusy } from './simulatedNode';
+import { isNodeBusy } from './nodes/simulatedNode';
 import type {
   Actor,
   ExternalNodeRequest,
@@ -10,11 +10,11 @@ import type {
   InboxItem,
   ProtocolLayerInstance,
   TimerSlot,
-} from './simulatedNode';
-import type { LayerHandlerContext } from './handlerContext';
-import { EffectExecutor } from './handlerEffectExecutor';
-import { reportInitialCrashes } from './initiallyDownNodes';
-import { hashStringCached } from './messageHashing';
+} from './nodes/simulatedNode';
+import type { LayerHandlerContext } from './nodes/handlerContext';
+import { EffectExecutor } from './nodes/handlerEffectExecutor';
+import { reportInitialCrashes } from './nodes/initiallyDownNodes';
+import { hashStringCached } from './network/messageHashing';
 import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
 import { findLeadershipChanges } from './findLeadershipChanges';
 import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './packedTrace';

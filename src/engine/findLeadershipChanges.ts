@@ -2,9 +2,9 @@
  * Determines which nodes are established leaders. The kernel does this itself, because a command
  * can target "the leader" and must find the same node in every replay.
  */
-import { listReachableNodes } from '../lib/graphSearch';
-import type { Actor } from './simulatedNode';
-import type { NetworkLinks } from './networkLinks';
+import { listReachableNodes } from '../lib/graphs/graphSearch';
+import type { Actor } from './nodes/simulatedNode';
+import type { NetworkLinks } from './network/networkLinks';
 import type { Algorithm, Leadership, LeadershipEndReason, Micros, WorldView } from './protocol';
 
 /** A node became (`seated`) or stopped being (`unseated`) an established leader. */

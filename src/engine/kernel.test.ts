@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { RUN_LIMITS } from './runLimits';
 import { Kernel } from './kernel';
 import type { Algorithm, ProtocolLayer } from './protocol';
-import type { CommandSpec } from './runSpec';
+import type { CommandSpec } from './types/runSpec';
 import { TestClusterDriver, createTestRunSpec } from './testing/clusterDriver';
 import { formatGoldenTrace } from './testing/formatGoldenTrace';
 import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';

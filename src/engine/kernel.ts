@@ -2,16 +2,16 @@
  * The simulation kernel, which runs one scenario event by event. Start reading at `step`. It uses
  * only virtual time, so when and how often it is called has no effect on the run.
  */
-import { CommandExecutor } from './commandExecutor';
+import { CommandExecutor } from './commands/commandExecutor';
 import { StaleEventFilter } from './staleEventFilter';
-import { applyInitialCrashes } from './initiallyDownNodes';
+import { applyInitialCrashes } from './nodes/initiallyDownNodes';
 import { RUN_LIMITS } from './runLimits';
 import type { RunLimitReason } from './runLimits';
 import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEventQueries';
 import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protocol';
-import type { CommandSpec, RunSpec } from './runSpec';
+import type { CommandSpec, RunSpec } from './types/runSpec';
 import { EventStepper } from './eventStepper';
-import { createCommandRandomStream } from './commandTargetResolver';
+import { createCommandRandomStream } from './commands/commandTargetResolver';
 import type { SteadyStateDetector } from './steadyState';
 import { World } from './simulationState';
 import type { EventQueueItem, RunObserver, WorldSnapshot } from './simulationState';

@@ -2,12 +2,12 @@
  * Live, read-only views of the kernel's world and nodes. They copy nothing, so they are free until
  * read and always show the current state.
  */
-import { getNodeLocalTime } from './simulatedNode';
-import type { Actor, ProtocolLayerInstance } from './simulatedNode';
-import type { HeldEvents } from './heldEvents';
-import type { NetworkLinks } from './networkLinks';
-import type { NamedNodes } from './nodeRoles';
-import type { ParamTable } from './nodeParams';
+import { getNodeLocalTime } from './nodes/simulatedNode';
+import type { Actor, ProtocolLayerInstance } from './nodes/simulatedNode';
+import type { HeldEvents } from './commands/heldEvents';
+import type { NetworkLinks } from './network/networkLinks';
+import type { NamedNodes } from './nodes/nodeRoles';
+import type { ParamTable } from './nodes/nodeParams';
 import type {
   Attempt,
   HeldEventKind,

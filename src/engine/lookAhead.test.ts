@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
-import type { RunSpec } from './runSpec';
+import type { RunSpec } from './types/runSpec';
 import { createTestRunSpec } from './testing/clusterDriver';
 import { createTimedCommands, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';

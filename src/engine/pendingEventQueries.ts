@@ -2,7 +2,7 @@
  * Read-only queries for in-flight messages and upcoming events, used by the cluster view and the
  * list of pending events.
  */
-import type { Actor, MessageEnvelope } from './simulatedNode';
+import type { Actor, MessageEnvelope } from './nodes/simulatedNode';
 import type { InFlightMessage, PendingEvent, TimerView, Micros } from './protocol';
 import { formatMessageName } from './packedTrace';
 import type { EventQueueItem, World } from './simulationState';

@@ -2,20 +2,20 @@
  * The types that the kernel, the algorithms and all code that reads a run share. Other modules import them from here.
  * Start reading at `layerTypes.ts`. `WorldView` in `runRecordTypes.ts` is what checkers and the UI can see.
  */
-export type * from '../lib/topologyTypes';
-export type * from './algorithmTypes';
-export type * from './bugTypes';
-export type * from './commandTypes';
-export type * from './eventConditionTypes';
-export type * from './layerTypes';
-export type * from './messageTypes';
-export type * from './paramSpec';
-export type * from './decorationTypes';
-export type * from './logPresentationTypes';
-export type * from './presentationTypes';
-export type * from './textTypes';
-export type * from './ruleTypes';
-export type * from './runRecordTypes';
-export type * from './valueTypes';
-export type * from './workloadTypes';
-export type { CommandSkipReason } from './skipReasons';
+export type * from '../lib/graphs/topologyTypes';
+export type * from './types/algorithmTypes';
+export type * from './types/bugTypes';
+export type * from './types/commandTypes';
+export type * from './types/eventConditionTypes';
+export type * from './types/layerTypes';
+export type * from './types/messageTypes';
+export type * from './types/paramSpec';
+export type * from './types/decorationTypes';
+export type * from './types/logPresentationTypes';
+export type * from './types/presentationTypes';
+export type * from './types/textTypes';
+export type * from './types/ruleTypes';
+export type * from './types/runRecordTypes';
+export type * from './types/valueTypes';
+export type * from './types/workloadTypes';
+export type { CommandSkipReason } from './commands/skipReasons';

@@ -4,7 +4,7 @@
  */
 import { RollingHash } from '../lib/rollingHash';
 import type { RollingHashState } from '../lib/rollingHash';
-import { PriorityQueue } from '../lib/priorityQueue';
+import { PriorityQueue } from '../lib/collections/priorityQueue';
 import { RandomStream } from '../lib/seededRandomStream';
 import type { RandomStreamState } from '../lib/seededRandomStream';
 import {
@@ -12,18 +12,18 @@ import {
   restoreSimulatedNodeState,
   createSimulatedNode,
   saveSimulatedNodeState,
-} from './simulatedNode';
+} from './nodes/simulatedNode';
 import type {
   Actor,
   ActorState,
   ExternalNodeRequest,
   MessageEnvelope,
   TimerSlot,
-} from './simulatedNode';
-import { HeldEvents } from './heldEvents';
-import type { HeldEventsState } from './heldEvents';
-import { NetworkLinks } from './networkLinks';
-import type { NetworkLinksState } from './networkLinks';
+} from './nodes/simulatedNode';
+import { HeldEvents } from './commands/heldEvents';
+import type { HeldEventsState } from './commands/heldEvents';
+import { NetworkLinks } from './network/networkLinks';
+import type { NetworkLinksState } from './network/networkLinks';
 import type {
   StepEffect,
   Fact,
@@ -33,13 +33,13 @@ import type {
   Micros,
   WorldView,
 } from './protocol';
-import { createParamTable } from './nodeParams';
-import type { ParamTable } from './nodeParams';
+import { createParamTable } from './nodes/nodeParams';
+import type { ParamTable } from './nodes/nodeParams';
 import { SteadyStateDetector } from './steadyState';
 import type { SteadyStateProgress } from './steadyState';
-import type { RunSpec } from './runSpec';
+import type { RunSpec } from './types/runSpec';
 import type { Trace } from './packedTrace';
-import type { NamedNodes } from './nodeRoles';
+import type { NamedNodes } from './nodes/nodeRoles';
 import { LiveWorldView } from './liveWorldView';
 
 /**

@@ -3,8 +3,8 @@
  * and manually rescheduled messages are discarded. Items that are held or go straight into an inbox
  * become events later.
  */
-import { isNodeBusy } from './simulatedNode';
-import type { Actor, MessageEnvelope, TimerSlot } from './simulatedNode';
+import { isNodeBusy } from './nodes/simulatedNode';
+import type { Actor, MessageEnvelope, TimerSlot } from './nodes/simulatedNode';
 import type { EventQueueItem, World } from './simulationState';
 
 export class StaleEventFilter {

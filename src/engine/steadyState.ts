@@ -5,7 +5,7 @@
  * The background timers are then suspended until something else happens.
  */
 import type { AnyMessage, Micros } from './protocol';
-import type { RunSpec } from './runSpec';
+import type { RunSpec } from './types/runSpec';
 
 /** The last change can still restart a timer in the first period, and its next full cycle can span two more. */
 const PERIODS_UNTIL_STEADY = 3;

@@ -5,11 +5,11 @@
 import { Trace } from '../engine/packedTrace';
 import type { Fact, Micros, Step } from '../engine/protocol';
 import type { Kernel } from '../engine/kernel';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import type { PropertyMonitor } from '../properties/propertyMonitor';
 import { isPropertyCheckedPerRun } from '../properties/propertyMonitor';
 import type { Property, PropertyVerdict } from '../properties/types';
-import { createPropertyMonitorForRun } from '../session/runRecorder';
+import { createPropertyMonitorForRun } from '../session/replay/runRecorder';
 
 /**
  * A property that was violated in the run with this seed or, if the verdict is `holds`, that the run

@@ -3,21 +3,21 @@
  * records only sends, and checks properties only on request. Each run goes to the scenario's end,
  * so its hash equals that of `sim run` with the same seed. An exercise is also run in full, for its answer.
  */
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import { isRunLimitReason } from '../engine/runLimits';
 import type { RunLimitReason } from '../engine/runLimits';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Command, Fact, Micros } from '../engine/protocol';
-import { LeadershipHistory } from '../properties/leadershipHistory';
-import type { ElectionRecord } from '../properties/leadershipHistory';
+import { LeadershipHistory } from '../measure/released/leadershipHistory';
+import type { ElectionRecord } from '../measure/released/leadershipHistory';
 import type { Property } from '../properties/types';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import { buildRunSpec, reseedRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { computeElectionMetrics } from '../measure/released/electionMetrics';
 import type { ElectionMetrics as ElectionFigures } from '../measure/released/electionMetrics';
-import type { ExerciseCounts } from '../session/exerciseAnswer';
-import { countToEnd, isExercise } from '../session/exerciseAnswer';
+import type { ExerciseCounts } from '../session/exercises/exerciseAnswer';
+import { countToEnd, isExercise } from '../session/exercises/exerciseAnswer';
 import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
 import { getMetricsEndUs } from '../session/runEndReasonAndTime';
 import { DEFAULT_HEADLESS_UNTIL_MS, runToEnd } from '../session/runToEnd';

@@ -6,17 +6,17 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Command, Fact, Micros } from '../engine/protocol';
-import { LeadershipHistory } from '../properties/leadershipHistory';
+import { LeadershipHistory } from '../measure/released/leadershipHistory';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_TIME_MS } from '../scenario/limits';
-import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
-import type { NodeSwap } from '../scenario/swapNodes';
+import { getScenarioTimeShiftUs } from '../scenario/editing/commandTimeShift';
+import type { NodeSwap } from '../scenario/editing/swapNodes';
 import type { Scenario } from '../scenario/types';
 import {
   applyLeaderSwap,
   findLeaderSwapBetweenClusters,
 } from '../session/alignComparedClusterLeaders';
-import { getSharedCommands } from '../session/alignComparedExercises';
+import { getSharedCommands } from '../session/exercises/alignComparedExercises';
 import { getDetectionUs } from '../session/detectionTime';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
 import type { Property } from '../properties/types';

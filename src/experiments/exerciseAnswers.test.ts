@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { algorithm } from '../algorithms/itai-rodeh/index';
 import type { Scenario } from '../scenario/types';
-import { computeExerciseAnswer } from '../session/exerciseAnswer';
+import { computeExerciseAnswer } from '../session/exercises/exerciseAnswer';
 import { runToEnd } from '../session/runToEnd';
 import { runScenarioBatch } from './batchRunner';
 import { formatBatchResultsCsv } from './resultsCsv';

@@ -3,15 +3,15 @@
  * run as an exercise in the situation that it assumes, and counted as the exercise's answer is.
  */
 import type { Algorithm, GraphSize, TopologyKind } from '../engine/protocol';
-import { getGraphSize } from '../lib/graphSearch';
+import { getGraphSize } from '../lib/graphs/graphSearch';
 import { getConventionValues } from '../scenario/exercise/conventions';
 import { findDefinition, getNamedVariant } from '../scenario/exercise/definitions';
 import { EMPTY_EXERCISE, buildExerciseScenario } from '../scenario/exercise/exerciseScenario';
 import type { ExerciseNode } from '../scenario/exercise/parseIds';
 import { orderNodes } from '../scenario/exercise/parseIds';
 import type { FormulaSetup, PlottedFormula, Scenario } from '../scenario/types';
-import type { ExerciseAnswer } from '../session/exerciseAnswer';
-import { computeExerciseAnswer } from '../session/exerciseAnswer';
+import type { ExerciseAnswer } from '../session/exercises/exerciseAnswer';
+import { computeExerciseAnswer } from '../session/exercises/exerciseAnswer';
 import { runToEnd } from '../session/runToEnd';
 import type { JobRunner } from './runBatchExperiment';
 

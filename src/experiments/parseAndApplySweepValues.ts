@@ -2,7 +2,7 @@
  * Helpers for parameter sweeps, which vary an algorithm parameter, the node count or the loss rate.
  */
 import type { Json } from '../engine/protocol';
-import { resizeTopology } from '../scenario/adaptTopology';
+import { resizeTopology } from '../scenario/editing/adaptTopology';
 import { resizeExercise } from '../scenario/exercise/resizeExercise';
 import { MAX_NODES } from '../scenario/limits';
 import { areNodesNumbered, resizeNumberedNodes } from '../scenario/numberedNodes';

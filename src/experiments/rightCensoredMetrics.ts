@@ -2,7 +2,7 @@
  * Handles metrics that are still growing when a run ends (right-censored data). Such a metric has
  * only a lower bound, and reports list the run as "never recovered".
  */
-import type { ElectionRecord, LeadershipHistory } from '../properties/leadershipHistory';
+import type { ElectionRecord, LeadershipHistory } from '../measure/released/leadershipHistory';
 import type { ElectionToMeasure } from './selectElectionsToMeasure';
 
 export const ELECTION_OUTCOMES = [

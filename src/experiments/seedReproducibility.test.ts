@@ -11,7 +11,7 @@ import type { Algorithm, Json } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
-import { supportsWorkloads } from '../scenario/topologyValidation';
+import { supportsWorkloads } from '../scenario/validation/topologyValidation';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/runSummary';
 import { workloadKinds } from '../workloads/registry';

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as consul } from '../algorithms/consul/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { KEY_EVENT_KINDS } from '../narration/keyEvent';
-import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
+import { KEY_EVENT_KINDS } from '../narration/key-events/keyEvent';
+import { getAlgorithmLibraryEntries } from '../scenario/library/scenarioLibrary';
 import type { Command } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import { runScenarioBatch } from './batchRunner';

@@ -1,7 +1,7 @@
 /** Selects the elections that the released fields of a batch describe. */
 import type { Fact } from '../engine/protocol';
-import { isUncontested } from '../properties/isUncontested';
-import type { ElectionRecord, LeadershipHistory } from '../properties/leadershipHistory';
+import { isUncontested } from '../measure/released/isUncontested';
+import type { ElectionRecord, LeadershipHistory } from '../measure/released/leadershipHistory';
 import { FAULT_COMMANDS } from '../measure/metrics';
 import type { Scenario } from '../scenario/types';
 

@@ -6,9 +6,9 @@
 import { describe, expect, it } from 'vitest';
 import { createExportTextFormatter } from './exportTextFormatter';
 import { formatNarratedLog } from './narratedLog';
-import { explainLeadershipStatus } from '../narration/explainLeadershipStatus';
-import { describeEvent } from '../narration/stepCaptions';
-import { formatVoteTally } from '../drawing/formatNodeLabelTexts';
+import { explainLeadershipStatus } from '../narration/cluster-status/explainLeadershipStatus';
+import { describeEvent } from '../narration/captions/stepCaptions';
+import { formatVoteTally } from '../drawing/nodes/formatNodeLabelTexts';
 import {
   loadAllAlgorithmVariants,
   openScenarioDocument,

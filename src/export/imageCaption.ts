@@ -1,13 +1,16 @@
 /** Builds the caption under an exported image, and wraps SVG text into lines. */
-import { findWhyRunIsStuck, isScenarioEndTimeReached } from '../narration/stuckClusterDetection';
-import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
-import { explainLeadershipStatus } from '../narration/explainLeadershipStatus';
-import { isNotableEvent } from '../narration/notableEvents';
+import {
+  findWhyRunIsStuck,
+  isScenarioEndTimeReached,
+} from '../narration/cluster-status/stuckClusterDetection';
+import { getCurrentCaption, formatCaptionText } from '../narration/captions/currentCaption';
+import { explainLeadershipStatus } from '../narration/cluster-status/explainLeadershipStatus';
+import { isNotableEvent } from '../narration/key-events/notableEvents';
 import { estimateTextWidth } from '../drawing/fontMetrics';
 import type { RunView } from '../session/types';
 import type { ExportTextFormatter } from './exportTextFormatter';
-import { hasRounds } from '../narration/rounds';
-import { getRoundCaption } from '../narration/roundSummary';
+import { hasRounds } from '../narration/rounds/rounds';
+import { getRoundCaption } from '../narration/rounds/roundSummary';
 
 export interface ImageCaption {
   /**

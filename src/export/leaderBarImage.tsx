@@ -15,7 +15,7 @@ import type { SvgDrawing } from './svgDocument';
 import { drawSymbolLegend } from './symbolLegend';
 import type { ExportTextFormatter } from './exportTextFormatter';
 import { SvgNode } from './svgTree';
-import { ROUND_US, hasRounds } from '../narration/rounds';
+import { ROUND_US, hasRounds } from '../narration/rounds/rounds';
 
 const MARGIN = 24;
 const LEGEND_GAP = 12;

@@ -3,9 +3,9 @@
  * message and a note for each key event.
  */
 import type { MessageShape } from '../engine/protocol';
-import { getKeyEvents } from '../narration/keyEventList';
-import { isNotableMessage } from '../narration/notableEvents';
-import { getSentMessageAppearance } from '../drawing/messageAppearance';
+import { getKeyEvents } from '../narration/key-events/keyEventList';
+import { isNotableMessage } from '../narration/key-events/notableEvents';
+import { getSentMessageAppearance } from '../drawing/messages/messageAppearance';
 import { formatMessageLabel } from '../narration/formatMessageName';
 import type { RunView } from '../session/types';
 import { formatBugLabel } from './bugLabel';

@@ -1,16 +1,16 @@
 /** Formats a run as plain text, with one line per event that gives its time and caption. */
-import type { KeyEventKind } from '../narration/keyEvent';
-import { getKeyEvents } from '../narration/keyEventList';
-import { describeEvent } from '../narration/stepCaptions';
-import { isNotableEvent } from '../narration/notableEvents';
+import type { KeyEventKind } from '../narration/key-events/keyEvent';
+import { getKeyEvents } from '../narration/key-events/keyEventList';
+import { describeEvent } from '../narration/captions/stepCaptions';
+import { isNotableEvent } from '../narration/key-events/notableEvents';
 import { getProgramOutput } from '../session/programEventDetails';
 import type { RunView } from '../session/types';
 import { formatBugLabel } from './bugLabel';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
-import { hasRounds } from '../narration/rounds';
-import { mergeRestartCaptions } from '../narration/mergeRestartCaptions';
-import { groupBy } from '../lib/groupBy';
+import { hasRounds } from '../narration/rounds/rounds';
+import { mergeRestartCaptions } from '../narration/captions/mergeRestartCaptions';
+import { groupBy } from '../lib/collections/groupBy';
 
 /**
  * The kinds of key event that concern the whole cluster. They get their own log line, because the

@@ -2,7 +2,7 @@
  * Exports part of a run as a ShiViz log with vector clocks. ShiViz expects two header lines: a
  * regular expression that parses the log, and a run delimiter, which is left empty.
  */
-import { describeEvent } from '../narration/stepCaptions';
+import { describeEvent } from '../narration/captions/stepCaptions';
 import type { CommandRecord, RunView } from '../session/types';
 import type { EventIndexRange } from './mermaidSequenceDiagram';
 import type { ExportTextFormatter } from './exportTextFormatter';

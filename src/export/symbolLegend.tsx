@@ -1,7 +1,7 @@
 /** The legend under an exported image that explains its event symbols. */
 import type { ReactNode } from 'react';
-import type { EventSymbol } from '../narration/keyEvent';
-import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/keyEvent';
+import type { EventSymbol } from '../narration/key-events/keyEvent';
+import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/key-events/keyEvent';
 import { KeyEventIcon } from '../render/leader-bar/KeyEventIcon';
 import { estimateTextWidth } from '../drawing/fontMetrics';
 import type { ExportTextFormatter } from './exportTextFormatter';

@@ -5,12 +5,12 @@ import { formatMermaidDiagram } from './mermaidSequenceDiagram';
 import { formatNarratedLog } from './narratedLog';
 import { loadProperties } from '../properties/registry';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../scenario/library/scenarioLibrary';
 import { runToEnd } from '../session/runToEnd';
-import { getKeyEvents } from '../narration/keyEventList';
-import { findNextStop, findPreviousStop } from '../narration/presentationStops';
-import { getRoundEndUs, getRoundNumber } from '../narration/rounds';
-import { getRoundCaption, summarizeRound } from '../narration/roundSummary';
+import { getKeyEvents } from '../narration/key-events/keyEventList';
+import { findNextStop, findPreviousStop } from '../narration/pacing/presentationStops';
+import { getRoundEndUs, getRoundNumber } from '../narration/rounds/rounds';
+import { getRoundCaption, summarizeRound } from '../narration/rounds/roundSummary';
 import { summarizeRounds } from '../narration/testing/summarizeRounds';
 
 const RING = {

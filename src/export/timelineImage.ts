@@ -2,9 +2,9 @@
  * Exports the timeline as an image by running the app's canvas painter on a context that produces
  * SVG.
  */
-import { getCaptionTermLabelKey } from '../narration/electionRoundLabels';
-import { KEY_EVENT_KINDS } from '../narration/keyEvent';
-import { getKeyEvents } from '../narration/keyEventList';
+import { getCaptionTermLabelKey } from '../narration/rounds/electionRoundLabels';
+import { KEY_EVENT_KINDS } from '../narration/key-events/keyEvent';
+import { getKeyEvents } from '../narration/key-events/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
 import { MessageHistogram } from '../drawing/timeline/messageHistogram';
 import { TimelineMessageIndex } from '../drawing/timeline/messageIndex';

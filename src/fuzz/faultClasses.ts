@@ -8,7 +8,7 @@ import {
   getAlgorithmActionNames,
   supportsClientRequests,
   getParamsChangeableDuringRun,
-} from '../scenario/algorithmCompatibility';
+} from '../scenario/editing/algorithmCompatibility';
 import type { FuzzTrialRandom } from './trialRandom';
 
 export const FAULT_CLASSES = [

@@ -6,7 +6,7 @@
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Command, Micros, NodeId } from '../engine/protocol';
-import { getGraphSize } from '../lib/graphSearch';
+import { getGraphSize } from '../lib/graphs/graphSearch';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { buildRecoveryCommands, pickNodesToRepair, getMinNodesToRepair } from './recoveryPhase';

@@ -2,14 +2,14 @@
  * A lightweight, forward-only simulation run that checks properties on every event. Extra checkers
  * can be started partway through, as if the run began there.
  */
-import { getGraphSize } from '../lib/graphSearch';
+import { getGraphSize } from '../lib/graphs/graphSearch';
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step, Micros } from '../engine/protocol';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import { Trace } from '../engine/packedTrace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property } from '../properties/types';
-import { createPropertyMonitorForRun, buildCheckerRunInfo } from '../session/runRecorder';
+import { createPropertyMonitorForRun, buildCheckerRunInfo } from '../session/replay/runRecorder';
 
 export class PropertyCheckedRun {
   readonly kernel: Kernel;

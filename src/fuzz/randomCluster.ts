@@ -11,10 +11,13 @@ import type {
   ParamSpec,
   Topology,
 } from '../engine/protocol';
-import { getNonCandidateIds } from '../engine/nonCandidateNodeSpecs';
+import { getNonCandidateIds } from '../engine/nodes/nonCandidateNodeSpecs';
 import { applyAlgorithmVariant, listUsedParams } from '../engine/algorithmVariants';
-import { hasEdge } from '../lib/graphSearch';
-import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
+import { hasEdge } from '../lib/graphs/graphSearch';
+import {
+  supportsInitialState,
+  supportsClientRequests,
+} from '../scenario/editing/algorithmCompatibility';
 import { getCandidateIds, getCandidatePriorities } from '../scenario/expandNodeList';
 import type {
   InitialStateConfig,

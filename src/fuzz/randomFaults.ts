@@ -16,10 +16,10 @@ import {
   getAlgorithmActionNames,
   getAlgorithmTimerNames,
   listMessageTypeNames,
-} from '../scenario/algorithmCompatibility';
-import { hasEdge } from '../lib/graphSearch';
+} from '../scenario/editing/algorithmCompatibility';
+import { hasEdge } from '../lib/graphs/graphSearch';
 import { usesNetworkConnections } from '../scenario/algorithmFaultTraits';
-import { HOLDABLE_EVENT_KINDS } from '../scenario/commandSchema';
+import { HOLDABLE_EVENT_KINDS } from '../scenario/schema/commandSchema';
 import type { FuzzTrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
 import type { RandomClusterSetup } from './randomCluster';

@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../engine/protocol';
 import { getCandidateIds } from '../scenario/expandNodeList';
-import { validateScenario } from '../scenario/validateScenario';
+import { validateScenario } from '../scenario/validation/validateScenario';
 import { defineTopology } from '../sdk/defineTopology';
 import { floodingAlgorithm } from '../sdk/testing/floodingAlgorithm';
 import { listGenericProperties } from '../sdk/testing/runScenario';

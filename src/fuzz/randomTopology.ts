@@ -1,7 +1,7 @@
 /** Generates the graph and the initiators of a fuzz trial, for algorithms that have a default topology. */
 import type { Algorithm, Edge, Json, NodeId, Topology, TopologySpec } from '../engine/protocol';
-import { findDistances } from '../lib/graphSearch';
-import { listTopologyKinds } from '../scenario/topologyValidation';
+import { findDistances } from '../lib/graphs/graphSearch';
+import { listTopologyKinds } from '../scenario/validation/topologyValidation';
 import type { FuzzTrialRandom } from './trialRandom';
 
 /** A workload needs the full mesh. */

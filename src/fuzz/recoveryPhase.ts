@@ -5,7 +5,7 @@
  */
 import type { Algorithm, Command, NodeId } from '../engine/protocol';
 import { listServerKinds } from '../lib/listServerKinds';
-import { supportsClientRequests } from '../scenario/algorithmCompatibility';
+import { supportsClientRequests } from '../scenario/editing/algorithmCompatibility';
 import type { FuzzTrialRandom } from './trialRandom';
 import type { RandomClusterSetup } from './randomCluster';
 

@@ -6,9 +6,12 @@ import type { Algorithm } from '../engine/protocol';
 import { listAlgorithmVariants } from '../engine/algorithmVariants';
 import { RollingHash, hashText } from '../lib/rollingHash';
 import type { Property } from '../properties/types';
-import { getAlgorithmTimerNames, listMessageTypeNames } from '../scenario/algorithmCompatibility';
-import { encodeShareLink } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import {
+  getAlgorithmTimerNames,
+  listMessageTypeNames,
+} from '../scenario/editing/algorithmCompatibility';
+import { encodeShareLink } from '../scenario/links/shareLink';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import type { SimulatorVersions } from '../scenario/types';
 import { listCoverageGoals } from './coverage/coverageGoals';
 import { listApplicableFaultClasses } from './faultClasses';

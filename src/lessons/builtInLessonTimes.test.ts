@@ -1,7 +1,7 @@
 /** Checks that the times in lesson texts are those of the leader bar. */
 import { expect, it } from 'vitest';
 import { measureRun } from '../measure/measureAtPlayhead';
-import { evaluateGoal } from '../session/goalEvaluation';
+import { evaluateGoal } from '../session/goals/goalEvaluation';
 import { findPlaceholderNames } from './fillMetricPlaceholders';
 import { loadBuiltInLesson, loadLessonCatalog, loadPracticeCatalog } from './lessonCatalog';
 import { finishSceneDryRun } from './sceneDryRun';

@@ -5,8 +5,8 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { decodeShareLink, encodeShareLink, validateDecodedLink } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { decodeShareLink, encodeShareLink, validateDecodedLink } from '../scenario/links/shareLink';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import { FORMER_LESSON_TITLES, findLessonByTitle } from './findByCurrentOrFormerTitle';
 import { readLesson } from './readLesson';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';

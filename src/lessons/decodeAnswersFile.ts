@@ -1,6 +1,9 @@
 /** Decodes files of answers. Links are ASCII, so a wrongly guessed encoding can misspell a name but not change a grade. */
-import { decodeTextFile } from '../scenario/decodeTextFile';
-import { createValidationProblem, failWithProblem } from '../scenario/validationProblems';
+import { decodeTextFile } from '../scenario/parsing/decodeTextFile';
+import {
+  createValidationProblem,
+  failWithProblem,
+} from '../scenario/validation/validationProblems';
 import type { Result } from '../scenario/types';
 import { MAX_ANSWERS_FILE_BYTES } from './limits';
 

@@ -5,8 +5,8 @@
  */
 import type { Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
-import { evaluateGoal, createGoalWatcher } from '../session/goalEvaluation';
-import type { GoalWatcher, RunDataForGoals, GoalResult } from '../session/goalEvaluation';
+import { evaluateGoal, createGoalWatcher } from '../session/goals/goalEvaluation';
+import type { GoalWatcher, RunDataForGoals, GoalResult } from '../session/goals/goalEvaluation';
 import type { Playhead, RunView, Session } from '../session/types';
 import type { Goal } from '../scenario/types';
 import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';

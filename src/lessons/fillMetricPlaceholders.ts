@@ -5,9 +5,9 @@
 import type { Micros, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { appendTimeUnit } from '../lib/textFormats';
-import { listStarters } from '../session/describeExercise';
+import { listStarters } from '../session/exercises/describeExercise';
 import { listMetricNames, getMetricOverRange } from '../measure/released/lessonMetrics';
-import type { RunDataForGoals } from '../session/goalEvaluation';
+import type { RunDataForGoals } from '../session/goals/goalEvaluation';
 import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
 import type { Playhead, LeadershipPeriod, RunView } from '../session/types';
 import { findFirstCandidate } from './questions/computeAnswer';

@@ -1,13 +1,16 @@
 /** Checks that a goal can be evaluated, and that the nodes, messages, rules and metrics that it names exist. */
 import type { Algorithm, EventCondition, NodeId } from '../engine/protocol';
-import { findEventConditionKeyProblem } from '../scenario/eventConditionSchema';
-import { formatDidYouMeanHint } from '../scenario/fuzzyMatch';
-import type { ValidationProblemCollector } from '../scenario/semanticValidation';
+import { findEventConditionKeyProblem } from '../scenario/schema/eventConditionSchema';
+import { formatDidYouMeanHint } from '../scenario/validation/fuzzyMatch';
+import type { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
 import type { Goal, MetricGoal, StateCondition } from '../scenario/types';
-import { formatOrList, formatValueForErrorMessage } from '../scenario/validationProblems';
-import type { PathSegment } from '../scenario/validationProblems';
-import { getEventConditionNodes } from '../session/findMatchingEvents';
-import { isAwaitableGoal, isDurationGoal } from '../session/goalEvaluation';
+import {
+  formatOrList,
+  formatValueForErrorMessage,
+} from '../scenario/validation/validationProblems';
+import type { PathSegment } from '../scenario/validation/validationProblems';
+import { getEventConditionNodes } from '../session/goals/findMatchingEvents';
+import { isAwaitableGoal, isDurationGoal } from '../session/goals/goalEvaluation';
 
 type Path = readonly PathSegment[];
 

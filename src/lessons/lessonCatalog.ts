@@ -1,6 +1,6 @@
 /**
  * The built-in lessons and practice templates. They are discovered by file location, so none is
- * registered by name: the course, and `lesson*.json` and `practice*.json` in an algorithm's folder.
+ * registered by name: the course, and `lesson*.json` and `practice*.json` in an algorithm's `lessons/`.
  */
 import { algorithmRegistry } from '../algorithms/registry';
 import { readLesson } from './readLesson';
@@ -10,18 +10,18 @@ import type { Lesson, LessonScene } from './types';
 type LessonFiles = Readonly<Record<string, () => Promise<Lesson>>>;
 
 const getLessonFiles = (): LessonFiles =>
-  import.meta.glob<Lesson>(['./course/*.json', '../algorithms/*/lesson*.json'], {
+  import.meta.glob<Lesson>(['./course/*.json', '../algorithms/*/lessons/lesson*.json'], {
     import: 'default',
   });
 
 const getPracticeFiles = (): LessonFiles =>
-  import.meta.glob<Lesson>('../algorithms/*/practice*.json', { import: 'default' });
+  import.meta.glob<Lesson>('../algorithms/*/lessons/practice*.json', { import: 'default' });
 
 /** A built-in lesson or practice template. */
 export interface LessonCatalogEntry {
   /**
-   * Derived from the file's path: `course/1-start-here`, `raft` for `raft/lesson.json`, and
-   * `raft-quorums` for `raft/practice-quorums.json`. It changes if the file moves.
+   * Derived from the file's path: `course/1-start-here`, `raft` for `raft/lessons/lesson.json`, and
+   * `raft-quorums` for `raft/lessons/practice-quorums.json`. It changes if the file moves.
    */
   readonly id: string;
   /** ID of the algorithm that the lesson covers. Null for course lessons. */
@@ -42,6 +42,7 @@ interface Source {
 function createSource(path: string, read: Source['read']): Source {
   const [name = '', folder = ''] = path
     .replace(/\.json$/, '')
+    .replace('/lessons/', '/')
     .split('/')
     .reverse();
   if (folder === 'course') return { id: `course/${name}`, algorithm: null, read };

@@ -1,12 +1,12 @@
 /** Encodes a lesson as a URL fragment: `#l=` followed by the compressed lesson document. */
-import type { ShareLinkKind } from '../scenario/urlFragmentCodec';
-import { decodeJsonFragment, encodeJsonFragment } from '../scenario/urlFragmentCodec';
+import type { ShareLinkKind } from '../scenario/links/urlFragmentCodec';
+import { decodeJsonFragment, encodeJsonFragment } from '../scenario/links/urlFragmentCodec';
 import type { Result } from '../scenario/types';
 import type { LoadedLesson } from './readLesson';
 import { readLesson } from './readLesson';
 import type { Lesson } from './types';
-import { findFirstPastedLink } from '../scenario/findPastedLinks';
-import { looksLikeJsonObject } from '../scenario/detectDocument';
+import { findFirstPastedLink } from '../scenario/links/findPastedLinks';
+import { looksLikeJsonObject } from '../scenario/parsing/detectDocument';
 
 const LESSON_LINK: ShareLinkKind = { prefix: '#l=', of: 'lesson' };
 

@@ -3,10 +3,17 @@
  * checked by the scenario validator, and anything that needs a run by the semantic checks.
  */
 import type { Json } from '../engine/protocol';
-import { ASSIGNMENT_KEY } from '../scenario/detectDocument';
-import { eventConditionSchemaFields, nodeOrNodeListSchema } from '../scenario/eventConditionSchema';
-import { selectSchemaByValue, customSchema, listSchema } from '../scenario/schemaCombinators';
-import type { FieldSchema } from '../scenario/schemaCombinators';
+import { ASSIGNMENT_KEY } from '../scenario/parsing/detectDocument';
+import {
+  eventConditionSchemaFields,
+  nodeOrNodeListSchema,
+} from '../scenario/schema/eventConditionSchema';
+import {
+  selectSchemaByValue,
+  customSchema,
+  listSchema,
+} from '../scenario/schema/schemaCombinators';
+import type { FieldSchema } from '../scenario/schema/schemaCombinators';
 import {
   TIME_BOUNDS,
   POSITIVE_TIME_BOUNDS,
@@ -16,9 +23,9 @@ import {
   singleLineTextSchema,
   integerSchema,
   enumSchema,
-} from '../scenario/valueSchemas';
-import { parseWithSchema } from '../scenario/schemaErrors';
-import type { ValidationMode } from '../scenario/schemaErrors';
+} from '../scenario/schema/valueSchemas';
+import { parseWithSchema } from '../scenario/schema/schemaErrors';
+import type { ValidationMode } from '../scenario/schema/schemaErrors';
 import {
   MAX_DESCRIPTION_CODE_POINTS,
   MAX_COMPARED_CLUSTERS,
@@ -32,15 +39,15 @@ import {
   looseObjectSchema,
   optionalKey,
   createKeyCollectingSchemaFactory,
-} from '../scenario/sharedSchemas';
-import type { ObjectSchemaFactory } from '../scenario/sharedSchemas';
+} from '../scenario/schema/sharedSchemas';
+import type { ObjectSchemaFactory } from '../scenario/schema/sharedSchemas';
 import { isJsonObject, copyAsPlainJson } from '../scenario/copyAsPlainJson';
 import {
   formatOrList,
   formatValueForErrorMessage,
   failWithProblem,
-} from '../scenario/validationProblems';
-import { normalizeDocumentKeys } from '../scenario/normalizeSpelling';
+} from '../scenario/validation/validationProblems';
+import { normalizeDocumentKeys } from '../scenario/parsing/normalizeSpelling';
 import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
 import {
   MAX_TASK_ACTIONS,

@@ -4,17 +4,20 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
-import { adaptScenarioToAlgorithm } from '../scenario/adaptToAlgorithm';
+import { adaptScenarioToAlgorithm } from '../scenario/editing/adaptToAlgorithm';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { createValidationProblem, failWithProblems } from '../scenario/validationProblems';
-import type { ValidationMode } from '../scenario/validateScenario';
+import {
+  createValidationProblem,
+  failWithProblems,
+} from '../scenario/validation/validationProblems';
+import type { ValidationMode } from '../scenario/validation/validateScenario';
 import type { Problem, Result, Scenario } from '../scenario/types';
-import { findVersionWarning } from '../scenario/versionWarning';
+import { findVersionWarning } from '../scenario/versions/versionWarning';
 import {
   withElectableInitialLeader,
   retargetFaultsToClusterLeader,
 } from '../session/alignComparedClusterLeaders';
-import { getSharedCommands } from '../session/alignComparedExercises';
+import { getSharedCommands } from '../session/exercises/alignComparedExercises';
 
 /** A cluster that a lesson step shows beside its main cluster for comparison. */
 export interface SceneComparisonCluster {

@@ -1,5 +1,5 @@
 /** Removes the speaker notes from a lesson that students get. */
-import { omitSpeakerNotes } from '../scenario/omitSpeakerNotes';
+import { omitSpeakerNotes } from '../scenario/links/omitSpeakerNotes';
 import type { Lesson } from './types';
 
 /** An inline scenario can have speaker notes of its own. */

@@ -5,7 +5,7 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { groupBy } from '../lib/groupBy';
+import { groupBy } from '../lib/collections/groupBy';
 import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';

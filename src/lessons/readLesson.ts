@@ -4,22 +4,22 @@
  */
 import type { Algorithm, Command } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
-import type { FormerRelease } from '../scenario/formerReleases';
-import { listPossibleReleases } from '../scenario/formerReleases';
-import { parseJsonFile } from '../scenario/parseJsonText';
-import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
+import type { FormerRelease } from '../scenario/versions/formerReleases';
+import { listPossibleReleases } from '../scenario/versions/formerReleases';
+import { parseJsonFile } from '../scenario/parsing/parseJsonText';
+import { findScenarioLibraryEntry } from '../scenario/library/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { ValidationProblemCollector } from '../scenario/semanticValidation';
+import { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
 import {
   formatValueForErrorMessage,
   failWithProblems,
   failWithProblem,
-} from '../scenario/validationProblems';
-import type { ValidationMode } from '../scenario/validateScenario';
+} from '../scenario/validation/validationProblems';
+import type { ValidationMode } from '../scenario/validation/validateScenario';
 import type { Problem, Result, Scenario, SimulatorVersions } from '../scenario/types';
-import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
-import { msToUs } from '../scenario/timeUnits';
-import { findVersionWarning } from '../scenario/versionWarning';
+import { getScenarioTimeShiftUs } from '../scenario/editing/commandTimeShift';
+import { msToUs } from '../scenario/parsing/timeUnits';
+import { findVersionWarning } from '../scenario/versions/versionWarning';
 import { createSession } from '../session/createSession';
 import type { SceneComparisonCluster } from './loadComparisonClusters';
 import { loadSceneComparisonClusters, prefixProblemPaths } from './loadComparisonClusters';

@@ -9,8 +9,8 @@ import {
   formatValueForErrorMessage,
   failWithProblems,
   failWithProblem,
-} from '../scenario/validationProblems';
-import { validateScenario } from '../scenario/validateScenario';
+} from '../scenario/validation/validationProblems';
+import { validateScenario } from '../scenario/validation/validateScenario';
 import type { Command } from '../engine/protocol';
 import type { Problem, Result } from '../scenario/types';
 import { findTaskByTitle } from './findByCurrentOrFormerTitle';

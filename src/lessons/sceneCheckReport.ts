@@ -2,14 +2,14 @@
  * Checks lesson scenes without a browser. Reports where each scene starts and ends, which answer is
  * correct and why, and whether its task can be solved and needs any action at all.
  */
-import { formatProgramError } from '../lib/programError';
+import { formatProgramError } from '../lib/programs/programError';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { Command } from '../engine/protocol';
 import type { Goal } from '../scenario/types';
 import { createSession } from '../session/createSession';
-import { describeCommandOutcome } from '../session/describeCommand';
+import { describeCommandOutcome } from '../session/commands/describeCommand';
 import { getMetricOverRange } from '../measure/released/lessonMetrics';
-import { evaluateGoal } from '../session/goalEvaluation';
+import { evaluateGoal } from '../session/goals/goalEvaluation';
 import { describeEventAt } from '../session/describeEvent';
 import type { Playhead, RunView, Session } from '../session/types';
 import { fillPlaceholders } from './fillMetricPlaceholders';

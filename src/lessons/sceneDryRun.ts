@@ -5,8 +5,8 @@
  */
 import { msToUs } from '../scenario/buildRunSpec';
 import { createSession } from '../session/createSession';
-import { evaluateGoalWatcher, createGoalWatcher } from '../session/goalEvaluation';
-import type { GoalWatcher, GoalResult } from '../session/goalEvaluation';
+import { evaluateGoalWatcher, createGoalWatcher } from '../session/goals/goalEvaluation';
+import type { GoalWatcher, GoalResult } from '../session/goals/goalEvaluation';
 import { describeRunEndReason } from '../session/runEndReasonAndTime';
 import type { Playhead, RunEndInfo, RunView, Session } from '../session/types';
 import { fillPlaceholders } from './fillMetricPlaceholders';

@@ -3,11 +3,11 @@
  * that start and end conditions can be awaited, and that every referenced node, message, rule,
  * metric and scene exists.
  */
-import type { ValidationProblemCollector } from '../scenario/semanticValidation';
-import type { PathSegment } from '../scenario/validationProblems';
-import { formatValueForErrorMessage } from '../scenario/validationProblems';
+import type { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
+import type { PathSegment } from '../scenario/validation/validationProblems';
+import { formatValueForErrorMessage } from '../scenario/validation/validationProblems';
 import { listMetricNames } from '../measure/released/lessonMetrics';
-import { isAwaitableGoal } from '../session/goalEvaluation';
+import { isAwaitableGoal } from '../session/goals/goalEvaluation';
 import type { Session } from '../session/types';
 import { getAvailablePlaceholderNames, findPlaceholderNames } from './fillMetricPlaceholders';
 import { GoalChecker } from './goalChecker';

@@ -5,16 +5,16 @@
  */
 import type { Command, Json } from '../engine/protocol';
 import { hashText } from '../lib/rollingHash';
-import { findPastedLinks } from '../scenario/findPastedLinks';
-import { CURRENT_REVISION, FIRST_REVISION } from '../scenario/formerReleases';
+import { findPastedLinks } from '../scenario/links/findPastedLinks';
+import { CURRENT_REVISION, FIRST_REVISION } from '../scenario/versions/formerReleases';
 import type { Result, Scenario } from '../scenario/types';
-import type { ShareLinkKind } from '../scenario/urlFragmentCodec';
+import type { ShareLinkKind } from '../scenario/links/urlFragmentCodec';
 import {
   compressToUrlFragment,
   decodeJsonFragment,
   encodeJsonFragment,
-} from '../scenario/urlFragmentCodec';
-import { failWithProblem } from '../scenario/validationProblems';
+} from '../scenario/links/urlFragmentCodec';
+import { failWithProblem } from '../scenario/validation/validationProblems';
 import type { QuestionResponse } from './types';
 
 /** What a student did in one scene. List every scene with a question or task, answered or not. */
@@ -42,7 +42,7 @@ export interface HomeworkSubmission {
   /** `Date.now()` on the student's device. It orders one student's submissions. */
   readonly createdAtMs?: number;
   readonly answers: readonly SubmittedAnswer[];
-  /** The oldest release that the student worked with, by default this one. See `scenario/formerReleases.ts`. */
+  /** The oldest release that the student worked with, by default this one. See `scenario/versions/formerReleases.ts`. */
   readonly revision?: number;
 }
 

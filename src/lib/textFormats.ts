@@ -1,6 +1,6 @@
 /** The formats that a placeholder can declare, as in `{{waitMs, duration}}`. */
 import { roundDecimal } from './roundDecimal';
-import { getOwnProperty } from './getOwnProperty';
+import { getOwnProperty } from './collections/getOwnProperty';
 import { formatNode } from './nodeNames';
 
 /** What one simulated millisecond is called. Under textbook timing, it is a message delay or a round. */

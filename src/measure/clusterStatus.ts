@@ -1,6 +1,6 @@
 /** Says who leads. The status is a function of the present world, and remembers nothing. */
 import type { Algorithm, NodeId, NodeView, WorldView } from '../engine/protocol';
-import { listReachableNodes } from '../lib/graphSearch';
+import { listReachableNodes } from '../lib/graphs/graphSearch';
 
 /** `docs/reference/metrics.md` defines these terms. */
 export interface ClusterStatus {

@@ -1,5 +1,5 @@
 /** Legend text for each event symbol on the leader bar. Loaded together with the legend. */
-import type { EventSymbol } from './keyEvent';
+import type { EventSymbol } from './key-events/keyEvent';
 
 export const EVENT_SYMBOL_LEGEND: Readonly<Record<EventSymbol, string>> = {
   violation: 'two leaders or a property violation',

@@ -3,13 +3,13 @@
  * "term 2". A key ending in `Robs` names a leader that lost its majority.
  */
 import type { Texts } from '../engine/protocol';
-import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
-import { commandCaptionTexts } from './commandCaptionTexts';
-import { stuckClusterCaptionTexts } from './stuckClusterTexts';
-import { leaderConflictCaptionTexts } from './leaderConflictTexts';
-import { stepCaptionTexts } from './genericStepCaptionTexts';
-import { electionCaptionTexts } from './electionCaptions';
-import { roundSummaryTexts } from './roundSummaryTexts';
+import { COMMAND_SKIP_REASONS } from '../engine/commands/skipReasons';
+import { commandCaptionTexts } from './captions/commandCaptionTexts';
+import { stuckClusterCaptionTexts } from './cluster-status/stuckClusterTexts';
+import { leaderConflictCaptionTexts } from './cluster-status/leaderConflictTexts';
+import { stepCaptionTexts } from './captions/genericStepCaptionTexts';
+import { electionCaptionTexts } from './captions/electionCaptions';
+import { roundSummaryTexts } from './rounds/roundSummaryTexts';
 
 /**
  * Templates for property violations. Only an unexpected violation, which indicates a bug, names the

@@ -16,8 +16,10 @@ import {
 import { PLACEHOLDER, fillTemplate } from '../lib/textFormats';
 
 const here = import.meta.dirname;
-const sources = readdirSync(here)
-  .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !/texts/i.test(name))
+const sources = readdirSync(here, { recursive: true, encoding: 'utf8' })
+  .filter(
+    (name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !/texts|^testing/i.test(name),
+  )
   .map((name) => readFileSync(join(here, name), 'utf8'))
   .join('\n');
 

@@ -3,7 +3,7 @@
  * the CLI and tests. The caller supplies the translation function.
  */
 import type { TranslatablePhrase, Texts } from '../engine/protocol';
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 
 /** The i18next namespace under which the narration templates are registered. */
 export const NARRATION_NAMESPACE = 'narration';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Fact } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
+import { countSortedValuesAtMost } from '../lib/collections/countSortedValuesAtMost';
 import { getRunHistory, TimeSeries } from './runHistoryIndex';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 

@@ -11,8 +11,8 @@ import type {
   Micros,
   NodeId,
 } from '../engine/protocol';
-import { findDistances } from '../lib/graphSearch';
-import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
+import { findDistances } from '../lib/graphs/graphSearch';
+import { countSortedValuesAtMost } from '../lib/collections/countSortedValuesAtMost';
 import type { RunView } from '../session/types';
 import type { NetworkSettingsState } from './networkSettingsState';
 import { INITIAL_NETWORK_SETTINGS, applyLinkSettingsChange } from './networkSettingsState';

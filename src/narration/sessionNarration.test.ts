@@ -9,12 +9,12 @@ import { algorithm as ring } from '../algorithms/ring/index';
 import type { Algorithm, Command } from '../engine/protocol';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
-import { getKeyEvents } from './keyEventList';
-import { getPlaybackCaption } from './playbackCaption';
-import { findWhyRunIsStuck } from './stuckClusterDetection';
-import { computeAutoPlaybackSpeed } from './autoPlaybackSpeed';
-import { findNextNotableEvent, findPreviousNotableEvent } from './notableEvents';
-import { describeEvent } from './stepCaptions';
+import { getKeyEvents } from './key-events/keyEventList';
+import { getPlaybackCaption } from './captions/playbackCaption';
+import { findWhyRunIsStuck } from './cluster-status/stuckClusterDetection';
+import { computeAutoPlaybackSpeed } from './pacing/autoPlaybackSpeed';
+import { findNextNotableEvent, findPreviousNotableEvent } from './key-events/notableEvents';
+import { describeEvent } from './captions/stepCaptions';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 

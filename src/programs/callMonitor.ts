@@ -2,7 +2,7 @@
  * Lets a watchdog see when the sandbox is running a program. Some built-in functions never check the step limit, so only
  * another thread can stop them.
  */
-import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import { PROGRAM_LIMITS } from './limits';
 
 /** The handler that is running. Empty while the program's top level is being loaded. */

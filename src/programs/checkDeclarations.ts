@@ -1,6 +1,6 @@
 /** Checks what a program declares. */
-import { ProgramError } from '../lib/programError';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { ProgramError } from '../lib/programs/programError';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import type { Program } from './api';
 import { formatArgument } from './interpreter';
 import type { Argument, Declarations } from './interpreter';

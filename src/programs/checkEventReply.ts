@@ -1,10 +1,10 @@
 /** Checks the effects and the state that a handler leaves, and converts them for the engine. */
 import type { AnyMessage, Json } from '../engine/protocol';
-import type { ProgramErrorDetails, ProgramErrorKind } from '../lib/programError';
-import { nameHandler, translateApiNames } from '../lib/programApiNames';
-import { readTaggedValue } from '../lib/programValues';
-import type { ProgramWarning } from '../lib/programWarnings';
-import { findClosestWord } from '../scenario/fuzzyMatch';
+import type { ProgramErrorDetails, ProgramErrorKind } from '../lib/programs/programError';
+import { nameHandler, translateApiNames } from '../lib/programs/programApiNames';
+import { readTaggedValue } from '../lib/programs/programValues';
+import type { ProgramWarning } from '../lib/programs/programWarnings';
+import { findClosestWord } from '../scenario/validation/fuzzyMatch';
 import type { Id } from './api';
 import { isValidName } from './checkDeclarations';
 import type { ProgramManifest } from './checkDeclarations';

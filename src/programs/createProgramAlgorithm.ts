@@ -5,7 +5,7 @@ import type {
   ProtocolLayer,
   PseudocodeRule,
 } from '../engine/protocol';
-import { ProgramWarningLog } from '../lib/programWarnings';
+import { ProgramWarningLog } from '../lib/programs/programWarnings';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import type { ProgramOptions } from '../scenario/types';
 import { defineAlgorithm } from '../sdk/defineAlgorithm';

@@ -1,5 +1,5 @@
 /** Finds pasted text that is not code in any language, because the parser's own message about it would mislead. */
-import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 
 export type Explanation = readonly [message: string, hint: string];
 

@@ -3,10 +3,10 @@
  * that, caches it and charges for it, in the same way for every language.
  */
 import type { PseudocodeRule } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import type { ProgramErrorDetails } from '../lib/programError';
-import type { ProgramLanguage } from '../lib/programLanguage';
-import type { ProgramWarning } from '../lib/programWarnings';
+import { ProgramError } from '../lib/programs/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
+import type { ProgramWarning } from '../lib/programs/programWarnings';
 import type { CallSite } from './callMonitor';
 import type { Access } from './callObserver';
 

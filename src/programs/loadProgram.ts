@@ -1,8 +1,8 @@
 /** The entry point of this module. Loading a program runs it, so call this only for code that the user has agreed to run. */
 import type { Algorithm } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import { findLanguage } from '../lib/programLanguage';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { ProgramError } from '../lib/programs/programError';
+import { findLanguage } from '../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import { failWithProgramError } from '../scenario/programPolicy';
 import type { ProgramLoadOptions } from '../scenario/programPolicy';
 import type { Result } from '../scenario/types';

@@ -4,9 +4,9 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Command, Micros } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import { mergeWarnings } from '../lib/programWarnings';
-import type { ProgramWarning } from '../lib/programWarnings';
+import { ProgramError } from '../lib/programs/programError';
+import { mergeWarnings } from '../lib/programs/programWarnings';
+import type { ProgramWarning } from '../lib/programs/programWarnings';
 import { buildCommandSpecs, buildRunSpec } from '../scenario/buildRunSpec';
 import type { CallSite } from './callMonitor';
 import type { Sandbox, StepRunner } from './sandbox';

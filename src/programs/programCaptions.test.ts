@@ -1,7 +1,7 @@
 /** Tests that the generic captions say only what a program did. */
 import { expect, it } from 'vitest';
-import { describeClusterState } from '../narration/clusterStateCaptions';
-import { describeEvent } from '../narration/stepCaptions';
+import { describeClusterState } from '../narration/cluster-status/clusterStateCaptions';
+import { describeEvent } from '../narration/captions/stepCaptions';
 import { runProgram } from './testing/runProgram';
 
 /** Only node 1 persists anything. Node 2 becomes a leader, and keeps naming itself in a new term. */

@@ -1,8 +1,8 @@
 /** The handlers that pass the engine's events to a program, and apply the effects that it returns. */
 import type { AnyMessage, Context, MessageContext, Micros, NodeId } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import { nameHandler, translateApiNames } from '../lib/programApiNames';
-import type { ProgramWarningLog } from '../lib/programWarnings';
+import { ProgramError } from '../lib/programs/programError';
+import { nameHandler, translateApiNames } from '../lib/programs/programApiNames';
+import type { ProgramWarningLog } from '../lib/programs/programWarnings';
 import type { ElectionState } from '../sdk/inferStatus';
 import type { Id } from './api';
 import type { CallSite } from './callMonitor';

@@ -1,7 +1,7 @@
 /** Reduces a program to what stays the same when its names, texts, comments and layout change. */
 import { parser as javascript } from '@lezer/javascript';
 import { parser as python } from '@lezer/python';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 
 const PARSERS = { javascript: javascript.configure({ dialect: 'ts' }), python };
 

@@ -1,6 +1,6 @@
 /** A mistake that may work gives a warning at its line, and correct programs give none. */
 import { describe, expect, it } from 'vitest';
-import { formatProgramWarning } from '../lib/programWarnings';
+import { formatProgramWarning } from '../lib/programs/programWarnings';
 import { checkJavaScript } from './javascript/checkJavaScript';
 import { PROGRAM_EXAMPLES } from './examples';
 import { runProgram, withOnStart } from './testing/runProgram';

@@ -1,9 +1,9 @@
 /** A program behaves as a full algorithm, and runs only if the host allows it. */
 import { describe, expect, it } from 'vitest';
-import { formatProgramValue } from '../lib/programValues';
+import { formatProgramValue } from '../lib/programs/programValues';
 import { loadScenarioDocument, loadScenarioLink } from '../scenario/loadScenario';
-import { encodeShareLink } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { encodeShareLink } from '../scenario/links/shareLink';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import { getProgramHandlers, getProgramOutput } from '../session/programEventDetails';
 import { buildRunSummary } from '../session/runSummary';
 import { runToEnd } from '../session/runToEnd';

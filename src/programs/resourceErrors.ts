@@ -1,5 +1,5 @@
 /** The errors of a program that an interpreter had to stop. */
-import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import { PROGRAM_LIMITS } from './limits';
 
 export const RESOURCE_ERRORS = {

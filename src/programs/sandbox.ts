@@ -3,8 +3,8 @@
  * results. States and messages cross the boundary as JSON.
  */
 import type { Context } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import { ProgramError } from '../lib/programs/programError';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 import type { CallSite } from './callMonitor';
 import { getCallObserver } from './callObserver';
 import { checkDeclarations } from './checkDeclarations';

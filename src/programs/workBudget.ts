@@ -2,8 +2,8 @@
  * Limits the work that programs do in this thread over many events. Work is counted, not timed, so that the same program
  * is stopped at the same event on every machine. One unit takes roughly a microsecond.
  */
-import { ProgramError } from '../lib/programError';
-import type { ProgramErrorDetails } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import type { CallSite } from './callMonitor';
 
 export const WORK_UNITS = {

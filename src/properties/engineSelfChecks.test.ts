@@ -10,7 +10,7 @@ import { createCheckerRunInfo as createRunFacts } from '../algorithms/bully/test
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Command, Fact, NodeView, Step, WorldView } from '../engine/protocol';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { Trace } from '../engine/packedTrace';
 import { buildRunSpec } from '../scenario/buildRunSpec';

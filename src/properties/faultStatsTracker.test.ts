@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step } from '../engine/protocol';
 import { createTimedCommands, createFaultyToySpec } from '../engine/testing/toyRuns';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import { Trace } from '../engine/packedTrace';
 import { FaultStatsTracker } from './faultStatsTracker';
 

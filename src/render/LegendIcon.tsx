@@ -4,8 +4,8 @@
  */
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
-import type { LegendKey } from '../drawing/legendSymbolIds';
-import { TALLY_EXAMPLE } from '../drawing/formatNodeLabelTexts';
+import type { LegendKey } from '../drawing/legend/legendSymbolIds';
+import { TALLY_EXAMPLE } from '../drawing/nodes/formatNodeLabelTexts';
 import { buildHeartPath, buildClusterDotPath } from './messageDotPaths';
 import { buildCrownPath, buildQuorumNotchPath, getNodeShape } from './nodeIconPaths';
 import { STATUS_ICON_PATHS, buildArcPath, buildMessageDropPath } from './stageSvgPaths';

@@ -1,5 +1,5 @@
 /** Paints countdown bars with their values. */
-import { layOutCountdown } from '../drawing/countdownBars';
+import { layOutCountdown } from '../drawing/nodes/countdownBars';
 import type { Box, CountdownMark } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';

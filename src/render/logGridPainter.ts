@@ -1,6 +1,6 @@
 /** Paints the log grid as in the figures of the Raft paper: a row per server and a column per index. */
 import { estimateTextWidth } from '../drawing/fontMetrics';
-import { LABEL_LINE_HEIGHT } from '../drawing/labelSizes';
+import { LABEL_LINE_HEIGHT } from '../drawing/nodes/labelSizes';
 import type { StageScene } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';

@@ -3,7 +3,7 @@
  * all messages of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
-import { getMessageAnchor } from '../drawing/messageRoutes';
+import { getMessageAnchor } from '../drawing/messages/messageRoutes';
 import type { MessageDrawingData, Point } from '../drawing/types';
 import { roundToTenth } from './cachedSvgElements';
 import { buildCirclePath } from './stageSvgPaths';

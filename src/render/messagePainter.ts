@@ -2,8 +2,8 @@
  * Paints in-flight and dropped messages. SVG elements are reused, and shapes of one style share a
  * path, so 500 messages cost only a few DOM writes.
  */
-import { PILL_SIGN_WIDTH, hasPillSign } from '../drawing/messagePillSizes';
-import { getMessageAnchor } from '../drawing/messageRoutes';
+import { PILL_SIGN_WIDTH, hasPillSign } from '../drawing/messages/messagePillSizes';
+import { getMessageAnchor } from '../drawing/messages/messageRoutes';
 import type { MessageDropMark, MessageDrawingData, StageScene } from '../drawing/types';
 import { buildClusterDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';

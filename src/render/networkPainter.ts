@@ -2,7 +2,7 @@
  * Paints the network behind the nodes: the paper of a full mesh, the links and any partition. Links in
  * the same state share one SVG path, which is rewritten only when the links change.
  */
-import { getMessageLaneNormal } from '../drawing/messagePaths';
+import { getMessageLaneNormal } from '../drawing/messages/messagePaths';
 import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';

@@ -3,7 +3,7 @@
  * only when it changes. Screen readers skip the labels, because each node's button has the same
  * information.
  */
-import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../drawing/nodeLabelLayout';
+import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../drawing/nodes/nodeLabelLayout';
 import type { Box, NodeLogEntriesMark, NodeDrawingData, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';

@@ -2,7 +2,7 @@
  * Paints nodes: shape, ID, crown and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { getNodeIdFontPx, getNodeRadiusWithRing } from '../drawing/nodeSizes';
+import { getNodeIdFontPx, getNodeRadiusWithRing } from '../drawing/layout/nodeSizes';
 import type { NodeDrawingData, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';

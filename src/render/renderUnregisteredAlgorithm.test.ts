@@ -3,9 +3,9 @@
  * display settings alone.
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageLegend } from '../drawing/buildLegend';
+import { buildStageLegend } from '../drawing/legend/buildLegend';
 import type { NodeId } from '../engine/protocol';
-import { describeEvent } from '../narration/stepCaptions';
+import { describeEvent } from '../narration/captions/stepCaptions';
 import { StageSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
 import { buildStageScene } from '../drawing/buildScene';

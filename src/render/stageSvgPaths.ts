@@ -2,7 +2,7 @@
  * SVG path data for arcs, icons, message drops and the partition gap. Fills and colors come from
  * the style sheet.
  */
-import { buildJaggedLine } from '../drawing/partitionGapGeometry';
+import { buildJaggedLine } from '../drawing/network/partitionGapGeometry';
 import type { MessageDropKind, ClusterCircleMark, Point, PartitionGapMark } from '../drawing/types';
 import { roundToTenth } from './cachedSvgElements';
 

@@ -1,7 +1,7 @@
 /** Paints watch arrows. Arrows of one style share their SVG paths. */
 import { trimSegment } from '../drawing/geometry';
 import type { ConnectionLineMark, Point, StageScene } from '../drawing/types';
-import { getEyeCenter, getEyeSize } from '../drawing/watchArrows';
+import { getEyeCenter, getEyeSize } from '../drawing/network/watchArrows';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildArrowheadPath, buildCirclePath, formatPoint } from './stageSvgPaths';

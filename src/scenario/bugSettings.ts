@@ -2,7 +2,7 @@
 import type { Algorithm, BugDescription } from '../engine/protocol';
 import { getParamsWithDefaults } from './buildRunSpec';
 import type { Problem, Scenario } from './types';
-import { createValidationProblem, formatOrList } from './validationProblems';
+import { createValidationProblem, formatOrList } from './validation/validationProblems';
 
 /** Returns why the bug does not apply to the scenario's variant or parameters, or null if it does. */
 export function findBugConflict(

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import type { CommandAction } from '../engine/protocol';
 import type { Scenario } from './types';
 import { buildRunSpec, buildCommandSpec, getParamsWithDefaults, msToUs } from './buildRunSpec';

@@ -21,7 +21,7 @@ import type {
   DiskLatencySpec,
   NetworkLinkSpec,
   RunSpec,
-} from '../engine/runSpec';
+} from '../engine/types/runSpec';
 import { getCommandKey } from './commandKey';
 import type { Scenario } from './types';
 import {
@@ -37,9 +37,16 @@ import {
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { isNumericNodeId } from '../lib/numericNodeId';
 import { RandomStream } from '../lib/seededRandomStream';
-import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandidateNodeSpecs';
+import {
+  getNonCandidateIds,
+  getNonCandidateNodeSpecs,
+} from '../engine/nodes/nonCandidateNodeSpecs';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
-import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
+import {
+  getCommandTimeShiftUs,
+  getScenarioTimeShiftUs,
+  getRunEndUs,
+} from './editing/commandTimeShift';
 import { getTopologySpec, isRandomTopology } from './getTopologySpec';
 import {
   getImpliedParams,
@@ -47,7 +54,7 @@ import {
   listStartedTimers,
   TEXTBOOK_NETWORK,
 } from './textbookTiming';
-import { rangeMsToUs, msToUs } from './timeUnits';
+import { rangeMsToUs, msToUs } from './parsing/timeUnits';
 
 export { msToUs };
 

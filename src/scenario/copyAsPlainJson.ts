@@ -5,7 +5,7 @@
  */
 import type { Json } from '../engine/protocol';
 import type { Problem, Result } from './types';
-import type { PathSegment } from './validationProblems';
+import type { PathSegment } from './validation/validationProblems';
 import {
   MAX_JSON_DEPTH,
   PROTOTYPE_POLLUTION_KEYS,
@@ -17,7 +17,7 @@ import {
   createValidationProblem,
   formatValueForErrorMessage,
   failWithProblems,
-} from './validationProblems';
+} from './validation/validationProblems';
 
 const LONE_SURROGATE = /\p{Cs}/u;
 

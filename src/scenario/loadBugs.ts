@@ -1,9 +1,9 @@
 /** Loads an algorithm's "What if?" switches, and injects the bug that a scenario names. */
 import type { Algorithm, Bug } from '../engine/protocol';
 import { findModuleByFolderId } from '../lib/findGlobbedModule';
-import { formatDidYouMeanHint } from './fuzzyMatch';
+import { formatDidYouMeanHint } from './validation/fuzzyMatch';
 import type { Result } from './types';
-import { failWithProblem, formatValueForErrorMessage } from './validationProblems';
+import { failWithProblem, formatValueForErrorMessage } from './validation/validationProblems';
 
 /** `import.meta.glob` is inside a function because the browser tests import this file without Vite. */
 function findBugModule(algorithm: string) {

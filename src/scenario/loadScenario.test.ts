@@ -8,8 +8,8 @@ import type { Command } from '../engine/protocol';
 import type { ShareLinkContent, Scenario } from './types';
 import { algorithmRegistry } from '../algorithms/registry';
 import { buildRunSpec } from './buildRunSpec';
-import { loadScenarioLibrary } from './scenarioLibrary';
-import { encodeShareLink } from './shareLink';
+import { loadScenarioLibrary } from './library/scenarioLibrary';
+import { encodeShareLink } from './links/shareLink';
 import {
   loadScenarioDocument,
   loadScenarioFile,
@@ -17,8 +17,8 @@ import {
   loadScenarioText,
   looksLikeScenarioLink,
 } from './loadScenario';
-import { SCHEMA_VERSION } from './migrations';
-import { hasDifferentVersions, getCurrentVersions } from './simulatorVersions';
+import { SCHEMA_VERSION } from './versions/migrations';
+import { hasDifferentVersions, getCurrentVersions } from './versions/simulatorVersions';
 
 interface GoldenLink {
   /** The format version in which the link was created. */

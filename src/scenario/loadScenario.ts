@@ -13,12 +13,12 @@ import type {
   Result,
   Scenario,
 } from './types';
-import type { ValidationMode } from './validateScenario';
-import { migrateBullyEventCounts } from './migrateBullyV1';
-import type { MigratableRun } from './migrateBullyV1';
-import { parseJsonFile, parseJson } from './parseJsonText';
+import type { ValidationMode } from './validation/validateScenario';
+import { migrateBullyEventCounts } from './versions/migrateBullyV1';
+import type { MigratableRun } from './versions/migrateBullyV1';
+import { parseJsonFile, parseJson } from './parsing/parseJsonText';
 import { MAX_SCENARIO_FILE_BYTES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
-import type { DecodedShareLink } from './shareLink';
+import type { DecodedShareLink } from './links/shareLink';
 import {
   LOCAL_RUN_LINK_PREFIX,
   SHARE_LINK_PREFIX,
@@ -26,26 +26,26 @@ import {
   decodeLinkContent,
   decodeShareLink,
   validateDecodedLink,
-} from './shareLink';
-import { migrateAlgorithmVersion, migrateSchemaVersion } from './migrations';
-import { findFirstPastedLink, findPastedLinks } from './findPastedLinks';
-import type { PastedLink } from './findPastedLinks';
+} from './links/shareLink';
+import { migrateAlgorithmVersion, migrateSchemaVersion } from './versions/migrations';
+import { findFirstPastedLink, findPastedLinks } from './links/findPastedLinks';
+import type { PastedLink } from './links/findPastedLinks';
 import type { JsonObject } from './copyAsPlainJson';
 import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
-import { createValidationProblem, failWithProblem } from './validationProblems';
-import { getSuggestedIdNotes } from './suggestedIdNotes';
+import { createValidationProblem, failWithProblem } from './validation/validationProblems';
+import { getSuggestedIdNotes } from './validation/suggestedIdNotes';
 import { PROGRAM_ALGORITHM_ID, getProgramLoadOptions } from './programPolicy';
-import { parseWithSchema } from './schemaErrors';
-import { programSchema, versionsSchema } from './scenarioSchema';
-import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
+import { parseWithSchema } from './schema/schemaErrors';
+import { programSchema, versionsSchema } from './schema/scenarioSchema';
+import { normalizeScenarioSpelling, normalizeParamNames } from './parsing/normalizeSpelling';
 import { findBug } from './loadBugs';
 import {
   loadAlgorithmWithWorkload,
   loadProgramWithWorkload,
   parseWorkloadKind,
 } from './loadWorkload';
-import { MISSING_PROGRAM, parseAlgorithmId, validateScenario } from './validateScenario';
-import { looksLikeJsonObject } from './detectDocument';
+import { MISSING_PROGRAM, parseAlgorithmId, validateScenario } from './validation/validateScenario';
+import { looksLikeJsonObject } from './parsing/detectDocument';
 
 /** A validated scenario with its algorithm, ready for `buildRunSpec`. */
 export interface LoadedScenario {

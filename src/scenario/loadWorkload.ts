@@ -9,7 +9,11 @@ import { loadWorkload, workloadKinds } from '../workloads/registry';
 import { addBugToAlgorithm } from './loadBugs';
 import { applyProgramPolicy, getProgramLoadOptions } from './programPolicy';
 import type { ProgramLoadOptions } from './programPolicy';
-import { formatOrList, formatValueForErrorMessage, failWithProblem } from './validationProblems';
+import {
+  formatOrList,
+  formatValueForErrorMessage,
+  failWithProblem,
+} from './validation/validationProblems';
 
 /**
  * Returns the document's workload kind, or undefined if it has no workload. Fails for an unknown

@@ -7,8 +7,8 @@ import { algorithm as chubby } from '../algorithms/chubby/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import { buildRunSpec } from './buildRunSpec';
-import { getAlgorithmActionNames, getAlgorithmTimerNames } from './algorithmCompatibility';
-import { validateScenario } from './validateScenario';
+import { getAlgorithmActionNames, getAlgorithmTimerNames } from './editing/algorithmCompatibility';
+import { validateScenario } from './validation/validateScenario';
 
 function createDocument(more: object): object {
   return { v: 2, algorithm: 'chubby', nodes: 3, params: { clients: 2 }, ...more };

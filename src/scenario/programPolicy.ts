@@ -3,8 +3,8 @@
  * refuses, so opening a link, a file or a lesson never runs code by accident.
  */
 import type { Algorithm } from '../engine/protocol';
-import { formatProgramError } from '../lib/programError';
-import type { ProgramErrorDetails } from '../lib/programError';
+import { formatProgramError } from '../lib/programs/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import type { ProgramOptions, Result, Scenario } from './types';
 
 /** The `algorithm` of a scenario that has a `program`. */

@@ -10,10 +10,10 @@ import { Kernel } from '../engine/kernel';
 import type { Command, Fact, Step } from '../engine/protocol';
 import { Trace } from '../engine/packedTrace';
 import { buildRunSpec } from './buildRunSpec';
-import { COMMAND_NAMES } from './commandSchema';
-import { EVENT_CONDITION_NAMES } from './eventConditionSchema';
-import { validateScenario } from './validateScenario';
-import { strictScenarioSchema } from './scenarioSchema';
+import { COMMAND_NAMES } from './schema/commandSchema';
+import { EVENT_CONDITION_NAMES } from './schema/eventConditionSchema';
+import { validateScenario } from './validation/validateScenario';
+import { strictScenarioSchema } from './schema/scenarioSchema';
 import { fullStubAlgorithm } from './testing/stubAlgorithms';
 import type { Scenario } from './types';
 

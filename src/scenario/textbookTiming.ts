@@ -3,9 +3,9 @@
  * timers do not start. These are defaults, which a scenario's `network` and `params` override.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
-import type { ScenarioParams } from '../engine/applyParamChanges';
+import type { ScenarioParams } from '../engine/commands/applyParamChanges';
 import type { Algorithm, NetworkLinkSettings, NodeId, TextbookTiming } from '../engine/protocol';
-import { getOwnProperty } from '../lib/getOwnProperty';
+import { getOwnProperty } from '../lib/collections/getOwnProperty';
 import { getCandidateIds } from './expandNodeList';
 import type { Scenario } from './types';
 

@@ -4,11 +4,11 @@ import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm, Edge } from '../engine/protocol';
 import { defineTopology } from '../sdk/defineTopology';
 import { floodingAlgorithm as anyGraph } from '../sdk/testing/floodingAlgorithm';
-import { adaptTopology } from './adaptTopology';
+import { adaptTopology } from './editing/adaptTopology';
 import { buildRunSpec, reseedRunSpec } from './buildRunSpec';
 import { formatEdges, parseEdges } from './exercise/parseEdges';
 import type { Scenario } from './types';
-import { validateScenario } from './validateScenario';
+import { validateScenario } from './validation/validateScenario';
 
 const raft = (await loadAlgorithm('raft')) as Algorithm;
 const tree = { ...anyGraph, topology: defineTopology({ requires: 'tree' }) };

@@ -15,8 +15,8 @@ import type {
   ScenarioHighlight,
   TopologySpec,
 } from '../engine/protocol';
-import type { ProgramErrorDetails } from '../lib/programError';
-import type { ProgramLanguage } from '../lib/programLanguage';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
+import type { ProgramLanguage } from '../lib/programs/programLanguage';
 
 export type * from './exercise/definitionTypes';
 

@@ -8,7 +8,7 @@ import {
   selectAlgorithmVariant,
 } from '../engine/algorithmVariants';
 import type { Algorithm, ParamSpec } from '../engine/protocol';
-import { getOwnProperty } from '../lib/getOwnProperty';
+import { getOwnProperty } from '../lib/collections/getOwnProperty';
 import type { Scenario } from './types';
 
 /** The parameters and texts that the form shows for one variant. */

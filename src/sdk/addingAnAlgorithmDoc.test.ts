@@ -8,7 +8,7 @@ import type { Algorithm } from '../engine/protocol';
 import { generateFuzzTrial } from '../fuzz/generateTrial';
 import { measureFuzzCoverageGoals } from '../fuzz/measureCoverage';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
-import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
+import { getAlgorithmLibraryEntries } from '../scenario/library/scenarioLibrary';
 import { buildRunSummary } from '../session/runSummary';
 import { algorithm as arbiter } from './testing/arbiterAlgorithm';
 import { algorithm } from './testing/heartbeatAlgorithm';

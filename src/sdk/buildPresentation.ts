@@ -7,7 +7,7 @@ import type {
   Presentation,
   Texts,
 } from '../engine/protocol';
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 import { getNodeTerm } from './inferStatus';
 import { getElectionLayer, listEmbeddedProtocols, listOwnLayers } from './nodeKinds';
 import { createParamSpecs, createParamTexts, inferPeriods } from './params';

@@ -5,7 +5,7 @@ import { describe, expect, expectTypeOf, it } from 'vitest';
 import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Json, NodeId, Step } from '../engine/protocol';
-import { describeEvent } from '../narration/stepCaptions';
+import { describeEvent } from '../narration/captions/stepCaptions';
 import { createTestTranslator } from '../narration/testing/testTranslator';
 import { formatPhrase } from '../narration/phraseFormat';
 import { buildRunSpec } from '../scenario/buildRunSpec';

@@ -12,7 +12,7 @@ import type {
   SpecialCase,
   Step,
 } from '../engine/protocol';
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 import { buildPresentation } from './buildPresentation';
 import { defineLayer } from './defineLayer';
 import type { Schemas } from './defineLayer';

@@ -1,6 +1,6 @@
 /** Declares the graphs on which an algorithm runs. It is a separate call, so that other algorithms do not load the graph code. */
 import type { TopologySupport } from '../engine/protocol';
-import { buildTopology } from '../lib/buildTopology';
+import { buildTopology } from '../lib/graphs/buildTopology';
 import { layOutGraph } from '../lib/graph-layout/layOutGraph';
 
 export type GraphSupport = TopologySupport & Required<Pick<TopologySupport, 'build' | 'layOut'>>;

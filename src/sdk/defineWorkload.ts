@@ -16,7 +16,7 @@ import type {
   WorkloadRuntimeInfo,
   WorldView,
 } from '../engine/protocol';
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 import type { Layer } from './defineLayer';
 import { buildNodeKind, listNodes } from './nodeKinds';
 import type { NodeList } from './nodeKinds';

@@ -4,7 +4,7 @@
  * leader that can reach the most followers.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
-import { listReachableNodes } from '../lib/graphSearch';
+import { listReachableNodes } from '../lib/graphs/graphSearch';
 
 /**
  * Returns the established leader with the most reachable followers, preferring the higher rank on a

@@ -4,7 +4,7 @@
  */
 /* oxlint-disable conclave/no-restricted-syntax -- copies keep their key order */
 import type { Context, LayerState, NodeId, ProtocolLayer } from '../engine/protocol';
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 
 /** The variables that the simulator reads after every handler. */
 export interface ElectionState {

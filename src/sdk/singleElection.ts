@@ -1,5 +1,5 @@
 /** The options of textbook algorithms that run one election and then stop. */
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 import type { Schemas } from './defineLayer';
 
 /**

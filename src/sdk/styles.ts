@@ -11,7 +11,7 @@ import type {
   ProtocolLayer,
   Texts,
 } from '../engine/protocol';
-import { mapValues } from '../lib/mapValues';
+import { mapValues } from '../lib/collections/mapValues';
 import { formatExactTime } from '../lib/textFormats';
 
 export type Variables = ReturnType<Presentation['variables']>;

@@ -9,7 +9,7 @@ import { listViolations, runScenario } from './testing/runScenario';
 import type { Session } from '../session/types';
 import { getRunHistory } from '../narration/runHistoryIndex';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
-import { hasEdge } from '../lib/graphSearch';
+import { hasEdge } from '../lib/graphs/graphSearch';
 
 function run(scenario: Partial<Scenario>, algorithm = floodingAlgorithm): Session {
   const session = runScenario(algorithm, { untilMs: 60_000, ...scenario });

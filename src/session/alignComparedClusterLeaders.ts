@@ -4,13 +4,13 @@
  * cluster's leader are redirected to that leader.
  */
 import { Kernel } from '../engine/kernel';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import type { Algorithm, Micros, NodeId } from '../engine/protocol';
 import { areBugTwins } from '../scenario/bugSettings';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { getCandidateIds } from '../scenario/expandNodeList';
-import type { NodeSwap } from '../scenario/swapNodes';
-import { swapNodesInCommands, swapNodesInScenarioSetup } from '../scenario/swapNodes';
+import type { NodeSwap } from '../scenario/editing/swapNodes';
+import { swapNodesInCommands, swapNodesInScenarioSetup } from '../scenario/editing/swapNodes';
 import type { Scenario } from '../scenario/types';
 
 export interface ComparedCluster {

@@ -7,7 +7,7 @@ import { Kernel } from '../engine/kernel';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
-import { ENGINE_VERSION } from '../engine/runSpec';
+import { ENGINE_VERSION } from '../engine/types/runSpec';
 import { createSession } from './createSession';
 import type { Session } from './types';
 

@@ -14,13 +14,13 @@ import type {
   Step,
   WorldView,
 } from '../engine/protocol';
-import type { RunSpec } from '../engine/runSpec';
+import type { RunSpec } from '../engine/types/runSpec';
 import { getLoadedProperties } from '../properties/registry';
-import { LeadershipHistory } from '../properties/leadershipHistory';
+import { LeadershipHistory } from '../measure/released/leadershipHistory';
 import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
-import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { getScenarioTimeShiftUs } from '../scenario/editing/commandTimeShift';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import type { ShareLinkContent, Scenario } from '../scenario/types';
 import {
   CommandLog,
@@ -28,11 +28,11 @@ import {
   findFirstCommandDifferenceUs,
   countScriptedCommands,
   splitCommandsAtEvent,
-} from './commandLog';
-import { StepDetailsCache } from './stepDetailsCache';
-import { RunRecorder, getRunNetworkDelayBounds } from './runRecorder';
+} from './commands/commandLog';
+import { StepDetailsCache } from './replay/stepDetailsCache';
+import { RunRecorder, getRunNetworkDelayBounds } from './replay/runRecorder';
 import { findCandidateQueueOrder } from './findCandidateQueueOrder';
-import { ReplayKernel } from './replayKernel';
+import { ReplayKernel } from './replay/replayKernel';
 import type {
   UserActionResult,
   UndoableChange,

@@ -2,7 +2,7 @@
  * Computes a run's parameters at the playhead, in scenario units: the scenario's values, the
  * defaults, and any changes made by commands so far.
  */
-import type { ScenarioParams } from '../engine/applyParamChanges';
+import type { ScenarioParams } from '../engine/commands/applyParamChanges';
 import { getParamsWithDefaults } from '../scenario/buildRunSpec';
 import type { RunView } from './types';
 

@@ -2,8 +2,8 @@
  * Describes an event for CLI output using the wording of event conditions, such as `n5 becomes the
  * leader`.
  */
-import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from './eventConditionKinds';
-import type { RunDataForConditions } from './eventConditionKinds';
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from './goals/eventConditionKinds';
+import type { RunDataForConditions } from './goals/eventConditionKinds';
 import { formatNode } from '../lib/nodeNames';
 
 /**

@@ -3,8 +3,8 @@
  * the log grid, so no algorithm needs code of its own.
  */
 import type { Json, LayerState, NodeId, NodeView, Presentation } from '../engine/protocol';
-import { readLogGrid } from './logGrid';
-import type { LogRow } from './logGrid';
+import { readLogGrid } from './logs/logGrid';
+import type { LogRow } from './logs/logGrid';
 import type { RunView } from './types';
 
 /** A summary lists at most this many entries of a log, counted from its end. */

@@ -1,6 +1,6 @@
 /** Tests `initial.down`, `initial.terms` and `initial.votedFor`, from the document to the verdicts. */
 import { describe, expect, it } from 'vitest';
-import { getCurrentCaption } from '../narration/currentCaption';
+import { getCurrentCaption } from '../narration/captions/currentCaption';
 import { createNarrationPhrase } from '../narration/phraseFormat';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildRunSummary, getSummaryExitCode } from './runSummary';

@@ -10,9 +10,12 @@ import {
   resizeNumberedNodes,
   shortenNumberedNodes,
 } from '../scenario/numberedNodes';
-import { findScenarioLibraryEntry, getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
-import { encodeShareLink } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import {
+  findScenarioLibraryEntry,
+  getAlgorithmLibraryEntries,
+} from '../scenario/library/scenarioLibrary';
+import { encodeShareLink } from '../scenario/links/shareLink';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import { createSession } from './createSession';
 import { buildRunSummary } from './runSummary';
 import type { Session } from './types';

@@ -3,7 +3,7 @@
  * context that only records applied rules, so the run is unaffected.
  */
 import type { Context, NodeView, ProtocolLayer, LayerState, TimerView } from '../engine/protocol';
-import { ProgramError } from '../lib/programError';
+import { ProgramError } from '../lib/programs/programError';
 import type { RunView } from './types';
 
 const noop = (): void => undefined;

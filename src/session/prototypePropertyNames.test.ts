@@ -5,12 +5,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
-import { getKeyEvents } from '../narration/keyEventList';
-import { describeClusterState } from '../narration/clusterStateCaptions';
-import { describeEvent } from '../narration/stepCaptions';
+import { getKeyEvents } from '../narration/key-events/keyEventList';
+import { describeClusterState } from '../narration/cluster-status/clusterStateCaptions';
+import { describeEvent } from '../narration/captions/stepCaptions';
 import { formatPhrase } from '../narration/phraseFormat';
-import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
-import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
+import {
+  supportsInitialState,
+  supportsClientRequests,
+} from '../scenario/editing/algorithmCompatibility';
+import { findScenarioLibraryEntry } from '../scenario/library/scenarioLibrary';
 import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildStageScene } from '../drawing/buildScene';

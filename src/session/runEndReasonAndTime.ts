@@ -1,6 +1,6 @@
 /** Describes why a run ended, and determines the time up to which its metrics are computed. */
 import type { Micros } from '../engine/protocol';
-import { getRunEndUs } from '../scenario/commandTimeShift';
+import { getRunEndUs } from '../scenario/editing/commandTimeShift';
 import type { RunEndInfo, RunView } from './types';
 
 export { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';

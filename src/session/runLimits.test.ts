@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { RUN_LIMITS, RUN_LIMIT_TEXT } from '../engine/runLimits';
 import { runScenarioBatch } from '../experiments/batchRunner';
-import { findWhyRunIsStuck } from '../narration/stuckClusterDetection';
+import { findWhyRunIsStuck } from '../narration/cluster-status/stuckClusterDetection';
 import { narrationTexts } from '../narration/narrationTexts';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';

@@ -2,11 +2,11 @@
  * Builds the run summary that the `run` subcommand prints. Times are in milliseconds, and all
  * values come from the same records that the UI shows.
  */
-import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import type { NodeId, Micros } from '../engine/protocol';
 import type { InconclusiveKind, PropertyVerdict } from '../properties/types';
 import type { Scenario, SimulatorVersions } from '../scenario/types';
-import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import type { CommandRecord, RunEndInfo, Session, TraceView } from './types';
 import { measureFromFirstFault, measureRun } from '../measure/measureAtPlayhead';
 import type { Totals } from '../measure/metrics';
@@ -17,9 +17,9 @@ import {
 import { RUN_START, listLeaders, listStatusIntervals } from '../measure/statusHistory';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import { isRunLimitReason } from '../engine/runLimits';
-import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
-import { describeCommandOutcome } from './describeCommand';
-import { isUncontested } from '../properties/isUncontested';
+import { COMMAND_SKIP_REASONS } from '../engine/commands/skipReasons';
+import { describeCommandOutcome } from './commands/describeCommand';
+import { isUncontested } from '../measure/released/isUncontested';
 import { computeElectionMetrics } from '../measure/released/electionMetrics';
 import type { ElectionMetrics } from '../measure/released/electionMetrics';
 import { readNodeStates } from './finalNodeStates';

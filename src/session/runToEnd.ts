@@ -3,7 +3,7 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
-import { getRunEndUs } from '../scenario/commandTimeShift';
+import { getRunEndUs } from '../scenario/editing/commandTimeShift';
 import { createSession } from './createSession';
 import type { PropertyLookup } from './createSession';
 import type { Session } from './types';

@@ -5,7 +5,7 @@
  */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../lib/seededRandomStream';
-import { computeExerciseAnswer } from './exerciseAnswer';
+import { computeExerciseAnswer } from './exercises/exerciseAnswer';
 import { runScenarioDocument } from './testing/runScenarioDocument';
 
 type Pick = <T>(...options: T[]) => T;

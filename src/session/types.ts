@@ -4,7 +4,7 @@
  * `RunView` is read-only access to a run and its playback position, and is all that the UI reads.
  * `Session` adds user actions. All times are simulated.
  */
-import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programs/programError';
 import type {
   Algorithm,
   AnyMessage,
@@ -24,7 +24,7 @@ import type {
   WorldView,
 } from '../engine/protocol';
 import type { RunLimitReason } from '../engine/runLimits';
-import type { CommandSkipReason } from '../engine/skipReasons';
+import type { CommandSkipReason } from '../engine/commands/skipReasons';
 import type { StatusChange } from '../measure/statusHistory';
 import type { PropertyResult } from '../properties/types';
 import type { ShareLinkContent, Scenario } from '../scenario/types';

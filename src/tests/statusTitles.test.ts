@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { loadLessonCatalog } from '../lessons/lessonCatalog';
 import { loadBuiltInSolutions } from '../lessons/testing/loadBuiltInSolutions';
-import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
+import { loadScenarioLibrary } from '../scenario/library/scenarioLibrary';
 import { runToEnd } from '../session/runToEnd';
 import type { RunView } from '../session/types';
 

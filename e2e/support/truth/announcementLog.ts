@@ -2,8 +2,8 @@
 import { Kernel } from '../../../src/engine/kernel';
 import { Trace } from '../../../src/engine/packedTrace';
 import type { Fact, InFlightMessage, NodeId } from '../../../src/engine/protocol';
-import type { RunSpec } from '../../../src/engine/runSpec';
-import { MAX_ANNOUNCEMENT_STEPS } from '../../../src/narration/newlyElectedLeader';
+import type { RunSpec } from '../../../src/engine/types/runSpec';
+import { MAX_ANNOUNCEMENT_STEPS } from '../../../src/narration/key-events/newlyElectedLeader';
 
 /** Has its own kernel, because a kernel that is rewound cannot record a trace. */
 export class AnnouncementLog {

@@ -4,15 +4,18 @@
  */
 import type { TranslatablePhrase } from '../../../src/engine/protocol';
 import { initialPageTexts } from '../../../src/i18n/en/initialPage';
-import { describeClusterState } from '../../../src/narration/clusterStateCaptions';
-import { formatCaptionText, getCurrentCaption } from '../../../src/narration/currentCaption';
-import { getKeyEventCaption } from '../../../src/narration/keyEventCaption';
-import { getKeyEvents } from '../../../src/narration/keyEventList';
-import { describeLeadershipObstacle } from '../../../src/narration/leadershipObstacleCaptions';
+import { describeClusterState } from '../../../src/narration/cluster-status/clusterStateCaptions';
+import {
+  formatCaptionText,
+  getCurrentCaption,
+} from '../../../src/narration/captions/currentCaption';
+import { getKeyEventCaption } from '../../../src/narration/captions/keyEventCaption';
+import { getKeyEvents } from '../../../src/narration/key-events/keyEventList';
+import { describeLeadershipObstacle } from '../../../src/narration/cluster-status/leadershipObstacleCaptions';
 import { narrationTexts } from '../../../src/narration/narrationTexts';
 import { applyLeaderWord, formatPhrase } from '../../../src/narration/phraseFormat';
-import { describeEvent } from '../../../src/narration/stepCaptions';
-import { findWhyRunIsStuck } from '../../../src/narration/stuckClusterDetection';
+import { describeEvent } from '../../../src/narration/captions/stepCaptions';
+import { findWhyRunIsStuck } from '../../../src/narration/cluster-status/stuckClusterDetection';
 import type { CaptionChecker } from '../../../src/narration/testing/captionChecker';
 import { createTestTranslator } from '../../../src/narration/testing/testTranslator';
 import { loadProperties } from '../../../src/properties/registry';

@@ -2,7 +2,7 @@
  * Types and checks for what the page states about leaders, votes, rejections and links. The
  * leader bar, the cluster view and the legend must all imply the same leader status.
  */
-import { hasEdge } from '../../../src/lib/graphSearch';
+import { hasEdge } from '../../../src/lib/graphs/graphSearch';
 import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
 
 /**

@@ -11,7 +11,7 @@ import type {
   WorldView,
 } from '../../../src/engine/protocol';
 import { electsOnlyOnce } from '../../../src/lib/electsOnlyOnce';
-import { findDistances, hasEdge, listReachableNodes } from '../../../src/lib/graphSearch';
+import { findDistances, hasEdge, listReachableNodes } from '../../../src/lib/graphs/graphSearch';
 import type { ClusterStatus } from '../../../src/measure/clusterStatus';
 import { computeReferenceStatus } from '../../../src/measure/testing/referenceStatus';
 

@@ -1,5 +1,5 @@
 /** FloodMax exercises: the form's fields and the message formulas. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Derivation, ExerciseDefinitions, SolvedExercise } from '../../scenario/types';
 import { deriveSum, formatCount } from '../shared/derivations';
 import type { Params } from './protocol/types';

@@ -1,6 +1,6 @@
 /** Exercises for Franklin's algorithm. Each phase costs 2n messages. */
 import { formatFullList } from '../../lib/formatNameList';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Derivation, ExerciseDefinitions, SolvedExercise } from '../../scenario/types';
 import { formatCount } from '../shared/derivations';
 

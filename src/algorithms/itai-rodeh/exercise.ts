@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../engine/protocol';
 import { formatFullList } from '../../lib/formatNameList';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type {
   Derivation,
   ExerciseDefinition,

@@ -14,7 +14,7 @@ import type {
   ProtocolLayer,
   WorldView,
 } from '../../engine/protocol';
-import { mapValues } from '../../lib/mapValues';
+import { mapValues } from '../../lib/collections/mapValues';
 import { embedAlgorithm } from '../shared/embedAlgorithm';
 import type { EmbeddedAlgorithm } from '../shared/embedAlgorithm';
 import { qualifyRaftLeaderInCaption } from '../shared/qualifyRaftLeaderInCaption';

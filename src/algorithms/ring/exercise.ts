@@ -2,7 +2,7 @@
  * Ring exercises: the form's fields, the conventions in which books differ, the formulas, and how a
  * student would calculate the messages and rounds.
  */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type {
   AskedTopics,
   Convention,

@@ -13,7 +13,7 @@ import type {
   Step,
   WorldView,
 } from '../../engine/protocol';
-import { mapValues } from '../../lib/mapValues';
+import { mapValues } from '../../lib/collections/mapValues';
 import type { EmbeddedProtocol } from '../../sdk/nodeKinds';
 
 export interface EmbeddingOptions {

@@ -1,6 +1,6 @@
 /** Reads and validates the terms, epochs or ballots in a scenario's initial state. */
 import type { InitialState, InitialStateProblem, NodeId } from '../../engine/protocol';
-import { getOwnProperty } from '../../lib/getOwnProperty';
+import { getOwnProperty } from '../../lib/collections/getOwnProperty';
 
 /** Returns the term that the scenario states for a node, if any. */
 export function getStatedTerm({ terms }: InitialState, node: NodeId | null): number | undefined {

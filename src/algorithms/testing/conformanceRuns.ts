@@ -13,17 +13,17 @@ import type {
   RuleConditionTable,
   Step,
 } from '../../engine/protocol';
-import type { CommandSpec, RunSpec } from '../../engine/runSpec';
+import type { CommandSpec, RunSpec } from '../../engine/types/runSpec';
 import { createTestRunSpec } from '../../engine/testing/clusterDriver';
 import { Trace } from '../../engine/packedTrace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import { algorithmRegistry } from '../registry';
 import {
   SERVER_TWO_TERMS_BEHIND,
   SERVICE_FAULT_SCHEDULE,
 } from '../shared/testing/serviceFaultSchedule';
-import { getAlgorithmPresets } from '../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../scenario/library/loadAlgorithmPresets';
 
 type ScenarioParams = { readonly [name: string]: Json };
 

@@ -4,8 +4,8 @@
  * algorithm does not use this module.
  */
 import type { InterLayerCall, Json, NodeId, NodeView, ProtocolLayer } from '../../engine/protocol';
-import { mapValues } from '../../lib/mapValues';
-import { sliceList } from '../../lib/persistentList';
+import { mapValues } from '../../lib/collections/mapValues';
+import { sliceList } from '../../lib/collections/persistentList';
 import { embedAlgorithm } from '../shared/embedAlgorithm';
 import type { EmbeddedAlgorithm } from '../shared/embedAlgorithm';
 import { algorithm } from './index';

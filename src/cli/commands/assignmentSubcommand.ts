@@ -8,9 +8,9 @@ import { chooseLanguage, findStarter } from '../../assignments/assignmentLanguag
 import { getMaxTotal } from '../../assignments/awardPoints';
 import { readAssignmentText } from '../../assignments/readAssignment';
 import type { Assignment } from '../../assignments/types';
-import { translateApiNames } from '../../lib/programApiNames';
-import { LANGUAGE_NAMES, PROGRAM_LANGUAGES } from '../../lib/programLanguage';
-import type { ProgramLanguage } from '../../lib/programLanguage';
+import { translateApiNames } from '../../lib/programs/programApiNames';
+import { LANGUAGE_NAMES, PROGRAM_LANGUAGES } from '../../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../../lib/programs/programLanguage';
 import { PYTHON_STUB } from '../../programs/examples';
 import {
   EXIT_CODES,

@@ -10,7 +10,7 @@ import { runBatchExperiment } from '../../experiments/runBatchExperiment';
 import { getDefaultElectionToMeasure } from '../../experiments/selectElectionsToMeasure';
 import { getHeartbeatMs, withRandomFaultOffset } from '../../experiments/randomFaultOffset';
 import { loadProperties } from '../../properties/registry';
-import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { getCurrentVersions } from '../../scenario/versions/simulatorVersions';
 import type { CliArgs } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';
 import type { CliIo } from '../stdioAndFileAccess';

@@ -9,7 +9,7 @@ import type { TaskSolutions } from '../../lessons/readTaskSolutions';
 import { formatResponse, instantiateLesson, normalizeStudentId } from '../../lessons/index';
 import type { AnswerSpread, LoadedLesson } from '../../lessons/index';
 import { recordVariants } from '../../lessons/templates/recordVariants';
-import { parseJsonFile } from '../../scenario/parseJsonText';
+import { parseJsonFile } from '../../scenario/parsing/parseJsonText';
 import type { CliArgs } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';
 import type { CliIo } from '../stdioAndFileAccess';

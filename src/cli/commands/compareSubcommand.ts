@@ -20,21 +20,21 @@ import { isStartCommand } from '../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../scenario/types';
 import { MAX_COMPARED_CLUSTERS } from '../../scenario/limits';
 import { looksLikeScenarioLink } from '../../scenario/loadScenario';
-import { encodeShareLink } from '../../scenario/shareLink';
-import { validateScenario } from '../../scenario/validateScenario';
-import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { encodeShareLink } from '../../scenario/links/shareLink';
+import { validateScenario } from '../../scenario/validation/validateScenario';
+import { getCurrentVersions } from '../../scenario/versions/simulatorVersions';
 import {
   findElectableLeader,
   withElectableInitialLeader,
 } from '../../session/alignComparedClusterLeaders';
-import type { ExerciseAnswer } from '../../session/exerciseAnswer';
-import { computeExerciseAnswer, isExercise } from '../../session/exerciseAnswer';
+import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
+import { computeExerciseAnswer, isExercise } from '../../session/exercises/exerciseAnswer';
 import { runToEnd } from '../../session/runToEnd';
 import {
   DETECTION_CHOICES_MS,
   getDetectionParams,
   withDetection,
-} from '../../scenario/matchedDetection';
+} from '../../scenario/editing/matchedDetection';
 import type { CliArgs } from '../options/optionParsing';
 import { parseIntegerOption } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';

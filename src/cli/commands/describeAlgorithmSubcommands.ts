@@ -9,10 +9,10 @@ import type {
   ProtocolLayer,
   ScenarioPreset,
 } from '../../engine/protocol';
-import { groupAlgorithms } from '../../scenario/algorithmCatalog';
-import { listTopologyKinds } from '../../scenario/topologyValidation';
+import { groupAlgorithms } from '../../scenario/library/algorithmCatalog';
+import { listTopologyKinds } from '../../scenario/validation/topologyValidation';
 import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
-import { COMMAND_NAMES } from '../../scenario/commandSchema';
+import { COMMAND_NAMES } from '../../scenario/schema/commandSchema';
 import {
   getAlgorithmActionNames,
   supportsInitialState,
@@ -20,7 +20,7 @@ import {
   getParamsChangeableDuringRun,
   getParamBounds,
   getAlgorithmTimerNames,
-} from '../../scenario/algorithmCompatibility';
+} from '../../scenario/editing/algorithmCompatibility';
 import { listVariantsWithNames } from '../../scenario/variantFormSpecs';
 import { loadBugs } from '../../scenario/loadBugs';
 import type { Property } from '../../properties/types';
@@ -33,7 +33,7 @@ import type { CliIo } from '../stdioAndFileAccess';
 import { printSubcommandOutput } from '../output/printOutput';
 import { parseName } from '../options/optionParsing';
 import { formatTableSection, wrapText } from '../output/terminalFormatting';
-import { getListedAlgorithmPresets } from '../../scenario/loadAlgorithmPresets';
+import { getListedAlgorithmPresets } from '../../scenario/library/loadAlgorithmPresets';
 import { EXIT_CODES } from '../exitCodesAndErrors';
 
 type Texts = { readonly [key: string]: string };

@@ -8,7 +8,7 @@ import type { JobRunner } from '../../experiments/runBatchExperiment';
 import type { CoverageReport } from '../../fuzz/coverageReport';
 import type { SwarmFuzzJobResult, SwarmFuzzReport } from '../../fuzz/swarmFuzzing';
 import type { FuzzTrialVerdict } from '../../fuzz/runTrial';
-import { supportsWorkloads } from '../../scenario/topologyValidation';
+import { supportsWorkloads } from '../../scenario/validation/topologyValidation';
 import { algorithmRegistry } from '../../algorithms/registry';
 import { MIN_COVERAGE_SEEDS } from '../../fuzz/coverageReport';
 import {

@@ -15,7 +15,7 @@ import { DEFAULT_SEARCH_RUNS } from '../../fuzz/search/searchLimits';
 import { listSearchedNodeCounts } from '../../fuzz/search/searchSpace';
 import { loadSearchTarget } from '../../fuzz/search/searchTarget';
 import type { Counterexample, SearchResult, SearchTarget } from '../../fuzz/search/types';
-import { listViolationSteps } from '../../narration/violationSteps';
+import { listViolationSteps } from '../../narration/violations/violationSteps';
 import { getLoadedProperties } from '../../properties/registry';
 import { buildRunSummary } from '../../session/runSummary';
 import { runToEnd } from '../../session/runToEnd';

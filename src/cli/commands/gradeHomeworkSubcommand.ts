@@ -8,7 +8,7 @@ import {
   listReasons,
 } from '../../grading/gradebooks/gradesCsv';
 import type { LoadedLesson } from '../../lessons/readLesson';
-import { truncateWithEllipsis } from '../../scenario/validationProblems';
+import { truncateWithEllipsis } from '../../scenario/validation/validationProblems';
 import type { ExitCode } from '../exitCodesAndErrors';
 import { EXIT_CODES, createInvalidInputError } from '../exitCodesAndErrors';
 import {

@@ -11,7 +11,7 @@ import type { GradedAnswer, GradingJob } from '../../grading/tasks/grading';
 import { startGradingAnswers as gradeAnswers } from '../../grading/tasks/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../../lessons/limits';
 import { decodeAnswersFile } from '../../lessons/decodeAnswersFile';
-import { truncateWithEllipsis } from '../../scenario/validationProblems';
+import { truncateWithEllipsis } from '../../scenario/validation/validationProblems';
 import type { CliArgs } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';
 import type { CliIo } from '../stdioAndFileAccess';

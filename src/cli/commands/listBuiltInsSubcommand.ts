@@ -1,6 +1,6 @@
 /** The `list` subcommand: prints the IDs of the built-in scenarios and lessons. */
 import { loadLessonCatalog } from '../../lessons/index';
-import { loadScenarioLibrary } from '../../scenario/scenarioLibrary';
+import { loadScenarioLibrary } from '../../scenario/library/scenarioLibrary';
 import type { CliArgs } from '../options/optionParsing';
 import { parseName } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';

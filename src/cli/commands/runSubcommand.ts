@@ -2,10 +2,10 @@
 import type { Scenario } from '../../scenario/types';
 import type { LoadedScenario } from '../../scenario/loadScenario';
 import type { Session } from '../../session/types';
-import { formatProgramWarning } from '../../lib/programWarnings';
+import { formatProgramWarning } from '../../lib/programs/programWarnings';
 import { loadProperties } from '../../properties/registry';
 import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../../scenario/limits';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import { RUN_LIMIT_TEXT, isRunLimitReason } from '../../session/runEndReasonAndTime';
 import { runToEnd } from '../../session/runToEnd';
 import { getSummaryExitCode } from '../../session/runSummary';

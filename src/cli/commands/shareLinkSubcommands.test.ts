@@ -1,8 +1,8 @@
 /** Tests that the CLI makes the same links and runs as the code that the page uses. */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
-import { encodeShareLink } from '../../scenario/shareLink';
-import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { encodeShareLink } from '../../scenario/links/shareLink';
+import { getCurrentVersions } from '../../scenario/versions/simulatorVersions';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import { runCli } from '../testing/runCli';

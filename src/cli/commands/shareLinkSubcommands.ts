@@ -1,6 +1,9 @@
 /** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
-import { encodeShareLink } from '../../scenario/shareLink';
-import { getCurrentVersions, addVersionsToScenario } from '../../scenario/simulatorVersions';
+import { encodeShareLink } from '../../scenario/links/shareLink';
+import {
+  getCurrentVersions,
+  addVersionsToScenario,
+} from '../../scenario/versions/simulatorVersions';
 import { createShortLink } from '../createShortLink';
 import type { CliArgs } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';
@@ -15,7 +18,7 @@ import {
 } from '../exitCodesAndErrors';
 import { verifyLinkReproducesRun } from '../verifyLinkReproducesRun';
 import { loadScenarioInput } from '../input/loadInput';
-import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/linkReach';
+import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/links/linkReach';
 
 /** Validates the `--base` URL and removes its fragment. Prints a note if students cannot open it. */
 export function parseBaseUrl(text: string | undefined, io: CliIo): string {

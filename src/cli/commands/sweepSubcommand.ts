@@ -16,8 +16,8 @@ import {
 import { findSweepHint } from '../../experiments/sweepHints';
 import { getHeartbeatMs, withRandomFaultOffset } from '../../experiments/randomFaultOffset';
 import { MAX_TIME_MS, MIN_TIME_MS } from '../../scenario/limits';
-import { validateScenario } from '../../scenario/validateScenario';
-import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { validateScenario } from '../../scenario/validation/validateScenario';
+import { getCurrentVersions } from '../../scenario/versions/simulatorVersions';
 import type { CliArgs } from '../options/optionParsing';
 import type { ExitCode } from '../exitCodesAndErrors';
 import type { CliIo } from '../stdioAndFileAccess';

@@ -10,7 +10,7 @@ import {
 import type { Grader } from '../../grading/programs/testSubmission';
 import { testSubmission } from '../../grading/programs/testSubmission';
 import { isArchive, unpackFiles } from '../../grading/submissions/submissionFiles';
-import { formatProgramWarning } from '../../lib/programWarnings';
+import { formatProgramWarning } from '../../lib/programs/programWarnings';
 import { loadAssignmentInput } from './assignmentSubcommand';
 import { parseJobsOption } from '../options/batchOptions';
 import { EXIT_CODES, createUsageError } from '../exitCodesAndErrors';

@@ -1,7 +1,7 @@
 /** Prints a report as Gradescope's `results.json`. */
 import { awardPoints, getMaxPoints } from '../../assignments/awardPoints';
 import type { Assignment, AssignmentReport } from '../../assignments/types';
-import { formatProgramWarning } from '../../lib/programWarnings';
+import { formatProgramWarning } from '../../lib/programs/programWarnings';
 import { EXIT_CODES } from '../exitCodesAndErrors';
 import type { ExitCode } from '../exitCodesAndErrors';
 import { formatTestDetails, formatTestReport, formatTotals } from '../output/formatTestReports';

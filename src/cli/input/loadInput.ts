@@ -5,21 +5,24 @@
 import type { LoadedLesson } from '../../lessons/index';
 import { readLessonLink, readLessonText, loadLessonCatalog } from '../../lessons/index';
 import { looksLikeLessonLink } from '../../lessons/lessonLinkEncoding';
-import { findScenarioLibraryEntry, loadScenarioLibrary } from '../../scenario/scenarioLibrary';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import {
+  findScenarioLibraryEntry,
+  loadScenarioLibrary,
+} from '../../scenario/library/scenarioLibrary';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import type { LoadedScenario } from '../../scenario/loadScenario';
 import type { Result } from '../../scenario/types';
-import { decodeTextFile } from '../../scenario/decodeTextFile';
+import { decodeTextFile } from '../../scenario/parsing/decodeTextFile';
 import { MAX_SCENARIO_FILE_BYTES } from '../../scenario/limits';
 import {
   loadScenarioLink,
   loadScenarioText,
   looksLikeScenarioLink,
 } from '../../scenario/loadScenario';
-import { findVersionWarning } from '../../scenario/versionWarning';
+import { findVersionWarning } from '../../scenario/versions/versionWarning';
 import { decodeProgramFile } from '../../assignments/decodeProgramFile';
-import { ProgramError } from '../../lib/programError';
-import { PROGRAM_EXTENSION, findLanguage } from '../../lib/programLanguage';
+import { ProgramError } from '../../lib/programs/programError';
+import { PROGRAM_EXTENSION, findLanguage } from '../../lib/programs/programLanguage';
 import { PROGRAM_EXAMPLES } from '../../programs/examples';
 import { PROGRAM_ALGORITHM_ID } from '../../scenario/programPolicy';
 import { applyTopologyOption } from '../options/applyTopologyOption';

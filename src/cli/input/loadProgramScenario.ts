@@ -1,5 +1,5 @@
 /** Builds the scenario for a program that is given on the command line. */
-import type { ProgramLanguage } from '../../lib/programLanguage';
+import type { ProgramLanguage } from '../../lib/programs/programLanguage';
 import { MAX_DOCUMENT_INTEGER, MAX_NODES } from '../../scenario/limits';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import type { LoadedScenario } from '../../scenario/loadScenario';

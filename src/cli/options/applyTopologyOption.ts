@@ -2,11 +2,11 @@
 import type { TopologySpec } from '../../engine/protocol';
 import { parseEdges } from '../../scenario/exercise/parseEdges';
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import { matchIgnoringCase } from '../../scenario/fuzzyMatch';
+import { matchIgnoringCase } from '../../scenario/validation/fuzzyMatch';
 import type { LoadedScenario } from '../../scenario/loadScenario';
-import { TOPOLOGY_KINDS } from '../../scenario/topologySchema';
+import { TOPOLOGY_KINDS } from '../../scenario/schema/topologySchema';
 import type { Result, Scenario } from '../../scenario/types';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import { createUsageError } from '../exitCodesAndErrors';
 
 function parseTopology(text: string, { nodes }: Scenario): TopologySpec {

@@ -1,6 +1,9 @@
 /** The parsed arguments of a subcommand, and validation of option values. */
-import { parseTypedNumber, getAmbiguousNumberReadings } from '../../scenario/parseTypedNumber';
-import { findClosestWord, matchIgnoringCase } from '../../scenario/fuzzyMatch';
+import {
+  parseTypedNumber,
+  getAmbiguousNumberReadings,
+} from '../../scenario/parsing/parseTypedNumber';
+import { findClosestWord, matchIgnoringCase } from '../../scenario/validation/fuzzyMatch';
 import { createUsageError } from '../exitCodesAndErrors';
 
 export interface CliArgs {

@@ -1,5 +1,5 @@
 /** The "Final state" section of a run's text summary. The JSON report has every variable. */
-import { formatProgramValue } from '../../lib/programValues';
+import { formatProgramValue } from '../../lib/programs/programValues';
 import type { Algorithm } from '../../engine/protocol';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { FinalLog, FinalNodeState } from '../../session/finalNodeStates';

@@ -1,6 +1,6 @@
 /** Readable results of property checks. A property that a run did not confirm never counts as holding. */
 import type { BatchPropertyReport } from '../../experiments/batchPropertyChecks';
-import { formatInstant, convertReport } from '../../session/exerciseTime';
+import { formatInstant, convertReport } from '../../session/exercises/exerciseTime';
 import type { Summary } from '../../session/runSummary';
 import { formatCountWithNoun, formatNumber, formatTableSection } from './terminalFormatting';
 

@@ -1,7 +1,7 @@
 /** Readable summaries of a scenario, of one run, and of many runs. */
-import { getEntryOf } from '../../scenario/algorithmEntries';
+import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import { getTimeUnit as getExerciseTimeUnit } from '../../session/displayUnit';
-import { formatDuration as formatExerciseDuration } from '../../session/exerciseTime';
+import { formatDuration as formatExerciseDuration } from '../../session/exercises/exerciseTime';
 import type { Algorithm } from '../../engine/protocol';
 import type { BatchStatisticsReport, MetricDistribution } from '../../experiments/statistics';
 import type { BatchReportFile } from '../../experiments/mergeShards';

@@ -7,7 +7,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packScenarioFragment } from '../../scenario/shareLink';
+import { packScenarioFragment } from '../../scenario/links/shareLink';
 import { runCommandLine } from '../commandLineProgram';
 import { createOutputConflictGuard } from './outputConflictGuard';
 import { createProcessIo } from '../stdioAndFileAccess';

@@ -2,20 +2,20 @@
 import { replayScenario } from '../../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../../fuzz/search/types';
-import type { ProgramWarning } from '../../lib/programWarnings';
+import type { ProgramWarning } from '../../lib/programs/programWarnings';
 import {
   describeAnswerEnd,
   describeAnswerTime,
   describeElections,
   describeDisagreement,
   differsFromElections,
-} from '../../session/describeAnswer';
-import { formatAttemptSuffix } from '../../session/exerciseElections';
-import { formatNodesInSentence } from '../../session/describeExercise';
-import { computeExerciseAnswer, formatFormulaInputs } from '../../session/exerciseAnswer';
-import type { ExerciseAnswer, MessageTypeCount } from '../../session/exerciseAnswer';
+} from '../../session/exercises/describeAnswer';
+import { formatAttemptSuffix } from '../../session/exercises/exerciseElections';
+import { formatNodesInSentence } from '../../session/exercises/describeExercise';
+import { computeExerciseAnswer, formatFormulaInputs } from '../../session/exercises/exerciseAnswer';
+import type { ExerciseAnswer, MessageTypeCount } from '../../session/exercises/exerciseAnswer';
 import { getTimeUnit } from '../../session/displayUnit';
-import { formatDuration } from '../../session/exerciseTime';
+import { formatDuration } from '../../session/exercises/exerciseTime';
 import { buildRunSummary } from '../../session/runSummary';
 import type { Summary } from '../../session/runSummary';
 import type { Session } from '../../session/types';

@@ -1,6 +1,6 @@
 /** Runs a job in a worker thread, and stops the thread if a user's program hangs in it. Its own limits are CPU time, so a busy machine only takes longer. */
 import type { Worker } from 'node:worker_threads';
-import { ProgramError } from '../../lib/programError';
+import { ProgramError } from '../../lib/programs/programError';
 import { describeHungCall } from '../../programs/callMonitor';
 import { PROGRAM_LIMITS } from '../../programs/limits';
 import { readCallCounters, readCallSite, shareWatchdogMemory } from './watchdogMemory';

@@ -5,7 +5,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { AssignmentJob } from '../../assignments/types';
 import type { BatchJobHandler } from '../../experiments/batchJobHandlers';
-import { ProgramError } from '../../lib/programError';
+import { ProgramError } from '../../lib/programs/programError';
 import { allowAllPrograms } from '../../programs/allowPrograms';
 import { reportCallsToWatchdog } from './watchdogMemory';
 import { POOL_WORKER_MARKER } from './workerProtocol';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { WorkerOptions } from 'node:worker_threads';
-import { ProgramError } from '../../lib/programError';
-import type { ProgramErrorDetails } from '../../lib/programError';
+import { ProgramError } from '../../lib/programs/programError';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
 import { BUNDLE_FOLDER } from '../bundleFolder';
 
 /** Passed as `workerData`, so that a thread can recognize that the pool started it. */

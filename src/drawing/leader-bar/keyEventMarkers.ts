@@ -3,9 +3,9 @@
  * bar.
  */
 import { getStatusAfter } from '../../measure/statusHistory';
-import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from '../../narration/keyEvent';
-import type { KeyEvent } from '../../narration/keyEvent';
-import { getKeyEvents } from '../../narration/keyEventList';
+import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from '../../narration/key-events/keyEvent';
+import type { KeyEvent } from '../../narration/key-events/keyEvent';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import type { RunView } from '../../session/types';
 import type { KeyEventMarker } from './leaderBarTypes';
 

@@ -4,8 +4,11 @@
  */
 import { ticks } from 'd3';
 import type { Micros } from '../../engine/protocol';
-import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
-import type { EventSymbol, KeyEventKind } from '../../narration/keyEvent';
+import {
+  EVENT_SYMBOL_STYLES,
+  EVENT_SYMBOLS_BY_SEVERITY,
+} from '../../narration/key-events/keyEvent';
+import type { EventSymbol, KeyEventKind } from '../../narration/key-events/keyEvent';
 import type { RunView } from '../../session/types';
 import { getKeyEventMarkers } from './keyEventMarkers';
 import { layOutStatusBar } from './statusBarLayout';
@@ -17,7 +20,7 @@ import type {
   TimeAxisTick,
   LeaderBarLayout,
 } from './leaderBarTypes';
-import { ROUND_US } from '../../narration/rounds';
+import { ROUND_US } from '../../narration/rounds/rounds';
 
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const INITIAL_LEADER_BAR_SPAN_US = 500_000;

@@ -1,6 +1,10 @@
 /** Types for the leader bar's layout. Positions are in px. */
 import type { TranslatablePhrase, Micros } from '../../engine/protocol';
-import type { EventSymbol, EventSymbolStyle, KeyEventKind } from '../../narration/keyEvent';
+import type {
+  EventSymbol,
+  EventSymbolStyle,
+  KeyEventKind,
+} from '../../narration/key-events/keyEvent';
 import type { StatusBarLayout } from './statusBarLayout';
 
 /** A key event to mark on the leader bar. */

@@ -3,7 +3,7 @@ import type { Micros, NodeId } from '../../engine/protocol';
 import { hasPrimary } from '../../measure/clusterStatus';
 import type { StatusInterval } from '../../measure/statusHistory';
 import { RUN_START, listStatusIntervals, mergeIntervals } from '../../measure/statusHistory';
-import { hasRounds } from '../../narration/rounds';
+import { hasRounds } from '../../narration/rounds/rounds';
 import type { RunView } from '../../session/types';
 
 export interface BarSegment {

@@ -1,6 +1,6 @@
 /** Tests that the diagram beside a violation's steps shows only what happened in the run. */
 import { expect, it } from 'vitest';
-import { listViolationSteps } from '../../narration/violationSteps';
+import { listViolationSteps } from '../../narration/violations/violationSteps';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 import { BUG_EXAMPLES } from '../../tests/mutants/bugExamples';
 import { buildStepDiagram } from './buildStepDiagram';

@@ -6,7 +6,7 @@ import type { MessageStyle, NodeId } from '../../engine/protocol';
 import { formatMessageLabel } from '../../narration/formatMessageName';
 import { getRunHistory } from '../../narration/runHistoryIndex';
 import type { RunView } from '../../session/types';
-import { findSendingHandler, getSentMessageAppearance } from '../messageAppearance';
+import { findSendingHandler, getSentMessageAppearance } from '../messages/messageAppearance';
 import type { TimelineNodeStatus } from '../timeline/nodeStatusHistory';
 import { getNodeStatus } from '../timeline/nodeStatusHistory';
 

@@ -4,9 +4,9 @@
  */
 import type { NodeId } from '../../engine/protocol';
 import { getExclusiveHitRadius } from '../hitTest';
-import { MESSAGE_PILL_FONT_PX } from '../messagePillSizes';
-import type { LabelPartBox } from '../nodeLabelLayout';
-import { getNodeLabelBoxes } from '../nodeLabelLayout';
+import { MESSAGE_PILL_FONT_PX } from '../messages/messagePillSizes';
+import type { LabelPartBox } from '../nodes/nodeLabelLayout';
+import { getNodeLabelBoxes } from '../nodes/nodeLabelLayout';
 import type { Box, StageScene } from '../types';
 
 export interface SceneElementBox extends Box {

@@ -1,8 +1,8 @@
 /** A test helper that finds layout problems in a scene. */
 import { distanceToBox, isBoxWithinBounds, doBoxesOverlap } from '../geometry';
 import { getSceneBoundingBoxes } from './boundingBoxes';
-import { buildJaggedLine } from '../partitionGapGeometry';
-import { CROWN_REACH } from '../nodeSizes';
+import { buildJaggedLine } from '../network/partitionGapGeometry';
+import { CROWN_REACH } from '../layout/nodeSizes';
 import type { StageScene } from '../types';
 
 /**

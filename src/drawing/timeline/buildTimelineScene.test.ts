@@ -27,8 +27,8 @@ import {
 } from './buildTimelineScene';
 import { NodeStatusHistory } from './nodeStatusHistory';
 import type { TimelineViewOptions, MessageLineEnd } from './types';
-import { isEventSymbolAlwaysShown } from '../../narration/keyEvent';
-import { getKeyEvents } from '../../narration/keyEventList';
+import { isEventSymbolAlwaysShown } from '../../narration/key-events/keyEvent';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
 function createSources(run: Session, event: number | null = null): TimelineSources {

@@ -8,8 +8,8 @@ import {
   KEY_EVENT_KINDS,
   EVENT_SYMBOL_STYLES,
   isEventSymbolAlwaysShown,
-} from '../../narration/keyEvent';
-import { getKeyEvents } from '../../narration/keyEventList';
+} from '../../narration/key-events/keyEvent';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import type { MessageHistogram } from './messageHistogram';
 import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
 import type { CausalCone, CausalRelation } from './causalCone';
@@ -33,7 +33,7 @@ import type {
 } from './types';
 import { placeTimelineMessageLabels } from './messageLabels';
 import { placeTimelineNodeNames, placeTimelineTermLabels } from './laneLabels';
-import { getCutLinksChanges } from '../messageProgress';
+import { getCutLinksChanges } from '../messages/messageProgress';
 
 /**
  * If more messages than this are visible, the timeline shows histograms instead of one line per

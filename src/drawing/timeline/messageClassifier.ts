@@ -4,7 +4,7 @@
  */
 import type { AnyMessage, MessageStyle } from '../../engine/protocol';
 import type { InFlightMessage, RunView } from '../../session/types';
-import { getMessageAppearance, getSentMessageAppearance } from '../messageAppearance';
+import { getMessageAppearance, getSentMessageAppearance } from '../messages/messageAppearance';
 import { formatMessageLabel } from '../../narration/formatMessageName';
 
 /** A kind of message as the user sees it, such as a granted or a rejected vote. */

@@ -7,9 +7,9 @@ import type { TimelineMessageIndex } from './messageIndex';
 import type { TimelineMessageClassifier } from './messageClassifier';
 import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
-import { DEFAULT_LINK_CUT_FRACTION } from '../partitionGapGeometry';
-import type { CutLinksChange } from '../messageProgress';
-import { computeMessageProgress } from '../messageProgress';
+import { DEFAULT_LINK_CUT_FRACTION } from '../network/partitionGapGeometry';
+import type { CutLinksChange } from '../messages/messageProgress';
+import { computeMessageProgress } from '../messages/messageProgress';
 
 interface Sources {
   readonly run: RunView;

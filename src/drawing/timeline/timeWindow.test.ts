@@ -15,7 +15,7 @@ import {
   scrollTimeIntoView,
   zoomTimeWindow,
 } from './timeWindow';
-import { getKeyEvents } from '../../narration/keyEventList';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
 describe('window presets', () => {

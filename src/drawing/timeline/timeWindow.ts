@@ -1,10 +1,10 @@
 /** The timeline's visible time window: presets, zooming, panning and following the playhead. */
 import type { Micros } from '../../engine/protocol';
-import { getKeyEvents } from '../../narration/keyEventList';
-import { KEY_EVENT_KINDS } from '../../narration/keyEvent';
-import type { EventSymbol, KeyEventKind } from '../../narration/keyEvent';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
+import { KEY_EVENT_KINDS } from '../../narration/key-events/keyEvent';
+import type { EventSymbol, KeyEventKind } from '../../narration/key-events/keyEvent';
 import type { RunView } from '../../session/types';
-import { ROUND_US, hasRounds } from '../../narration/rounds';
+import { ROUND_US, hasRounds } from '../../narration/rounds/rounds';
 
 export interface TimeWindow {
   readonly fromUs: Micros;

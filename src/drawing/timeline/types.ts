@@ -1,5 +1,5 @@
 /** Types for the timeline's display settings and for the shapes that it draws. */
-import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
+import type { EventSymbol, EventSymbolStyle } from '../../narration/key-events/keyEvent';
 import type { TimelineMessageKind } from './messageClassifier';
 import type { TimelineNodeStatus } from './nodeStatusHistory';
 import type { Micros } from '../../engine/protocol';

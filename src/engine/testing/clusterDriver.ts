@@ -3,7 +3,7 @@
  * test cases: `hup`, `cut`, `settle` and `expectSent`. By default, timers fire only through `hup`
  * and `fire`, and `settle` delivers messages until none are left.
  */
-import { getNonCandidateNodeSpecs } from '../nonCandidateNodeSpecs';
+import { getNonCandidateNodeSpecs } from '../nodes/nonCandidateNodeSpecs';
 import { selectAlgorithmVariant } from '../algorithmVariants';
 import { Kernel } from '../kernel';
 import type {
@@ -18,7 +18,7 @@ import type {
   Step,
   TopologySpec,
 } from '../protocol';
-import type { CommandSpec, NetworkLinkSpec, RunSpec } from '../runSpec';
+import type { CommandSpec, NetworkLinkSpec, RunSpec } from '../types/runSpec';
 import { Trace } from '../packedTrace';
 import { freezeDeep } from './freezeDeep';
 

@@ -1,7 +1,7 @@
 /** Runs of the toy algorithm with a mix of faults, for kernel tests. */
 import { Kernel } from '../kernel';
 import type { CommandAction, Fact, Step } from '../protocol';
-import type { CommandSpec, RunSpec } from '../runSpec';
+import type { CommandSpec, RunSpec } from '../types/runSpec';
 import { Trace } from '../packedTrace';
 import { createTestRunSpec } from './clusterDriver';
 import { toyAlgorithm } from './toyAlgorithm';

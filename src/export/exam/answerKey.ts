@@ -1,6 +1,6 @@
 /** The answer key of a set of worksheets: one row per sheet, and one column per question. */
 import { getOptionLetter } from '../../lessons/answerOptionLetters';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { SvgNode } from '../svgTree';
 import { appendSvgNode as add } from '../svgTree';
 import { formatCorrectAnswer, formatPoints, removeBoldMarkers } from './examText';

@@ -2,11 +2,11 @@
 import type { NodeId } from '../../engine/protocol';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { getOptionLetter } from '../../lessons/answerOptionLetters';
-import { readLogGrid } from '../../session/logGrid';
+import { readLogGrid } from '../../session/logs/logGrid';
 import type { Playhead, Session } from '../../session/types';
-import { listInitiators } from '../../session/describeExercise';
+import { listInitiators } from '../../session/exercises/describeExercise';
 import { countStartupEvents } from '../../lib/countStartupEvents';
-import { readAtEvent } from '../../session/readAtEvent';
+import { readAtEvent } from '../../session/replay/readAtEvent';
 import { drawNodes, readFigure, readInitialFigure } from '../solution/bareFigure';
 import { drawLogFigure } from '../solution/drawLogFigure';
 import { INK, PAPER } from '../solution/drawFigure';

@@ -11,9 +11,9 @@ import {
 import { findPlaceholderNames } from '../../lessons/fillMetricPlaceholders';
 import { listFormerResponses } from '../../lessons/questions/listFormerResponses';
 import { getNumberTolerance, isCorrectResponse } from '../../lessons/questions/responses';
-import { hasRounds } from '../../narration/rounds';
+import { hasRounds } from '../../narration/rounds/rounds';
 import { findRandomSetting } from '../../scenario/findRandomSetting';
-import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
+import { findInitialLogsWarning } from '../../scenario/validation/initialTermsValidation';
 import { createSession } from '../../session/createSession';
 import { formatBugLabel } from '../bugLabel';
 import { createExportTextFormatter } from '../exportTextFormatter';

@@ -2,9 +2,9 @@
 import type { Edge } from '../../engine/protocol';
 import { formatNameList } from '../../narration/phraseFormat';
 import { getNodeCapacity } from '../../session/getNodeCapacity';
-import { readLogGrid } from '../../session/logGrid';
+import { readLogGrid } from '../../session/logs/logGrid';
 import { countStartupEvents } from '../../lib/countStartupEvents';
-import { readAtEvent } from '../../session/readAtEvent';
+import { readAtEvent } from '../../session/replay/readAtEvent';
 import type { RunView, Session } from '../../session/types';
 import type { SvgDrawing } from '../svgDocument';
 import { renderSvgDocument } from '../svgDocument';

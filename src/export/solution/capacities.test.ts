@@ -6,7 +6,7 @@ import {
   buildExerciseScenario,
   readExerciseValues,
 } from '../../scenario/exercise/exerciseScenario';
-import { describeExercise } from '../../session/describeExercise';
+import { describeExercise } from '../../session/exercises/describeExercise';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 import { algorithm } from '../../algorithms/wireless/index';
 

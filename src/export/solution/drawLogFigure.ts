@@ -2,8 +2,8 @@
 import type { NodeId } from '../../engine/protocol';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { estimateTextWidth } from '../../drawing/fontMetrics';
-import type { LogGrid } from '../../session/logGrid';
-import { listLogCells } from '../../session/logGrid';
+import type { LogGrid } from '../../session/logs/logGrid';
+import { listLogCells } from '../../session/logs/logGrid';
 import type { SvgDrawing } from '../svgDocument';
 import { SvgNode, appendSvgNode } from '../svgTree';
 import { GRAY_INK, INK, PAPER } from './drawFigure';

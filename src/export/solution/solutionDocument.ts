@@ -8,15 +8,19 @@ import {
   describeAnswerTime,
   describeElections,
   describeDisagreement,
-} from '../../session/describeAnswer';
-import { formatNodes, formatNodesInSentence } from '../../session/describeExercise';
-import { countByType, formatFormulaInputs } from '../../session/exerciseAnswer';
+} from '../../session/exercises/describeAnswer';
+import { formatNodes, formatNodesInSentence } from '../../session/exercises/describeExercise';
+import { countByType, formatFormulaInputs } from '../../session/exercises/exerciseAnswer';
 import { getTimeUnit, hasGivenDelays } from '../../session/displayUnit';
-import { formatDuration, formatInstant, formatDefaultQuestion } from '../../session/exerciseTime';
+import {
+  formatDuration,
+  formatInstant,
+  formatDefaultQuestion,
+} from '../../session/exercises/exerciseTime';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
-import { groupBy } from '../../lib/groupBy';
-import type { MessageTypeCount } from '../../session/exerciseAnswer';
+import { groupBy } from '../../lib/collections/groupBy';
+import type { MessageTypeCount } from '../../session/exercises/exerciseAnswer';
 import solutionCss from '../../styles/workedSolution.css?raw';
 import { addDrawing, renderPrintableHtml } from '../printableHtml';
 import { SvgNode, appendSvgNode as add } from '../svgTree';

@@ -1,11 +1,11 @@
 /** Divides the election of an algorithm that works in phases, and says who survives each phase. */
 import type { NodeId } from '../../engine/protocol';
-import { groupBy } from '../../lib/groupBy';
-import { getRoundNumber } from '../../narration/rounds';
-import { formatNodes, formatNodesInSentence } from '../../session/describeExercise';
-import type { ExerciseAnswer } from '../../session/exerciseAnswer';
+import { groupBy } from '../../lib/collections/groupBy';
+import { getRoundNumber } from '../../narration/rounds/rounds';
+import { formatNodes, formatNodesInSentence } from '../../session/exercises/describeExercise';
+import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import { findDefinition } from '../../scenario/exercise/definitions';
-import { createCountingTest, listSends } from '../../session/exerciseAnswer';
+import { createCountingTest, listSends } from '../../session/exercises/exerciseAnswer';
 import type { RunView } from '../../session/types';
 
 export interface SolutionPhase {

@@ -1,21 +1,25 @@
 /** Divides a run under textbook timing into the steps of a worked solution. */
 import type { NodeId, SentMessageRecord } from '../../engine/protocol';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { formatMessageLabel } from '../../narration/formatMessageName';
-import { getRoundEndUs, getRoundNumber } from '../../narration/rounds';
-import type { RoundSummary } from '../../narration/roundSummary';
-import { isReplyShape, isToldByItsEffect, summarizeRound } from '../../narration/roundSummary';
+import { getRoundEndUs, getRoundNumber } from '../../narration/rounds/rounds';
+import type { RoundSummary } from '../../narration/rounds/roundSummary';
+import {
+  isReplyShape,
+  isToldByItsEffect,
+  summarizeRound,
+} from '../../narration/rounds/roundSummary';
 import { getRunHistory } from '../../narration/runHistoryIndex';
-import { describeStep } from '../../narration/stepCaptions';
-import { formatNodesInSentence } from '../../session/describeExercise';
-import { createCountingTest, listSends } from '../../session/exerciseAnswer';
-import { isUntimed } from '../../session/exerciseTime';
+import { describeStep } from '../../narration/captions/stepCaptions';
+import { formatNodesInSentence } from '../../session/exercises/describeExercise';
+import { createCountingTest, listSends } from '../../session/exercises/exerciseAnswer';
+import { isUntimed } from '../../session/exercises/exerciseTime';
 import { hasGivenDelays } from '../../session/displayUnit';
 import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { readFigure } from './bareFigure';
 import type { Figure, FigureArrow } from './figureLayout';
-import { mergeRestartCaptions } from '../../narration/mergeRestartCaptions';
+import { mergeRestartCaptions } from '../../narration/captions/mergeRestartCaptions';
 
 export interface StepMessage extends Pick<SentMessageRecord, 'from' | 'to' | 'type'> {
   readonly label: string;

@@ -1,11 +1,11 @@
 /** Lists who voted for each candidate and why, for algorithms in which the logs decide. */
 import type { NodeId, VotePredictor } from '../../engine/protocol';
 import { formatNodeNames } from '../../lib/nodeNames';
-import { describeStep } from '../../narration/stepCaptions';
-import { formatAttemptSuffix } from '../../session/exerciseElections';
+import { describeStep } from '../../narration/captions/stepCaptions';
+import { formatAttemptSuffix } from '../../session/exercises/exerciseElections';
 import { findDefinition } from '../../scenario/exercise/definitions';
-import type { ExerciseAnswer } from '../../session/exerciseAnswer';
-import { readLogGrid } from '../../session/logGrid';
+import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
+import { readLogGrid } from '../../session/logs/logGrid';
 import type { Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { countStartupEvents } from '../../lib/countStartupEvents';

@@ -4,10 +4,10 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { getRoundNumber } from '../../narration/rounds';
+import { getRoundNumber } from '../../narration/rounds/rounds';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import { findScenarioLibraryEntry } from '../../scenario/scenarioLibrary';
-import { hasAnswer } from '../../session/exerciseAnswer';
+import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
+import { hasAnswer } from '../../session/exercises/exerciseAnswer';
 import { renderBareFigureSvg } from './bareFigure';
 import { areBoxesTouching, getDistance, measureFromBox } from './figureGeometry';
 import { renderSolutionHtml } from './solutionDocument';

@@ -1,22 +1,22 @@
 /** Builds the worked solution of an exercise: the question, the steps and the answer. */
 import type { Algorithm, Citation } from '../../engine/protocol';
-import { getRoundNumber } from '../../narration/rounds';
+import { getRoundNumber } from '../../narration/rounds/rounds';
 import type { Scenario } from '../../scenario/types';
-import type { ExerciseAnswer } from '../../session/exerciseAnswer';
+import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import {
   describeExercise,
   describeRunArrivalOrder,
   getExerciseNouns,
-} from '../../session/describeExercise';
-import { readAtEvent } from '../../session/readAtEvent';
-import { computeExerciseAnswer } from '../../session/exerciseAnswer';
-import type { ExerciseSource } from '../../session/exerciseSource';
-import { findExerciseSource } from '../../session/exerciseSource';
-import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
-import { findQuestionEnd } from '../../session/exerciseTime';
-import { explainIgnoredTimeouts } from '../../session/explainIgnoredTimeouts';
+} from '../../session/exercises/describeExercise';
+import { readAtEvent } from '../../session/replay/readAtEvent';
+import { computeExerciseAnswer } from '../../session/exercises/exerciseAnswer';
+import type { ExerciseSource } from '../../session/exercises/exerciseSource';
+import { findExerciseSource } from '../../session/exercises/exerciseSource';
+import { findInitialLogsWarning } from '../../scenario/validation/initialTermsValidation';
+import { findQuestionEnd } from '../../session/exercises/exerciseTime';
+import { explainIgnoredTimeouts } from '../../session/exercises/explainIgnoredTimeouts';
 import { describeRunEndReason } from '../../session/runEndReasonAndTime';
-import { describeOverwrittenEntries } from '../../session/overwrittenEntries';
+import { describeOverwrittenEntries } from '../../session/logs/overwrittenEntries';
 import { runToEnd } from '../../session/runToEnd';
 import type { Session } from '../../session/types';
 import { formatBugLabel } from '../bugLabel';

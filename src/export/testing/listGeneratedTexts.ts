@@ -1,13 +1,13 @@
 /** Collects the sentences that Conclave generates about a run, as the page and the CLI word them. */
 import { createExportTextFormatter } from '../exportTextFormatter';
-import { formatCaptionText, getCurrentCaption } from '../../narration/currentCaption';
-import { getKeyEventCaption } from '../../narration/keyEventCaption';
-import { getKeyEvents } from '../../narration/keyEventList';
-import { hasRounds } from '../../narration/rounds';
-import { summarizeRound } from '../../narration/roundSummary';
+import { formatCaptionText, getCurrentCaption } from '../../narration/captions/currentCaption';
+import { getKeyEventCaption } from '../../narration/captions/keyEventCaption';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
+import { hasRounds } from '../../narration/rounds/rounds';
+import { summarizeRound } from '../../narration/rounds/roundSummary';
 import { summarizeRounds } from '../../narration/testing/summarizeRounds';
-import { describeEvent } from '../../narration/stepCaptions';
-import { describeCommandOutcome } from '../../session/describeCommand';
+import { describeEvent } from '../../narration/captions/stepCaptions';
+import { describeCommandOutcome } from '../../session/commands/describeCommand';
 import type { Session } from '../../session/types';
 
 const CAPTION_LENGTH = 176;

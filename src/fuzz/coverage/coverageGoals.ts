@@ -8,7 +8,7 @@ import { listAlgorithmVariants } from '../../engine/algorithmVariants';
 import {
   getAlgorithmTimerNames,
   listMessageTypeNames,
-} from '../../scenario/algorithmCompatibility';
+} from '../../scenario/editing/algorithmCompatibility';
 import { NodeRoleTracker, createCoverageGoal } from './coverageObserverHelpers';
 import type { CoverageObserver, CoverageGoal, AlgorithmCoverageGoals } from './types';
 

@@ -1,7 +1,7 @@
 /** Share links for counterexamples. */
 import type { Algorithm } from '../../engine/protocol';
-import { encodeShareLink } from '../../scenario/shareLink';
-import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { encodeShareLink } from '../../scenario/links/shareLink';
+import { getCurrentVersions } from '../../scenario/versions/simulatorVersions';
 import type { Scenario } from '../../scenario/types';
 import type { SearchResult } from './types';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { switchBugOff } from '../../scenario/bugSettings';
 import type { Scenario } from '../../scenario/types';
-import { findHighlightEvent } from '../../session/findHighlightEvent';
+import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
 import { runToEnd } from '../../session/runToEnd';
 import { findCounterexample } from './findCounterexample';
 import { loadSearchTarget } from './searchTarget';

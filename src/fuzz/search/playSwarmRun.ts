@@ -2,7 +2,7 @@
 import {
   getAlgorithmActionNames,
   supportsClientRequests,
-} from '../../scenario/algorithmCompatibility';
+} from '../../scenario/editing/algorithmCompatibility';
 import { DEFAULT_NETWORK_DELAY_MS } from '../../scenario/defaultSettings';
 import type { Command } from '../../engine/protocol';
 import type { Scenario } from '../../scenario/types';

@@ -4,8 +4,8 @@
  * shrinker cannot turn an unrepaired fault into a liveness violation.
  */
 import type { Micros, NodeId, Step } from '../../engine/protocol';
-import type { RunSpec } from '../../engine/runSpec';
-import { listReachableNodes } from '../../lib/graphSearch';
+import type { RunSpec } from '../../engine/types/runSpec';
+import { listReachableNodes } from '../../lib/graphs/graphSearch';
 import { RECOVERY_DEADLINE_UNITS, STABLE_LEADER_UNITS } from '../generateTrial';
 import type { PropertyCheckedRun } from '../propertyCheckedRun';
 import { getMinNodesToRepair } from '../recoveryPhase';

@@ -5,7 +5,7 @@
 import {
   supportsClientRequests,
   supportsInitialState,
-} from '../../scenario/algorithmCompatibility';
+} from '../../scenario/editing/algorithmCompatibility';
 import { getCandidatePriorities } from '../../scenario/expandNodeList';
 import type { Command, NodeId } from '../../engine/protocol';
 import type { Scenario } from '../../scenario/types';

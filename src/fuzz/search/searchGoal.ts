@@ -2,7 +2,7 @@
 import { getPropertyCategory } from '../../properties/propertyCategory';
 import { switchBugOff } from '../../scenario/bugSettings';
 import type { Scenario } from '../../scenario/types';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import { cutAtViolation } from '../shrink/reductions';
 import { ERROR_PROPERTY, replayScenario } from './judgedRun';
 import type { RunChecks } from './judgedRun';

@@ -9,8 +9,8 @@ import type {
   NodeId,
   WorldView,
 } from '../../engine/protocol';
-import { hasEdge } from '../../lib/graphSearch';
-import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
+import { hasEdge } from '../../lib/graphs/graphSearch';
+import { supportsClientRequests } from '../../scenario/editing/algorithmCompatibility';
 import { usesNetworkConnections } from '../../scenario/algorithmFaultTraits';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_DISK_WRITE_MS } from '../../scenario/defaultSettings';
 import { MAX_CLOCK_DRIFT_PPM } from '../../scenario/limits';

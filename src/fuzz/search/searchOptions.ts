@@ -5,7 +5,7 @@ import { NO_OP_CHECKER } from '../../properties/conditionalProperties';
 import type { Property } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { DEFAULT_SEED } from '../../scenario/defaultSettings';
-import { buildCheckerRunInfo } from '../../session/runRecorder';
+import { buildCheckerRunInfo } from '../../session/replay/runRecorder';
 import { RECOVERY_PROPERTY, isRecoveryRequired } from './recoveryCheck';
 import { SEARCH_FAULTS } from './searchFaults';
 import { DEFAULT_SEARCH_RUNS } from './searchLimits';

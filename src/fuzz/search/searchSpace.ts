@@ -3,7 +3,7 @@ import type { Algorithm, NetworkLinkSettings, NodeId, Topology } from '../../eng
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Scenario } from '../../scenario/types';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import { MIN_SHRUNK_NODES, removeNode } from '../shrink/removeNode';
 import type { SearchFault } from './searchFaults';
 import { getTimeScale } from './timeScale';

@@ -1,5 +1,5 @@
 /** The durations from which the search derives its times, so that it works at any time scale. */
-import type { RunSpec } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 import { listDurationsMs } from '../randomCluster';
 
 export interface TimeScale {

@@ -1,6 +1,6 @@
 /** Removes a candidate from a scenario, together with everything that refers to it. */
 import type { Command, NodeId } from '../../engine/protocol';
-import { removeNodeFromEdges } from '../../scenario/adaptTopology';
+import { removeNodeFromEdges } from '../../scenario/editing/adaptTopology';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Scenario } from '../../scenario/types';
 

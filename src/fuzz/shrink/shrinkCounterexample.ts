@@ -3,13 +3,13 @@
  * commands and nodes, restores settings, simplifies commands and moves them earlier until nothing
  * helps, and rounds the times last.
  */
-import { getNetworkDelayBounds } from '../../engine/networkDelay';
+import { getNetworkDelayBounds } from '../../engine/network/networkDelay';
 import type { Command, Micros } from '../../engine/protocol';
 import { buildCommandSpec, buildRunSpec } from '../../scenario/buildRunSpec';
 import { getTopologySpec, isRandomTopology } from '../../scenario/getTopologySpec';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Scenario } from '../../scenario/types';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import { sortByTime } from '../generateTrial';
 import { replayScenario } from '../search/judgedRun';
 import { confirmViolation } from '../search/searchGoal';

@@ -2,7 +2,7 @@
  * The exploration without a clock. If messages can be delayed at will, safety must hold for every order of deliveries,
  * and for every order of timeouts too if timers can fire early. The orders are tried breadth first.
  */
-import type { RunSpec } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';
 import { ERROR_PROPERTY } from '../search/judgedRun';

@@ -1,7 +1,7 @@
 /** The faults and the delay patterns that the search tries at one moment of a run. */
-import { getNetworkDelayBounds } from '../../engine/networkDelay';
+import { getNetworkDelayBounds } from '../../engine/network/networkDelay';
 import type { CommandAction, InFlightMessage, NodeId, WorldView } from '../../engine/protocol';
-import type { RunSpec } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 import type { SearchFault } from '../search/searchFaults';
 import type { SearchSpace } from '../search/searchSpace';
 

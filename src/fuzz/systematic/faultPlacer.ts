@@ -1,7 +1,7 @@
 /** Tries every fault at a starting point of one cluster, and reports the new starting points that those runs reach. */
 import type { Micros, NodeId, NodeView, Step } from '../../engine/protocol';
-import type { CommandSpec } from '../../engine/runSpec';
-import { listReachableNodes } from '../../lib/graphSearch';
+import type { CommandSpec } from '../../engine/types/runSpec';
+import { listReachableNodes } from '../../lib/graphs/graphSearch';
 import type { Scenario } from '../../scenario/types';
 import type { ConfirmedFinding } from '../search/types';
 import { isAgreed } from './explorationContext';

@@ -2,13 +2,13 @@
  * The nodes of a program as state machines without a clock. Each transition is computed once, by calling the handler on
  * the first state that had the node's key.
  */
-import { LayerHandlerContext } from '../../engine/handlerContext';
-import type { KernelHandlerApi } from '../../engine/handlerContext';
+import { LayerHandlerContext } from '../../engine/nodes/handlerContext';
+import type { KernelHandlerApi } from '../../engine/nodes/handlerContext';
 import type { AnyMessage, Micros, NodeId, ProtocolLayer, StepEffect } from '../../engine/protocol';
-import type { RunSpec } from '../../engine/runSpec';
-import { createSimulatedNode } from '../../engine/simulatedNode';
-import type { ProtocolLayerInstance } from '../../engine/simulatedNode';
-import { ProgramError } from '../../lib/programError';
+import type { RunSpec } from '../../engine/types/runSpec';
+import { createSimulatedNode } from '../../engine/nodes/simulatedNode';
+import type { ProtocolLayerInstance } from '../../engine/nodes/simulatedNode';
+import { ProgramError } from '../../lib/programs/programError';
 import { StateKeys } from './stateKeys';
 import type { ProgramState } from './stateKeys';
 

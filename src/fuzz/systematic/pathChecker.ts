@@ -1,9 +1,9 @@
 /** Shows the moves of the exploration without a clock to the safety checkers, as if they were the steps of a run. */
 import { Kernel } from '../../engine/kernel';
 import type { Fact, Step, WorldView } from '../../engine/protocol';
-import type { RunSpec } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 import type { Checker, Property } from '../../properties/types';
-import { buildCheckerRunInfo } from '../../session/runRecorder';
+import { buildCheckerRunInfo } from '../../session/replay/runRecorder';
 import type { Move } from './nodeModel';
 
 /** A sequence of moves, linked from the last one. */

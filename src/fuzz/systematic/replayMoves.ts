@@ -2,7 +2,7 @@
  * Turns moves without a clock into an ordinary scenario. A rehearsal, in which messages arrive only on command, gives
  * each move its time. The scenario then delays, drops and duplicates messages so that they arrive at those times.
  */
-import { getNetworkDelayBounds } from '../../engine/networkDelay';
+import { getNetworkDelayBounds } from '../../engine/network/networkDelay';
 import type {
   Command,
   CommandAction,

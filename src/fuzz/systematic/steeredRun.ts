@@ -1,6 +1,6 @@
 /** A run that gets its commands while it is computed, and that can go back to try other commands. */
 import type { Algorithm, Command, CommandAction, Micros, Step } from '../../engine/protocol';
-import type { CommandSpec } from '../../engine/runSpec';
+import type { CommandSpec } from '../../engine/types/runSpec';
 import type { Property } from '../../properties/types';
 import { buildCommandSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';

@@ -1,6 +1,6 @@
 /** Keeps a regression seed on the trial that once failed, by hiding the options that were added since. */
 import type { Algorithm, ParamSpec } from '../../engine/protocol';
-import { mapValues } from '../../lib/mapValues';
+import { mapValues } from '../../lib/collections/mapValues';
 
 const hideNewRingParams = (params: readonly ParamSpec[] = []): readonly ParamSpec[] =>
   params

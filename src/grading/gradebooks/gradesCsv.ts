@@ -1,7 +1,7 @@
 /** Writes grades as CSV: in detail, or for the gradebook import of Moodle or Canvas. */
 import type { CsvValue } from '../../lib/csvWriter';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { ClassGrades, StudentGrade } from '../gradeTypes';
 import { describeChange } from './markChanges';

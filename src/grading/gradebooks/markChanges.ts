@@ -1,5 +1,5 @@
 /** Applies a lecturer's decisions to computed grades, also after the class has been graded again with other files. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { roundDecimal } from '../../lib/roundDecimal';
 import { sumPoints } from '../../lessons/sumPoints';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';

@@ -1,5 +1,5 @@
 /** Detects a student whose wrong answers are the correct answers of another student's instance. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { findAnswer } from './scoreSubmission';
 import type { StudentInstance } from './studentInstance';
 import { isCorrectFor } from './studentInstance';

@@ -1,6 +1,6 @@
 /** Flags what a lecturer should look at, by comparing the submissions of a whole class. */
-import { groupBy } from '../../lib/groupBy';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import { groupBy } from '../../lib/collections/groupBy';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { AssignedItem, Person } from '../submissions/assignToStudents';
 import { findCopiedAnswers } from './findCopiedAnswers';

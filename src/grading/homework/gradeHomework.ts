@@ -1,7 +1,7 @@
 /** Grades a class's homework, with one result for each student. The page and the CLI both use it. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Result } from '../../scenario/types';
-import { failWithProblem } from '../../scenario/validationProblems';
+import { failWithProblem } from '../../scenario/validation/validationProblems';
 import { MAX_GRADED_ANSWERS } from '../../lessons/limits';
 import type { LoadedLesson } from '../../lessons/readLesson';
 import { sumPoints } from '../../lessons/sumPoints';

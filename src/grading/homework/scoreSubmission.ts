@@ -1,7 +1,7 @@
 /** Scores a submission against one student's instance. Answers are recomputed and tasks are replayed. */
 import type { Command } from '../../engine/protocol';
-import { validateScenario } from '../../scenario/validateScenario';
-import { listReleasesSince, withFormerAlgorithm } from '../../scenario/formerReleases';
+import { validateScenario } from '../../scenario/validation/validateScenario';
+import { listReleasesSince, withFormerAlgorithm } from '../../scenario/versions/formerReleases';
 import { isRunOfLessonScene } from '../../lessons/isRunOfLessonScene';
 import { MAX_EVENTS_PER_ANSWER } from '../../lessons/limits';
 import { computeCorrectResponse } from '../../lessons/questions/computeCorrectResponse';

@@ -1,6 +1,9 @@
 /** Recreates the questions and tasks that one student got, with their correct answers. */
 import type { Result } from '../../scenario/types';
-import { failWithProblem, truncateWithEllipsis } from '../../scenario/validationProblems';
+import {
+  failWithProblem,
+  truncateWithEllipsis,
+} from '../../scenario/validation/validationProblems';
 import { computeCorrectResponse } from '../../lessons/questions/computeCorrectResponse';
 import { listFormerResponses } from '../../lessons/questions/listFormerResponses';
 import { formatResponse, isCorrectResponse } from '../../lessons/questions/responses';

@@ -4,7 +4,7 @@ import type { Roster, RosterStudent } from '../rosters/roster';
 import { createRosterIndex, listUnclearNamesakes } from '../rosters/rosterIndex';
 import type { Sender } from '../submissions/senders';
 import type { InputFile } from '../submissions/submissionFiles';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { ChosenProgram, ProgramChoice } from './chooseProgram';
 import { chooseProgram } from './chooseProgram';
 import type { SubmittedEntry } from './splitIntoEntries';

@@ -1,6 +1,6 @@
 /** Finds programs that equal a built-in example or each other. A flag is a reason to look, and changes no mark. */
-import { groupBy } from '../../lib/groupBy';
-import { PROGRAM_LANGUAGES, findLanguage } from '../../lib/programLanguage';
+import { groupBy } from '../../lib/collections/groupBy';
+import { PROGRAM_LANGUAGES, findLanguage } from '../../lib/programs/programLanguage';
 import { EXAMPLES_BY_LANGUAGE } from '../../programs/examples';
 import { getProgramStructure } from '../../programs/programStructure';
 import { MAX_PROGRAM_CODE_POINTS } from '../../scenario/limits';

@@ -3,7 +3,7 @@ import type { Sender } from '../submissions/senders';
 import { findLmsSender, findSenderInPath, isAnonymousInCanvas } from '../submissions/senders';
 import type { InputFile, UnpackedFile } from '../submissions/submissionFiles';
 import { unpackFiles } from '../submissions/submissionFiles';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { isProgramFile, mayHoldProgram } from './chooseProgram';
 
 /** The lecturer's own files, such as the assignment and earlier grades. */

@@ -1,5 +1,5 @@
 /** Tests what a student submitted. A file that could not be read fails every test. */
-import { findLanguage } from '../../lib/programLanguage';
+import { findLanguage } from '../../lib/programs/programLanguage';
 import { buildReport, failWithoutRun } from '../../assignments/testResults';
 import type { Assignment, AssignmentJob, AssignmentReport } from '../../assignments/types';
 import type { ChosenProgram } from './chooseProgram';

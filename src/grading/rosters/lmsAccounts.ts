@@ -1,5 +1,5 @@
 /** Checks who is behind the name and the number in an LMS's file names: a student, a group, or someone anonymous. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Flag, StudentGrade } from '../gradeTypes';
 import type { RosterStudent } from './roster';
 import { isEmailAddress } from './rosterColumns';

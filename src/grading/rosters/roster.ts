@@ -4,7 +4,7 @@ import {
   createValidationProblem,
   failWithProblem,
   formatValueForErrorMessage as quote,
-} from '../../scenario/validationProblems';
+} from '../../scenario/validation/validationProblems';
 import { MAX_GRADED_ANSWERS } from '../../lessons/limits';
 import { decodeAnswersFile } from '../../lessons/decodeAnswersFile';
 import { startsWithHtml } from '../submissions/htmlToText';

@@ -1,10 +1,10 @@
 /** Reads a roster from a text file, or from the sheet of a workbook that lists the students. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Result } from '../../scenario/types';
 import {
   createValidationProblem,
   formatValueForErrorMessage as quote,
-} from '../../scenario/validationProblems';
+} from '../../scenario/validation/validationProblems';
 import { MAX_ANSWERS_FILE_BYTES } from '../../lessons/limits';
 import { decodeAnswersFile } from '../../lessons/decodeAnswersFile';
 import { parseHtmlToTextAndTables, startsWithHtml } from '../submissions/htmlToText';

@@ -1,5 +1,5 @@
 /** Finds the members of the group after which an LMS has named a file. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { RosterStudent } from './roster';
 import { splitName } from '../submissions/senders';
 import { findWorksheetColumns } from '../gradebooks/worksheetColumns';

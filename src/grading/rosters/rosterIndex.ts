@@ -1,5 +1,5 @@
 /** Looks up the students of a roster by ID, by name and by sender. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { RosterStudent } from './roster';
 import type { Sender } from '../submissions/senders';

@@ -1,10 +1,10 @@
 /** Tells the lecturer where a roster's IDs came from, and which parts of the file were not read. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Problem } from '../../scenario/types';
 import {
   createValidationProblem,
   formatValueForErrorMessage as quote,
-} from '../../scenario/validationProblems';
+} from '../../scenario/validation/validationProblems';
 import type { RosterRow, RosterTable } from './rosterCells';
 import { areRowNumbers, getIdFormat, isIdOrEmail } from './rosterCells';
 import { findNameColumns } from './rosterColumns';

@@ -1,5 +1,5 @@
 /** Splits a roster into a header and one row per student. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { normalizeColumnHeader } from '../submissions/findHeaderAndNameColumns';
 import { hasAlphanumeric, collapseSpaces } from '../submissions/findLinks';
 import { DELIMITERS, SEP_LINE, parseRows } from '../submissions/parseDelimitedTable';

@@ -4,7 +4,7 @@ import type { Activity } from '../../assignments/activity';
 import { getActivityDocument, getActivityId } from '../../assignments/activity';
 import { listLanguages } from '../../assignments/assignmentLanguages';
 import { omitTeacherNotes } from '../../lessons/omitTeacherNotes';
-import { findLanguage } from '../../lib/programLanguage';
+import { findLanguage } from '../../lib/programs/programLanguage';
 import { hashText } from '../../lib/rollingHash';
 import type { PackagedActivity } from './packagedActivity';
 import { ACTIVITY_FILE } from './packagedActivity';

@@ -2,7 +2,7 @@
  * Decides which student each received item counts for, and whose ID a submission carries. The
  * sender takes precedence over the ID, because a student can enter any ID.
  */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import { resolveAccounts } from '../rosters/lmsAccounts';
 import type { ReceivedItem } from './receiveSubmissions';

@@ -1,5 +1,5 @@
 /** Reads emails: an mbox, .eml files one after another, or messages copied from an email client. */
-import type { PastedLink } from '../../scenario/findPastedLinks';
+import type { PastedLink } from '../../scenario/links/findPastedLinks';
 import { containsHtml, convertHtmlToText } from './htmlToText';
 import {
   collapseSpaces,

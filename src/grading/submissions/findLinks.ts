@@ -1,6 +1,6 @@
 /** Finds share links in submitted text, including links that an email gateway has rewritten. */
-import type { PastedLink } from '../../scenario/findPastedLinks';
-import { findPastedLinks } from '../../scenario/findPastedLinks';
+import type { PastedLink } from '../../scenario/links/findPastedLinks';
+import { findPastedLinks } from '../../scenario/links/findPastedLinks';
 import type { LinkScanGenerator } from './types';
 
 /** A line break that an email client may insert anywhere in a URL. */

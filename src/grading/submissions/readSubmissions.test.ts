@@ -1,6 +1,6 @@
 /** Tests that every input format attributes each link to the right student and drops no student. */
 import { describe, expect, it } from 'vitest';
-import { packScenarioFragment } from '../../scenario/shareLink';
+import { packScenarioFragment } from '../../scenario/links/shareLink';
 import { decodeAnswersFile } from '../../lessons/decodeAnswersFile';
 import { readStudentSubmissions } from './readSubmissions';
 import type { ParsedSubmissions } from './types';

@@ -3,7 +3,7 @@ import { unzipSync, zipSync } from 'fflate';
 import type { Sheet, Workbook } from 'hucre';
 import { formatValue, readOds, readXls, readXlsb, readXlsx } from 'hucre';
 import type { Result } from '../../scenario/types';
-import { failWithProblem } from '../../scenario/validationProblems';
+import { failWithProblem } from '../../scenario/validation/validationProblems';
 import { MAX_ANSWERS_FILE_BYTES } from '../../lessons/limits';
 
 export interface SheetCells {

@@ -5,7 +5,7 @@
  * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { packScenarioFragment, unpackScenarioFragment } from '../../scenario/shareLink';
+import { packScenarioFragment, unpackScenarioFragment } from '../../scenario/links/shareLink';
 import type { Command } from '../../engine/protocol';
 import type { ShareLinkContent } from '../../scenario/types';
 import { startGradingAnswers, findLessonTitleInAnswers } from './grading';

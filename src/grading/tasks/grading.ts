@@ -3,13 +3,13 @@
  * not trusted: replaying the run determines which task it belongs to, which actions were taken and
  * whether they solve the task.
  */
-import { migrateBullyEventCounts } from '../../scenario/migrateBullyV1';
-import { decodeShareLink, validateDecodedLink } from '../../scenario/shareLink';
-import type { DecodedShareLink } from '../../scenario/shareLink';
+import { migrateBullyEventCounts } from '../../scenario/versions/migrateBullyV1';
+import { decodeShareLink, validateDecodedLink } from '../../scenario/links/shareLink';
+import type { DecodedShareLink } from '../../scenario/links/shareLink';
 import type { Result } from '../../scenario/types';
-import { hasDifferentVersions } from '../../scenario/simulatorVersions';
+import { hasDifferentVersions } from '../../scenario/versions/simulatorVersions';
 import { parseWorkloadKind } from '../../scenario/loadWorkload';
-import { listPossibleReleases, withFormerAlgorithm } from '../../scenario/formerReleases';
+import { listPossibleReleases, withFormerAlgorithm } from '../../scenario/versions/formerReleases';
 import { findTaskByTitle } from '../../lessons/findByCurrentOrFormerTitle';
 import type { LessonTaskProgress } from '../../lessons/evaluateSceneProgress';
 import { SUBMISSION_LINK_PREFIX } from '../../lessons/submission';

@@ -2,7 +2,7 @@
  * Test fixtures for grading: answer links as learners submit them, and 60 submissions of mixed
  * quality with their expected grades.
  */
-import { encodeShareLink } from '../../scenario/shareLink';
+import { encodeShareLink } from '../../scenario/links/shareLink';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import type { Command } from '../../engine/protocol';
 import type { ShareLinkContent } from '../../scenario/types';

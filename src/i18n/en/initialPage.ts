@@ -3,7 +3,7 @@
  * UI area.
  */
 import { METRICS } from '../../measure/metrics';
-import { EVENT_SYMBOL_STYLES } from '../../narration/keyEvent';
+import { EVENT_SYMBOL_STYLES } from '../../narration/key-events/keyEvent';
 
 const markerNames = Object.fromEntries(
   Object.entries(EVENT_SYMBOL_STYLES).map(([symbol, { name }]) => [`strip.${symbol}`, name]),

@@ -3,7 +3,7 @@
  * legend. Loaded on first use.
  */
 import { EVENT_SYMBOL_LEGEND } from '../../narration/eventSymbolLegend';
-import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
+import { EVENT_CONDITIONS } from '../../session/goals/eventConditionKinds';
 
 /**
  * Labels for the conditions that can trigger a breakpoint. The `stops.does` labels are shown after

@@ -3,9 +3,14 @@
  * counts are those of the exercise's answer. Nothing after the stretch affects the result.
  */
 import type { NodeId, SentMessageRecord, WorldView } from '../../engine/protocol';
-import { countBetween, countToEnd, listSends, listVoters } from '../../session/exerciseAnswer';
-import { findLeadership } from '../../session/exerciseElections';
-import { evaluateGoal } from '../../session/goalEvaluation';
+import {
+  countBetween,
+  countToEnd,
+  listSends,
+  listVoters,
+} from '../../session/exercises/exerciseAnswer';
+import { findLeadership } from '../../session/exercises/exerciseElections';
+import { evaluateGoal } from '../../session/goals/goalEvaluation';
 import { countStartupEvents } from '../../lib/countStartupEvents';
 import { getMetricOverRange } from '../../measure/released/lessonMetrics';
 import type { Playhead, RunView } from '../../session/types';

@@ -1,8 +1,8 @@
 /** Derives a computed answer from the instance's own numbers, as a student would calculate it. */
 import type { NodeId } from '../../engine/protocol';
 import { findDefinition } from '../../scenario/exercise/definitions';
-import { formatMessageDelays } from '../../session/describeExercise';
-import { explainIgnoredTimeouts } from '../../session/explainIgnoredTimeouts';
+import { formatMessageDelays } from '../../session/exercises/describeExercise';
+import { explainIgnoredTimeouts } from '../../session/exercises/explainIgnoredTimeouts';
 import type { Playhead, RunView } from '../../session/types';
 import type { SceneDryRun } from '../sceneDryRun';
 import { computeAnswer } from './computeAnswer';

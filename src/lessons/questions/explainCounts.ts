@@ -1,7 +1,7 @@
 /** Derives message and round counts: with the algorithm's own calculation if it has one, or else by listing the messages. */
 import type { NodeId } from '../../engine/protocol';
-import { getGraphSize } from '../../lib/graphSearch';
-import { groupBy } from '../../lib/groupBy';
+import { getGraphSize } from '../../lib/graphs/graphSearch';
+import { groupBy } from '../../lib/collections/groupBy';
 import { findDefinition } from '../../scenario/exercise/definitions';
 import { TEXTBOOK_DELAY_US } from '../../scenario/textbookTiming';
 import type {
@@ -10,8 +10,12 @@ import type {
   ExerciseDefinition,
   SolvedExercise,
 } from '../../scenario/types';
-import { formatNodes, formatNodesInSentence, listStarters } from '../../session/describeExercise';
-import { computeExerciseAnswer, createCountingTest } from '../../session/exerciseAnswer';
+import {
+  formatNodes,
+  formatNodesInSentence,
+  listStarters,
+} from '../../session/exercises/describeExercise';
+import { computeExerciseAnswer, createCountingTest } from '../../session/exercises/exerciseAnswer';
 import type { Playhead, RunView } from '../../session/types';
 import { listSendsBetween } from './computeAnswer';
 

@@ -1,11 +1,11 @@
 /** Derives the answers that depend on a majority: quorums, votes, winners and epochs. */
 import type { NodeId, TranslatablePhrase, WorldView } from '../../engine/protocol';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import {
   formatNodes,
   formatNodesInSentence,
   getExerciseNouns,
-} from '../../session/describeExercise';
+} from '../../session/exercises/describeExercise';
 import { countStartupEvents } from '../../lib/countStartupEvents';
 import type { Playhead, RunView } from '../../session/types';
 import {

@@ -1,6 +1,6 @@
 /** Suggests the computed answers that make sense for a scene, each with a question to ask. */
 import { createSession } from '../../session/createSession';
-import { hasVoteGrantMessages } from '../../session/isVoteGrantMessage';
+import { hasVoteGrantMessages } from '../../session/goals/isVoteGrantMessage';
 import { RUN_METRICS, listMetricNames } from '../../measure/released/lessonMetrics';
 import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';

@@ -1,5 +1,5 @@
 /** Computes the answers that former releases gave to a question. */
-import { withFormerAlgorithm } from '../../scenario/formerReleases';
+import { withFormerAlgorithm } from '../../scenario/versions/formerReleases';
 import type { LoadedLessonScene } from '../readLesson';
 import type { QuestionResponse } from '../types';
 import { computeCorrectResponse } from './computeCorrectResponse';

@@ -1,9 +1,9 @@
 /** The schema of a scene's question: multiple choice, or an answer that is computed from the run. */
 import { MAX_DESCRIPTION_CODE_POINTS } from '../../scenario/limits';
-import { listSchema, selectSchemaByValue } from '../../scenario/schemaCombinators';
-import type { FieldSchema } from '../../scenario/schemaCombinators';
-import { optionalKey } from '../../scenario/sharedSchemas';
-import type { ObjectSchemaFactory } from '../../scenario/sharedSchemas';
+import { listSchema, selectSchemaByValue } from '../../scenario/schema/schemaCombinators';
+import type { FieldSchema } from '../../scenario/schema/schemaCombinators';
+import { optionalKey } from '../../scenario/schema/sharedSchemas';
+import type { ObjectSchemaFactory } from '../../scenario/schema/sharedSchemas';
 import type { Goal } from '../../scenario/types';
 import {
   booleanSchema,
@@ -12,8 +12,8 @@ import {
   nodeIdSchema,
   numberSchema,
   singleLineTextSchema,
-} from '../../scenario/valueSchemas';
-import { formatValueForErrorMessage } from '../../scenario/validationProblems';
+} from '../../scenario/schema/valueSchemas';
+import { formatValueForErrorMessage } from '../../scenario/validation/validationProblems';
 import { MAX_ANSWER_OPTIONS, MAX_GOAL_METRIC_BOUND, MAX_POINTS } from '../limits';
 import type { AnswerSpec, LessonQuestion } from '../types';
 

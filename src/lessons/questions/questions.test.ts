@@ -1,7 +1,7 @@
 /** Tests computed answers, their validation, and the reading of students' responses. */
 import { expect, it } from 'vitest';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import { computeExerciseAnswer } from '../../session/exerciseAnswer';
+import { computeExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import { runToEnd } from '../../session/runToEnd';
 import {
   computeCorrectResponse,

@@ -4,7 +4,10 @@ import { getNonCandidateNodeIds } from '../../scenario/buildRunSpec';
 import { parseNodeReferences } from '../../scenario/exercise/parseIds';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Result } from '../../scenario/types';
-import { failWithProblem, formatValueForErrorMessage } from '../../scenario/validationProblems';
+import {
+  failWithProblem,
+  formatValueForErrorMessage,
+} from '../../scenario/validation/validationProblems';
 import type { PlayableScene } from '../readLesson';
 import type { SceneDryRun } from '../sceneDryRun';
 import type { LessonQuestion, QuestionResponse, QuestionType } from '../types';

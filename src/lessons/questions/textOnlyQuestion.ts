@@ -1,5 +1,5 @@
 /** Questions that are not about a run. */
-import type { ValidationProblemCollector } from '../../scenario/semanticValidation';
+import type { ValidationProblemCollector } from '../../scenario/validation/semanticValidation';
 import type { Scenario } from '../../scenario/types';
 import { findPlaceholderNames } from '../fillMetricPlaceholders';
 import type { Lesson } from '../types';

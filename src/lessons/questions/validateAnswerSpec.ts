@@ -1,9 +1,12 @@
 /** Checks that a scene's run can supply the answer that its question asks for. */
-import { formatDidYouMeanHint } from '../../scenario/fuzzyMatch';
-import type { ValidationProblemCollector } from '../../scenario/semanticValidation';
-import { formatOrList, formatValueForErrorMessage } from '../../scenario/validationProblems';
-import type { PathSegment } from '../../scenario/validationProblems';
-import { hasVoteGrantMessages } from '../../session/isVoteGrantMessage';
+import { formatDidYouMeanHint } from '../../scenario/validation/fuzzyMatch';
+import type { ValidationProblemCollector } from '../../scenario/validation/semanticValidation';
+import {
+  formatOrList,
+  formatValueForErrorMessage,
+} from '../../scenario/validation/validationProblems';
+import type { PathSegment } from '../../scenario/validation/validationProblems';
+import { hasVoteGrantMessages } from '../../session/goals/isVoteGrantMessage';
 import { listMetricNames } from '../../measure/released/lessonMetrics';
 import type { RunView } from '../../session/types';
 import type { AnswerSpec, LessonScene } from '../types';

@@ -1,5 +1,5 @@
 /** Samples a template's instances, to show an author how varied the answers are. */
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import type { Result } from '../../scenario/types';
 import { computeCorrectResponse } from '../questions/computeCorrectResponse';
 import { formatResponse } from '../questions/responses';

@@ -8,12 +8,12 @@ import {
   formatNodesInSentence,
   getExerciseNouns,
   listStarters,
-} from '../../session/describeExercise';
+} from '../../session/exercises/describeExercise';
 import type { AskedTopics, ExerciseDefinition } from '../../scenario/types';
-import { computeExerciseAnswer, listSends } from '../../session/exerciseAnswer';
-import { formatAlgorithmName } from '../../session/exerciseSource';
+import { computeExerciseAnswer, listSends } from '../../session/exercises/exerciseAnswer';
+import { formatAlgorithmName } from '../../session/exercises/exerciseSource';
 import { hasGivenDelays } from '../../session/displayUnit';
-import { formatInstant } from '../../session/exerciseTime';
+import { formatInstant } from '../../session/exercises/exerciseTime';
 import type { RunView } from '../../session/types';
 import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';

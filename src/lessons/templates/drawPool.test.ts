@@ -1,7 +1,7 @@
 /** Tests the pools of accepted draws that new homework records. */
 import { expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../../engine/protocol';
-import { mapValues } from '../../lib/mapValues';
+import { mapValues } from '../../lib/collections/mapValues';
 import { encodeLessonLink, instantiateLesson, readLesson, readLessonLink } from '../index';
 import type { LoadedLesson } from '../index';
 import { ask, unwrap } from '../testing/loadTestLesson';

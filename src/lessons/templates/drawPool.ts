@@ -5,10 +5,10 @@
  */
 import { hashText } from '../../lib/rollingHash';
 import { RandomStream } from '../../lib/seededRandomStream';
-import { customSchema } from '../../scenario/schemaCombinators';
-import type { FieldSchema } from '../../scenario/schemaCombinators';
+import { customSchema } from '../../scenario/schema/schemaCombinators';
+import type { FieldSchema } from '../../scenario/schema/schemaCombinators';
 import type { Scenario } from '../../scenario/types';
-import { formatValueForErrorMessage } from '../../scenario/validationProblems';
+import { formatValueForErrorMessage } from '../../scenario/validation/validationProblems';
 import type { Lesson, LessonScene, RecordedVariants } from '../types';
 import { hashInstance } from './instanceIdentity';
 

@@ -8,7 +8,7 @@ import { findDefinition } from '../../scenario/exercise/definitions';
 import { listStarters } from '../../scenario/exercise/exerciseScenario';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import { isRandomTopology } from '../../scenario/getTopologySpec';
-import { swapNodesInCommands, swapNodesInScenarioSetup } from '../../scenario/swapNodes';
+import { swapNodesInCommands, swapNodesInScenarioSetup } from '../../scenario/editing/swapNodes';
 import type { ExerciseDefinition, Scenario } from '../../scenario/types';
 import type { PlayableScene } from '../readLesson';
 import type { SceneTemplate } from '../types';

@@ -1,12 +1,15 @@
 /** Draws the scenes of a template, and repeats the draw until one is accepted. */
 import type { NodeId } from '../../engine/protocol';
-import { groupBy } from '../../lib/groupBy';
+import { groupBy } from '../../lib/collections/groupBy';
 import { formatNode } from '../../lib/nodeNames';
-import type { FormerRelease } from '../../scenario/formerReleases';
-import { withFormerAlgorithm } from '../../scenario/formerReleases';
+import type { FormerRelease } from '../../scenario/versions/formerReleases';
+import { withFormerAlgorithm } from '../../scenario/versions/formerReleases';
 import type { Goal, Result } from '../../scenario/types';
-import { validateScenario } from '../../scenario/validateScenario';
-import { failWithProblem, formatValueForErrorMessage } from '../../scenario/validationProblems';
+import { validateScenario } from '../../scenario/validation/validateScenario';
+import {
+  failWithProblem,
+  formatValueForErrorMessage,
+} from '../../scenario/validation/validationProblems';
 import { MAX_DRAWS_PER_INSTANCE } from '../limits';
 import type { LoadedLessonScene, PlayableScene } from '../readLesson';
 import type { LessonQuestion, LessonScene, SceneBoundary, SceneTemplate } from '../types';

@@ -4,7 +4,7 @@ import {
   failWithProblem,
   failWithProblems,
   formatValueForErrorMessage,
-} from '../../scenario/validationProblems';
+} from '../../scenario/validation/validationProblems';
 import type { LoadedLesson, LoadedLessonScene, PlayableScene } from '../readLesson';
 import type { Lesson, LessonScene, SceneTemplate } from '../types';
 import { chooseSlot, getSlotKey } from './drawPool';

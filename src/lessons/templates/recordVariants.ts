@@ -1,6 +1,6 @@
 /** Writes each template's pool of accepted draws into a lesson, before it is handed out. */
 import type { Result } from '../../scenario/types';
-import { failWithProblems } from '../../scenario/validationProblems';
+import { failWithProblems } from '../../scenario/validation/validationProblems';
 import { prefixProblemPaths } from '../loadComparisonClusters';
 import type { LoadedLesson } from '../readLesson';
 import type { Lesson } from '../types';

@@ -3,13 +3,13 @@
  * select the instances of lessons that record no variants, so they are as stable as the draw itself.
  */
 import type { NetworkLinkSettings, NodeId } from '../../engine/protocol';
-import { groupBy } from '../../lib/groupBy';
-import { findInitialLogsWarning } from '../../scenario/initialTermsValidation';
+import { groupBy } from '../../lib/collections/groupBy';
+import { findInitialLogsWarning } from '../../scenario/validation/initialTermsValidation';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
-import { listStarters } from '../../session/describeExercise';
-import { listSends } from '../../session/exerciseAnswer';
-import { evaluateGoal } from '../../session/goalEvaluation';
+import { listStarters } from '../../session/exercises/describeExercise';
+import { listSends } from '../../session/exercises/exerciseAnswer';
+import { evaluateGoal } from '../../session/goals/goalEvaluation';
 import type { RunView } from '../../session/types';
 import { computeCorrectResponse } from '../questions/computeCorrectResponse';
 import { isCorrectResponse } from '../questions/responses';

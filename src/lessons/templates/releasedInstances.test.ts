@@ -5,8 +5,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { FIRST_REVISION, withFormerAlgorithm } from '../../scenario/formerReleases';
-import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { FIRST_REVISION, withFormerAlgorithm } from '../../scenario/versions/formerReleases';
+import { getCurrentVersions } from '../../scenario/versions/simulatorVersions';
 import { decodeSubmission } from '../submission';
 import {
   computeCorrectResponse,

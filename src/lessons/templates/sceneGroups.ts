@@ -1,7 +1,7 @@
 /** The two ways in which scenes belong together: a `pool` of alternatives, and parts with `sameRunAs`. */
 import { RandomStream } from '../../lib/seededRandomStream';
-import type { ValidationProblemCollector } from '../../scenario/semanticValidation';
-import { formatValueForErrorMessage } from '../../scenario/validationProblems';
+import type { ValidationProblemCollector } from '../../scenario/validation/semanticValidation';
+import { formatValueForErrorMessage } from '../../scenario/validation/validationProblems';
 import type { Lesson, LessonScene } from '../types';
 
 /** Follows `sameRunAs` back to the scene that has the scenario. */

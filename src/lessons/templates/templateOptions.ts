@@ -9,7 +9,7 @@ import { listStarters } from '../../scenario/exercise/exerciseScenario';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import { getTopologySpec, isRandomTopology } from '../../scenario/getTopologySpec';
 import { MAX_NODES } from '../../scenario/limits';
-import { listTopologyKinds } from '../../scenario/topologyValidation';
+import { listTopologyKinds } from '../../scenario/validation/topologyValidation';
 import type { PlayableScene } from '../readLesson';
 import type { SceneTemplate } from '../types';
 

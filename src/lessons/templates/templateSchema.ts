@@ -1,11 +1,15 @@
 /** The schema of `vary`, which says what is drawn for each instance of a scene. */
 import { MAX_NODES } from '../../scenario/limits';
-import { customSchema, listSchema, selectSchemaByValue } from '../../scenario/schemaCombinators';
-import type { FieldSchema } from '../../scenario/schemaCombinators';
-import { optionalKey } from '../../scenario/sharedSchemas';
-import type { ObjectSchemaFactory } from '../../scenario/sharedSchemas';
-import { TOPOLOGY_KINDS } from '../../scenario/topologySchema';
-import { enumSchema, rangeSchema } from '../../scenario/valueSchemas';
+import {
+  customSchema,
+  listSchema,
+  selectSchemaByValue,
+} from '../../scenario/schema/schemaCombinators';
+import type { FieldSchema } from '../../scenario/schema/schemaCombinators';
+import { optionalKey } from '../../scenario/schema/sharedSchemas';
+import type { ObjectSchemaFactory } from '../../scenario/schema/sharedSchemas';
+import { TOPOLOGY_KINDS } from '../../scenario/schema/topologySchema';
+import { enumSchema, rangeSchema } from '../../scenario/schema/valueSchemas';
 import { MAX_DRAWN_ID } from '../limits';
 import type { CountRange, SceneTemplate } from '../types';
 

@@ -1,8 +1,8 @@
 /** Checks that a scenario supports what `vary` draws, and that the numbers fit together. */
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import type { ValidationProblemCollector } from '../../scenario/semanticValidation';
-import { formatOrList } from '../../scenario/validationProblems';
-import type { PathSegment } from '../../scenario/validationProblems';
+import type { ValidationProblemCollector } from '../../scenario/validation/semanticValidation';
+import { formatOrList } from '../../scenario/validation/validationProblems';
+import type { PathSegment } from '../../scenario/validation/validationProblems';
 import type { RunView } from '../../session/types';
 import type { SceneTemplate } from '../types';
 import { getBounds } from './randomChoices';

@@ -2,7 +2,7 @@
  * Calculates the answers to the practice templates as a student would, from the givens alone. It
  * imports no code from the engine or the algorithms, so that a bug cannot hide in both.
  */
-import { buildTopology } from '../../lib/buildTopology';
+import { buildTopology } from '../../lib/graphs/buildTopology';
 import type { Scenario } from '../../scenario/types';
 
 type Answer = number | string | null | readonly string[];

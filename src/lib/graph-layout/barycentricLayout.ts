@@ -2,7 +2,7 @@
  * Tutte's barycentric drawing: one cycle is fixed on a circle, and every other node moves to the mean of
  * its neighbors. If the cycle is a face of a 3-connected planar graph, no edges cross.
  */
-import type { Pair } from '../randomPlanarGraph';
+import type { Pair } from '../graphs/randomPlanarGraph';
 import type { Point } from './planeGeometry';
 import { placeRing } from './regularShapes';
 

@@ -4,9 +4,9 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { buildTopology } from '../buildTopology';
-import type { Pair } from '../randomPlanarGraph';
-import type { Edge, Topology, TopologySpec } from '../topologyTypes';
+import { buildTopology } from '../graphs/buildTopology';
+import type { Pair } from '../graphs/randomPlanarGraph';
+import type { Edge, Topology, TopologySpec } from '../graphs/topologyTypes';
 import { layOutGraph } from './layOutGraph';
 import { countCrossings, measureGaps } from './planeGeometry';
 

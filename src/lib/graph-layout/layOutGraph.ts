@@ -2,10 +2,10 @@
  * Positions the nodes of a topology in a rectangle. The same graph and size always give the same
  * drawing. Algorithms bring this code with them, so it is not part of the page's first load.
  */
-import { findDistances } from '../graphSearch';
-import type { Pair } from '../randomPlanarGraph';
+import { findDistances } from '../graphs/graphSearch';
+import type { Pair } from '../graphs/randomPlanarGraph';
 import { RandomStream } from '../seededRandomStream';
-import type { GraphLayout, Topology } from '../topologyTypes';
+import type { GraphLayout, Topology } from '../graphs/topologyTypes';
 import {
   countCrossings,
   getSquaredDistance,

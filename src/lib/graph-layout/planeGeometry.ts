@@ -1,5 +1,5 @@
 /** Distances and crossings in a drawing of a graph. Nodes are indices into a list of points. */
-import type { Pair } from '../randomPlanarGraph';
+import type { Pair } from '../graphs/randomPlanarGraph';
 
 export interface Point {
   readonly x: number;

@@ -3,7 +3,7 @@
  * close nodes, nodes close to edges, long edges and crossings. Forces alone would not keep edges
  * away from nodes.
  */
-import type { Pair } from '../randomPlanarGraph';
+import type { Pair } from '../graphs/randomPlanarGraph';
 import { doEdgesCross, getSquaredDistance, getSquaredDistanceToEdge } from './planeGeometry';
 import type { Point } from './planeGeometry';
 

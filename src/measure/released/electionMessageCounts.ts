@@ -1,6 +1,6 @@
 /** The released field `protocolMessages`: each election's messages as textbooks count them, up to the last announcement. */
 import type { Fact, NodeId, SentMessageRecord } from '../../engine/protocol';
-import { isUncontested } from '../../properties/isUncontested';
+import { isUncontested } from './isUncontested';
 import { findMessageThatCausedEvent } from '../markElectionMessages';
 import type { RunView } from '../../session/types';
 

@@ -5,7 +5,7 @@
 import type { Fact, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
-import type { CommandFact } from '../summarizeLeadershipChanges';
+import type { CommandFact } from '../key-events/summarizeLeadershipChanges';
 import { createTestTranslator } from './testTranslator';
 import { NARRATION_NAMESPACE, formatPhrase } from '../phraseFormat';
 

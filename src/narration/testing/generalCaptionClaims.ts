@@ -3,7 +3,7 @@
  * read a caption's key and values, so rewording does not affect them.
  */
 import type { TranslatablePhrase } from '../../engine/protocol';
-import { COMMAND_SKIP_REASONS } from '../../engine/skipReasons';
+import { COMMAND_SKIP_REASONS } from '../../engine/commands/skipReasons';
 import type { ClusterStatus } from '../../measure/clusterStatus';
 import { hasPrimary } from '../../measure/clusterStatus';
 import { getStatusAfter } from '../../measure/statusHistory';

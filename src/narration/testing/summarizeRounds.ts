@@ -1,7 +1,7 @@
 /** Lists a run's round summaries for tests. */
 import type { RunView } from '../../session/types';
-import { getRoundNumber } from '../rounds';
-import { summarizeRound } from '../roundSummary';
+import { getRoundNumber } from '../rounds/rounds';
+import { summarizeRound } from '../rounds/roundSummary';
 
 /** Summarizes every round that has been simulated, including those in which nothing happens. */
 export function summarizeRounds(run: RunView, say: Parameters<typeof summarizeRound>[2]) {

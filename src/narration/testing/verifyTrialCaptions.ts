@@ -5,13 +5,16 @@
 import type { Algorithm, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { FuzzTrial } from '../../fuzz/generateTrial';
 import { generateFuzzTrial } from '../../fuzz/generateTrial';
-import { getKeyEvents } from '../keyEventList';
-import { findWhyRunIsStuck } from '../stuckClusterDetection';
-import { describeLeadershipObstacle } from '../leadershipObstacleCaptions';
-import { describeLeaderConflict } from '../leaderConflictCaptions';
-import { describeInitialLeader, explainLeadershipStatus } from '../explainLeadershipStatus';
-import { describeClusterState } from '../clusterStateCaptions';
-import { describeStep } from '../stepCaptions';
+import { getKeyEvents } from '../key-events/keyEventList';
+import { findWhyRunIsStuck } from '../cluster-status/stuckClusterDetection';
+import { describeLeadershipObstacle } from '../cluster-status/leadershipObstacleCaptions';
+import { describeLeaderConflict } from '../cluster-status/leaderConflictCaptions';
+import {
+  describeInitialLeader,
+  explainLeadershipStatus,
+} from '../cluster-status/explainLeadershipStatus';
+import { describeClusterState } from '../cluster-status/clusterStateCaptions';
+import { describeStep } from '../captions/stepCaptions';
 import { CaptionChecker } from './captionChecker';
 import { CaptionPredictionChecker } from './captionPredictionChecker';
 

@@ -1,5 +1,5 @@
 /** Checks a JavaScript or TypeScript program without running it. */
-import { ProgramError } from '../../lib/programError';
+import { ProgramError } from '../../lib/programs/programError';
 import type { SourceCheck } from '../interpreter';
 import { explainSyntaxError, findCodeFence, findMisplacedAwait } from './explainSyntaxError';
 import { findSourceWarnings } from './findSourceWarnings';

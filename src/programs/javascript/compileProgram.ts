@@ -1,5 +1,5 @@
 /** Turns a program's source into a script that assigns its default export to `exports`. Every line keeps its number. */
-import { ProgramError } from '../../lib/programError';
+import { ProgramError } from '../../lib/programs/programError';
 import { explainSyntaxError, findCodeFence } from './explainSyntaxError';
 import { SyntaxTree, getChildren } from './syntaxTree';
 

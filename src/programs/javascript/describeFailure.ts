@@ -1,5 +1,5 @@
 /** Turns an exception in the sandbox into an error with a position and a hint. */
-import type { ProgramErrorDetails, ProgramErrorKind } from '../../lib/programError';
+import type { ProgramErrorDetails, ProgramErrorKind } from '../../lib/programs/programError';
 import type { CallSite } from '../callMonitor';
 import type { RequestedEffect } from '../interpreter';
 import { RESOURCE_ERRORS } from '../resourceErrors';

@@ -1,6 +1,6 @@
 /** Turns what the sandbox noticed into warnings. The sandbox only sends a code, because events pay for their output. */
-import type { ProgramWarning } from '../../lib/programWarnings';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import type { ProgramWarning } from '../../lib/programs/programWarnings';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import type { Program } from '../api';
 
 const TEXTS = {

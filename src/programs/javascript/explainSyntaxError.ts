@@ -1,5 +1,5 @@
 /** Names the cause of a syntax error where the parser's own message would mislead. */
-import type { ProgramErrorDetails } from '../../lib/programError';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
 import { createSyntaxError, findMarkdownFence, listForeignText } from '../foreignText';
 import type { TextPattern } from '../foreignText';
 import { findAncestor, isFunction } from './syntaxTree';

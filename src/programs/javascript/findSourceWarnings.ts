@@ -1,7 +1,7 @@
 /** Finds likely mistakes in a program's source, without running it. Each check stays silent where it is unsure. */
-import { mergeWarnings } from '../../lib/programWarnings';
-import type { ProgramWarning } from '../../lib/programWarnings';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import { mergeWarnings } from '../../lib/programs/programWarnings';
+import type { ProgramWarning } from '../../lib/programs/programWarnings';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import api from '../api.ts?raw';
 import { getPosition } from '../foreignText';
 import {

@@ -6,7 +6,7 @@
 
 /**
  * @param {typeof import('../limits').PROGRAM_LIMITS} limits
- * @param {typeof import('../../lib/programValues').VALUE_TAGS} tags
+ * @param {typeof import('../../lib/programs/programValues').VALUE_TAGS} tags
  * @param {typeof import('./guestValues').createValues} createValues
  * @param {typeof import('./guestGlobals').installGlobals} installGlobals
  * @param {() => number} readClock this node's time in milliseconds

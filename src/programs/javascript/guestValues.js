@@ -2,7 +2,7 @@
 
 /**
  * @param {typeof import('../limits').PROGRAM_LIMITS} limits
- * @param {typeof import('../../lib/programValues').VALUE_TAGS} tags
+ * @param {typeof import('../../lib/programs/programValues').VALUE_TAGS} tags
  * @param {(kind: string, message: string, hint: string, where?: number | string) => never} fail
  * @param {(code: import('./describeWarning').WarningCode, details: string[], stack?: string) => void} warn
  */

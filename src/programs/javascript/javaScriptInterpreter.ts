@@ -1,7 +1,7 @@
 /** Runs a JavaScript or TypeScript program. */
-import { ProgramError } from '../../lib/programError';
-import { mergeWarnings } from '../../lib/programWarnings';
-import type { ProgramWarning } from '../../lib/programWarnings';
+import { ProgramError } from '../../lib/programs/programError';
+import { mergeWarnings } from '../../lib/programs/programWarnings';
+import type { ProgramWarning } from '../../lib/programs/programWarnings';
 import type { Access } from '../callObserver';
 import { catchProgramError } from '../interpreter';
 import type {

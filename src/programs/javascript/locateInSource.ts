@@ -1,5 +1,5 @@
 /** Relates an error in the compiled script to the source. Compiling keeps each line's number, but not its columns. */
-import type { ProgramErrorDetails } from '../../lib/programError';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
 
 const MAX_CONTEXT = 20;
 const MIN_CONTEXT = 3;

@@ -1,6 +1,6 @@
 /** Strips a program's types, and converts its imports and exports. Loaded only when needed. */
 import { transform } from 'sucrase';
-import { ProgramError } from '../../lib/programError';
+import { ProgramError } from '../../lib/programs/programError';
 import { SYNTAX_HINT } from './describeFailure';
 
 export function transpileProgram(source: string): string {

@@ -2,8 +2,8 @@
 import variant from '@jitl/quickjs-singlefile-browser-release-sync';
 import { Scope, newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
-import { ProgramError } from '../../lib/programError';
-import { VALUE_TAGS } from '../../lib/programValues';
+import { ProgramError } from '../../lib/programs/programError';
+import { VALUE_TAGS } from '../../lib/programs/programValues';
 import { monitorCall, reportCallProgress } from '../callMonitor';
 import type { CallSite } from '../callMonitor';
 import { HandlerError, NO_INPUTS } from '../interpreter';

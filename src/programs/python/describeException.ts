@@ -1,6 +1,6 @@
 /** Turns a Python exception, or a limit that stopped the program, into an error that says what to write instead. */
-import type { ProgramErrorDetails } from '../../lib/programError';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import { RESOURCE_ERRORS } from '../resourceErrors';
 import { MODULES } from './describeMisuse';
 import { explainSyntaxError, findPastedText } from './explainSyntaxError';

@@ -1,6 +1,6 @@
 /** Words the mistakes that the Python guest notices. It sends only a code and its details. */
-import type { ProgramErrorDetails } from '../../lib/programError';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import { WAIT_HINT } from './findSourceMistakes';
 import type { PythonSource } from './pythonSource';
 

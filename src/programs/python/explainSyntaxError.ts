@@ -1,6 +1,6 @@
 /** MicroPython says only "invalid syntax" and the line, also for valid Python that it lacks. This names the cause. */
-import type { ProgramErrorDetails } from '../../lib/programError';
-import { recognizeLanguage } from '../../lib/programLanguage';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
+import { recognizeLanguage } from '../../lib/programs/programLanguage';
 import { explainCharacter, findMarkdownFence, listForeignText } from '../foreignText';
 import type { Explanation } from '../foreignText';
 import type { PythonSource } from './pythonSource';

@@ -1,8 +1,8 @@
 /** Finds the mistakes that a Python program's source shows: errors that would mislead when run, and warnings. */
-import type { ProgramErrorDetails } from '../../lib/programError';
-import { mergeWarnings } from '../../lib/programWarnings';
-import type { ProgramWarning } from '../../lib/programWarnings';
-import { findClosestWord } from '../../scenario/fuzzyMatch';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
+import { mergeWarnings } from '../../lib/programs/programWarnings';
+import type { ProgramWarning } from '../../lib/programs/programWarnings';
+import { findClosestWord } from '../../scenario/validation/fuzzyMatch';
 import { API_NAMES, STATUS_NAMES, isAssigned } from './pythonSource';
 import type { Method, PythonSource, SyntaxNode } from './pythonSource';
 

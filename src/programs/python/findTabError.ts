@@ -1,5 +1,5 @@
 /** Finds indentation whose meaning depends on the width of a tab. Python refuses it, but MicroPython would run other blocks than the author saw. */
-import type { ProgramErrorDetails } from '../../lib/programError';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
 
 const STRING_OR_COMMENT = /("""|''')(?:\\[^]|[^\\])*?\1|(["'])(?:\\[^]|[^\\\n])*?\2|#[^\n]*/g;
 const TAB_WIDTH = 8;

@@ -2,8 +2,8 @@
  * Reads what the Python guest returns. A program can reach the guest's functions and replace them, so every reply is
  * checked for its shape.
  */
-import { ProgramError } from '../../lib/programError';
-import { VALUE_TAGS } from '../../lib/programValues';
+import { ProgramError } from '../../lib/programs/programError';
+import { VALUE_TAGS } from '../../lib/programs/programValues';
 import type { Access } from '../callObserver';
 import type { Argument, Declarations, EventReply, RequestedEffect } from '../interpreter';
 import { PROGRAM_LIMITS } from '../limits';

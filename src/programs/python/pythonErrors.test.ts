@@ -4,7 +4,7 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { formatProgramWarning } from '../../lib/programWarnings';
+import { formatProgramWarning } from '../../lib/programs/programWarnings';
 import { PYTHON_EXAMPLES } from '../examples';
 import { withPythonStart } from '../testing/pythonProgram';
 import { findProgramError } from '../testing/runProgram';

@@ -1,11 +1,11 @@
 /** Runs a Python program. The memory is restored before each event, so nothing survives from one to the next. */
 import type { Json } from '../../engine/protocol';
-import { ProgramError } from '../../lib/programError';
-import type { ProgramErrorDetails } from '../../lib/programError';
-import { nameHandler } from '../../lib/programApiNames';
-import { VALUE_TAGS } from '../../lib/programValues';
-import { mergeWarnings } from '../../lib/programWarnings';
-import type { ProgramWarning } from '../../lib/programWarnings';
+import { ProgramError } from '../../lib/programs/programError';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
+import { nameHandler } from '../../lib/programs/programApiNames';
+import { VALUE_TAGS } from '../../lib/programs/programValues';
+import { mergeWarnings } from '../../lib/programs/programWarnings';
+import type { ProgramWarning } from '../../lib/programs/programWarnings';
 import { monitorCall } from '../callMonitor';
 import type { Access } from '../callObserver';
 import { HandlerError, NO_INPUTS, catchProgramError } from '../interpreter';

@@ -4,8 +4,8 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { translateApiNames } from '../../lib/programApiNames';
-import { findLanguage } from '../../lib/programLanguage';
+import { translateApiNames } from '../../lib/programs/programApiNames';
+import { findLanguage } from '../../lib/programs/programLanguage';
 import { getProgramHandlers, getProgramOutput } from '../../session/programEventDetails';
 import type { Session } from '../../session/types';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../examples';

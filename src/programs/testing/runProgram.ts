@@ -1,5 +1,5 @@
 /** Loads and runs programs in tests. */
-import type { ProgramErrorDetails } from '../../lib/programError';
+import type { ProgramErrorDetails } from '../../lib/programs/programError';
 import { loadProperties } from '../../properties/registry';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { runToEnd } from '../../session/runToEnd';

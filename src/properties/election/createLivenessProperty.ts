@@ -5,7 +5,7 @@
  * hide a later bug.
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
-import { getGraphSize } from '../../lib/graphSearch';
+import { getGraphSize } from '../../lib/graphs/graphSearch';
 import { formatNode } from '../../lib/nodeNames';
 import { formatRoundedMs } from '../../lib/textFormats';
 import { createRewindableValue, createStatefulChecker } from '../rewindableState';

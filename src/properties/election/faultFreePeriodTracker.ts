@@ -11,7 +11,7 @@ import type {
   Step,
   WorldView,
 } from '../../engine/protocol';
-import { hasEdge, listReachableNodes } from '../../lib/graphSearch';
+import { hasEdge, listReachableNodes } from '../../lib/graphs/graphSearch';
 import { formatNode } from '../../lib/nodeNames';
 import { formatRoundedMs } from '../../lib/textFormats';
 import { createRewindableValue, createRewindableMap } from '../rewindableState';

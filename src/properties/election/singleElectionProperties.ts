@@ -4,7 +4,7 @@
  * that precedes a violation can excuse it.
  */
 import type { GraphSize, Method, NodeId, Step, WorldView } from '../../engine/protocol';
-import { getGraphSize } from '../../lib/graphSearch';
+import { getGraphSize } from '../../lib/graphs/graphSearch';
 import { formatNode } from '../../lib/nodeNames';
 import { defineProperty } from '../defineProperty';
 import type { Outcome, PropertyDefinition } from '../defineProperty';

@@ -4,7 +4,7 @@
  * for messages that the user manipulated.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../engine/protocol';
-import { hasEdge } from '../../lib/graphSearch';
+import { hasEdge } from '../../lib/graphs/graphSearch';
 import { createViolation, createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { Violation, Property } from '../types';
 import { PendingSendLog, createInboxTracker } from './pendingSendLog';

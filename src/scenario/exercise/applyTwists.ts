@@ -1,8 +1,8 @@
 /** Adds the twists that were typed into the exercise form to a scenario. */
 import type { Algorithm, Command, NodeId } from '../../engine/protocol';
 import type { Problem, Result, Scenario } from '../types';
-import { validateScenario } from '../validateScenario';
-import { failWithProblem, formatValueForErrorMessage } from '../validationProblems';
+import { validateScenario } from '../validation/validateScenario';
+import { failWithProblem, formatValueForErrorMessage } from '../validation/validationProblems';
 import { getNamedVariant } from './definitions';
 import { addLinkDelays } from './linkDelays';
 import type { ExerciseNode } from './parseIds';

@@ -4,9 +4,9 @@ import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
 import type { Algorithm } from '../../engine/protocol';
 import type { NodeId } from '../../engine/protocol';
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
-import { getOwnProperty } from '../../lib/getOwnProperty';
-import type { AlgorithmEntry, AlgorithmSetup } from '../algorithmEntries';
-import { algorithmEntries, hasSetup } from '../algorithmEntries';
+import { getOwnProperty } from '../../lib/collections/getOwnProperty';
+import type { AlgorithmEntry, AlgorithmSetup } from '../library/algorithmEntries';
+import { algorithmEntries, hasSetup } from '../library/algorithmEntries';
 import { getCandidateIds } from '../expandNodeList';
 import type { ExerciseDefinition, ExerciseDefinitions, Scenario } from '../types';
 

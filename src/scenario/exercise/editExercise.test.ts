@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import { loadScenarioDocument } from '../loadScenario';
-import { findScenarioLibraryEntry } from '../scenarioLibrary';
+import { findScenarioLibraryEntry } from '../library/scenarioLibrary';
 import { applyExerciseEdit, openExerciseForEditing } from './editExercise';
 import type { ExerciseValues } from './exerciseScenario';
 

@@ -4,9 +4,9 @@
  */
 import type { Algorithm, Command } from '../../engine/protocol';
 import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
-import { hasLibraryDescription } from '../scenarioLibrary';
+import { hasLibraryDescription } from '../library/scenarioLibrary';
 import type { ExerciseDefinition, NetworkConfig, Problem, Scenario } from '../types';
-import { validateScenario } from '../validateScenario';
+import { validateScenario } from '../validation/validateScenario';
 import { findDefinition, listStartersByParam } from './definitions';
 import type { ExerciseResult, ExerciseValues } from './exerciseScenario';
 import { buildExerciseScenario, isStartCommand, readExerciseValues } from './exerciseScenario';

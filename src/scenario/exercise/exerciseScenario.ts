@@ -1,7 +1,7 @@
 /** Converts the values of the exercise form to an ordinary scenario, and back. */
 import { assumesFifoChannels } from '../../algorithms/registry';
 import type { Algorithm, Command, NodeId, TopologyKind, TopologySpec } from '../../engine/protocol';
-import { getOwnProperty } from '../../lib/getOwnProperty';
+import { getOwnProperty } from '../../lib/collections/getOwnProperty';
 import { getParamsWithDefaults } from '../buildRunSpec';
 import { getCandidateIds } from '../expandNodeList';
 import { getTopologySpec } from '../getTopologySpec';
@@ -13,8 +13,8 @@ import type {
   Result,
   Scenario,
 } from '../types';
-import { validateScenario } from '../validateScenario';
-import { failWithProblem } from '../validationProblems';
+import { validateScenario } from '../validation/validateScenario';
+import { failWithProblem } from '../validation/validationProblems';
 import { applyTwists } from './applyTwists';
 import { applyConvention, getConventionValues } from './conventions';
 import {

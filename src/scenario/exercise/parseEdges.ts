@@ -1,7 +1,7 @@
 /** Parses an edge list as people type or paste it, such as "1-2, 2-3", "(1,2) (2,3)" or "1: 2 3". */
 import type { Edge, NodeId } from '../../engine/protocol';
 import type { Result } from '../types';
-import { failWithProblem, formatValueForErrorMessage } from '../validationProblems';
+import { failWithProblem, formatValueForErrorMessage } from '../validation/validationProblems';
 import { findNodeByName, formatIds } from './parseIds';
 import type { ExerciseNode } from './parseIds';
 

@@ -3,8 +3,8 @@ import type { NodeId } from '../../engine/protocol';
 import { RandomStream } from '../../lib/seededRandomStream';
 import { MAX_DOCUMENT_INTEGER, MAX_NODES } from '../limits';
 import type { Result } from '../types';
-import { failWithProblem, formatValueForErrorMessage } from '../validationProblems';
-import { parseNodeId } from '../valueSchemas';
+import { failWithProblem, formatValueForErrorMessage } from '../validation/validationProblems';
+import { parseNodeId } from '../schema/valueSchemas';
 
 /** A node's name, and the number by which the algorithm ranks it. */
 export interface ExerciseNode {

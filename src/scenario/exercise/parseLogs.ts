@@ -1,7 +1,7 @@
 /** Parses the per-node fields of an exercise: logs, terms, zxids and capacities. */
 import type { NodeId } from '../../engine/protocol';
 import type { Result } from '../types';
-import { failWithProblem, formatValueForErrorMessage } from '../validationProblems';
+import { failWithProblem, formatValueForErrorMessage } from '../validation/validationProblems';
 
 export interface Zxid {
   readonly epoch: number;

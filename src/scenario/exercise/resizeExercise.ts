@@ -2,7 +2,7 @@
 import type { NodeId } from '../../engine/protocol';
 import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
 import { areNodesNumbered } from '../numberedNodes';
-import { swapNodesInCommands } from '../swapNodes';
+import { swapNodesInCommands } from '../editing/swapNodes';
 import type { InitialStateConfig, Scenario } from '../types';
 import { findDefinition } from './definitions';
 import { isStartCommand } from './exerciseScenario';

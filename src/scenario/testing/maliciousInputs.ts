@@ -5,7 +5,7 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import type { ShareLinkContent } from '../types';
-import { SHARE_LINK_PREFIX } from '../shareLink';
+import { SHARE_LINK_PREFIX } from '../links/shareLink';
 import { arbitraryLinkContent, arbitraryScenario } from './arbitraryScenarios';
 
 /** A link URL or the contents of a file. */

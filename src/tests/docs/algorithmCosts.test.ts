@@ -1,10 +1,10 @@
 /** Checks the message counts and times in docs/reference/algorithms.md against runs under textbook timing. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { getGraphSize } from '../../lib/graphSearch';
+import { getGraphSize } from '../../lib/graphs/graphSearch';
 import { RandomStream } from '../../lib/seededRandomStream';
 import { listSeeds } from '../../lib/testing/testDepth';
-import { computeExerciseAnswer } from '../../session/exerciseAnswer';
+import { computeExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 
 const PAGE = readFileSync(

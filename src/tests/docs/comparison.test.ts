@@ -12,15 +12,15 @@ import {
 import { computeDistribution, readAfterFault } from '../../experiments/statistics';
 import { isUpdating } from '../../lib/testing/isUpdating';
 import { METRICS } from '../../measure/metrics';
-import { getEntryOf } from '../../scenario/algorithmEntries';
+import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import {
   CUT_OFF_LEADER,
   FIVE_WAYS,
   FIVE_WAYS_DETECTION_MS,
   FIVE_WAYS_FAULT_MS,
-} from '../../scenario/fiveWaysComparison';
+} from '../../scenario/library/fiveWaysComparison';
 import { loadScenarioAlgorithm } from '../../scenario/loadWorkload';
-import { withDetection } from '../../scenario/matchedDetection';
+import { withDetection } from '../../scenario/editing/matchedDetection';
 import type { CommandAction } from '../../engine/protocol';
 
 const PAGE = new URL('../../../docs/results/comparison.md', import.meta.url);

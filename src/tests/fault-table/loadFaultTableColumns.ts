@@ -2,7 +2,7 @@
 import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
 import { properties as engineProperties } from '../../properties/engineSelfChecks';
 import { loadProperties } from '../../properties/registry';
-import { algorithmEntries } from '../../scenario/algorithmEntries';
+import { algorithmEntries } from '../../scenario/library/algorithmEntries';
 import type { FaultTableColumn } from './measureCell';
 
 /** One column for each variant or special case of each algorithm, in the order of the registry. */

@@ -9,9 +9,9 @@ import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../.
 import { getClusterStatus } from '../../measure/clusterStatus';
 import type { Property } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
-import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
+import { supportsClientRequests } from '../../scenario/editing/algorithmCompatibility';
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import { validateScenario } from '../../scenario/validateScenario';
+import { validateScenario } from '../../scenario/validation/validateScenario';
 import type { Scenario } from '../../scenario/types';
 import { SelfDeclaredLeaderTracker } from '../../fuzz/coverage/finishedRunQueries';
 import { PropertyCheckedRun } from '../../fuzz/propertyCheckedRun';

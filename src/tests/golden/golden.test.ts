@@ -7,25 +7,25 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Fact } from '../../engine/protocol';
 import { Kernel } from '../../engine/kernel';
-import { ENGINE_VERSION } from '../../engine/runSpec';
-import type { RunSpec } from '../../engine/runSpec';
+import { ENGINE_VERSION } from '../../engine/types/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 import { Trace } from '../../engine/packedTrace';
 import type { RunObserver } from '../../engine/simulationState';
 import { RandomStream } from '../../lib/seededRandomStream';
 import { loadProperties } from '../../properties/registry';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
-import { encodeShareLink } from '../../scenario/shareLink';
+import { encodeShareLink } from '../../scenario/links/shareLink';
 import { withProgramsAllowed } from '../../programs/testing/withProgramsAllowed';
 import { loadScenarioLink } from '../../scenario/loadScenario';
-import { getCurrentVersions as versionsNow } from '../../scenario/simulatorVersions';
+import { getCurrentVersions as versionsNow } from '../../scenario/versions/simulatorVersions';
 import { createSession } from '../../session/createSession';
 import {
   toComparableRecording,
   formatRunDivergence,
   findFirstDivergence,
   recordRunHashes,
-} from '../../session/findRunDivergence';
-import type { RecordedRun } from '../../session/findRunDivergence';
+} from '../../session/replay/findRunDivergence';
+import type { RecordedRun } from '../../session/replay/findRunDivergence';
 import type { Session } from '../../session/types';
 import { IDS_REQUIRING_GOLDEN_RUNS } from '../algorithmAndWorkloadIds';
 import { loadGoldenRunSpec } from './goldenRuns';

@@ -2,12 +2,12 @@
  * Runs the golden scenarios and computes their hashes. Uses no file or browser APIs, so it works in
  * any JavaScript engine.
  */
-import type { RunSpec } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { withProgramsAllowed } from '../../programs/testing/withProgramsAllowed';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import type { RecordedRun } from '../../session/findRunDivergence';
-import { recordRunHashes } from '../../session/findRunDivergence';
+import type { RecordedRun } from '../../session/replay/findRunDivergence';
+import { recordRunHashes } from '../../session/replay/findRunDivergence';
 import type { HashCheckpoints } from './hashCheckpoints';
 import { computeHashCheckpoints } from './hashCheckpoints';
 import type { GoldenScenario } from './scenarios';

@@ -4,7 +4,7 @@
  */
 import { Kernel } from '../../engine/kernel';
 import type { RunObserver } from '../../engine/simulationState';
-import type { RunSpec } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/types/runSpec';
 
 /** The event count and trace hashes that are stored for a reference run. */
 export interface HashCheckpoints {

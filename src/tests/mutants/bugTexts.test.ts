@@ -1,6 +1,6 @@
 /** The texts of the "What if?" switches, and the captions of their runs, are true of those runs. */
 import { expect, it } from 'vitest';
-import { explainLeadershipStatus } from '../../narration/explainLeadershipStatus';
+import { explainLeadershipStatus } from '../../narration/cluster-status/explainLeadershipStatus';
 import { formatPhrase } from '../../narration/phraseFormat';
 import { createTestTranslator } from '../../narration/testing/testTranslator';
 import { loadBugs } from '../../scenario/loadBugs';

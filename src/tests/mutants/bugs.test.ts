@@ -5,8 +5,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../algorithms/registry';
-import { getKeyEvents } from '../../narration/keyEventList';
-import { describeStep } from '../../narration/stepCaptions';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
+import { describeStep } from '../../narration/captions/stepCaptions';
 import { loadBugs } from '../../scenario/loadBugs';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { buildRunSummary } from '../../session/runSummary';

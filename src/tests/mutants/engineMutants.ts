@@ -2,11 +2,11 @@
  * Engine mutants. Each patches one bug into an engine method for the duration of a run, breaking a
  * guarantee that all algorithms and properties rely on.
  */
-import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/simulatedNode';
-import { CommandExecutor } from '../../engine/commandExecutor';
+import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/nodes/simulatedNode';
+import { CommandExecutor } from '../../engine/commands/commandExecutor';
 import { StaleEventFilter } from '../../engine/staleEventFilter';
-import { EffectExecutor } from '../../engine/handlerEffectExecutor';
-import { NetworkLinks } from '../../engine/networkLinks';
+import { EffectExecutor } from '../../engine/nodes/handlerEffectExecutor';
+import { NetworkLinks } from '../../engine/network/networkLinks';
 import { EventStepper } from '../../engine/eventStepper';
 import { MESSAGE_STATUS_CODES } from '../../engine/packedTrace';
 import { World } from '../../engine/simulationState';

@@ -10,7 +10,7 @@ import type { Algorithm } from '../../engine/protocol';
 import { algorithm as bully } from '../../algorithms/bully/index';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import { algorithm as ring } from '../../algorithms/ring/index';
-import { getAlgorithmLibraryEntries } from '../../scenario/scenarioLibrary';
+import { getAlgorithmLibraryEntries } from '../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
 import type { ElectionResultRow } from '../../experiments/batchRunner';
 import { runScenarioBatch } from '../../experiments/batchRunner';

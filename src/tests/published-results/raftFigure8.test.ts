@@ -1,15 +1,18 @@
 /** Steps through the Figure 8 scenarios, and compares each named step with the Raft paper. */
 import { expect, it } from 'vitest';
 import type { RaftState } from '../../algorithms/raft/protocol/types';
-import { sliceList } from '../../lib/persistentList';
-import { getCurrentCaption } from '../../narration/currentCaption';
-import { HIGHLIGHT_PHRASE_KEY, scenarioHighlightHooks } from '../../narration/keyEventList';
-import { findNextStop } from '../../narration/presentationStops';
-import { enableScenarioHighlights } from '../../narration/scenarioHighlight';
+import { sliceList } from '../../lib/collections/persistentList';
+import { getCurrentCaption } from '../../narration/captions/currentCaption';
+import {
+  HIGHLIGHT_PHRASE_KEY,
+  scenarioHighlightHooks,
+} from '../../narration/key-events/keyEventList';
+import { findNextStop } from '../../narration/pacing/presentationStops';
+import { enableScenarioHighlights } from '../../narration/key-events/scenarioHighlight';
 import { loadProperties } from '../../properties/registry';
-import { findScenarioLibraryEntry } from '../../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
 import { createSession } from '../../session/createSession';
-import { findHighlightEvent } from '../../session/findHighlightEvent';
+import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
 import type { RunView } from '../../session/types';
 
 enableScenarioHighlights(findHighlightEvent);

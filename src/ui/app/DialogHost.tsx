@@ -10,7 +10,7 @@ import { DIALOG_CONTENTS } from './dialogContents';
 import { Button } from '../components/Button';
 import { Dialog } from '../components/Dialog';
 import { dialogTexts } from '../../i18n/en/dialogs';
-import { scenarioLibraryTexts } from '../../i18n/en/scenarioLibrary';
+import { scenarioLibraryTexts } from '../../i18n/en/simulate/scenarioLibrary';
 import { settingsTexts } from '../../i18n/en/settings';
 import { registerUiTranslations } from '../../i18n/initTranslations';
 import { ExportNotices } from '../features/notices/ExportErrorNotices';

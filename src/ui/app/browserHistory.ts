@@ -1,5 +1,5 @@
 /** Reads and writes the browser's history, and tells the user's navigation from the page's own writes. */
-import { repairFragment } from '../../scenario/repairLink';
+import { repairFragment } from '../../scenario/links/repairLink';
 import { isScormPackage } from '../lib/detectHosting';
 import type { Route } from '../lib/route';
 import { hideLabCode, parseRoute } from '../lib/route';

@@ -37,7 +37,7 @@ import {
 } from '../../scenario/exercise/definitions';
 import { EMPTY_EXERCISE, buildExerciseScenario } from '../../scenario/exercise/exerciseScenario';
 import { formatIds, orderNodes } from '../../scenario/exercise/parseIds';
-import { loadScenarioLibrary } from '../../scenario/scenarioLibrary';
+import { loadScenarioLibrary } from '../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';

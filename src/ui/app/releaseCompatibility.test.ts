@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScenario';
-import { findVersionWarning } from '../../scenario/versionWarning';
-import { addVersionsToScenario } from '../../scenario/simulatorVersions';
+import { findVersionWarning } from '../../scenario/versions/versionWarning';
+import { addVersionsToScenario } from '../../scenario/versions/simulatorVersions';
 import { createSession } from '../../session/createSession';
 import { findLessonByTitle, findTaskByTitle } from '../../lessons/findByCurrentOrFormerTitle';
 import { startGradingAnswers, findLessonTitleInAnswers } from '../../grading/tasks/grading';

@@ -6,52 +6,52 @@ import type { PageActionId } from '../state/actions/pageActions';
 export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../i18n/en/actionHistory').actionHistoryTexts &
   typeof import('../../i18n/en/ambiguousNumberMessage').ambiguousNumberTexts &
-  typeof import('../../i18n/en/assignment').assignmentTexts &
+  typeof import('../../i18n/en/code/assignment').assignmentTexts &
   typeof import('../../i18n/en/batchRuns').batchRunTexts &
   typeof import('../../i18n/en/clusterView').stageTexts &
   typeof import('../../i18n/en/compare').compareTexts &
-  typeof import('../../i18n/en/conditionEditor').conditionEditorTexts &
-  typeof import('../../i18n/en/counterexample').counterexampleTexts &
-  typeof import('../../i18n/en/courseSite').courseSiteTexts &
+  typeof import('../../i18n/en/teach/conditionEditor').conditionEditorTexts &
+  typeof import('../../i18n/en/simulate/counterexample').counterexampleTexts &
+  typeof import('../../i18n/en/teach/courseSite').courseSiteTexts &
   typeof import('../../i18n/en/detailsPanel').detailsPanelTexts &
   typeof import('../../i18n/en/dialogs').dialogTexts &
   typeof import('../../i18n/en/embed').embedTexts &
   typeof import('../../i18n/en/exerciseAnswer').exerciseAnswerTexts &
-  typeof import('../../i18n/en/exerciseForm').exerciseFormTexts &
+  typeof import('../../i18n/en/simulate/exerciseForm').exerciseFormTexts &
   typeof import('../../i18n/en/export').exportTexts &
   typeof import('../../i18n/en/faultActions').faultActionTexts &
   typeof import('../../i18n/en/glossary').glossaryTexts &
-  typeof import('../../i18n/en/grading').gradingTexts &
-  typeof import('../../i18n/en/homeworkPlayer').homeworkPlayerTexts &
+  typeof import('../../i18n/en/teach/grading').gradingTexts &
+  typeof import('../../i18n/en/learn/homeworkPlayer').homeworkPlayerTexts &
   typeof import('../../i18n/en/initialPage').initialPageTexts &
-  typeof import('../../i18n/en/instructor').instructorTexts &
-  typeof import('../../i18n/en/learn').learnTexts &
+  typeof import('../../i18n/en/teach/instructor').instructorTexts &
+  typeof import('../../i18n/en/learn/learn').learnTexts &
   typeof import('../../i18n/en/legend').legendTexts &
-  typeof import('../../i18n/en/lessonEditor').lessonEditorTexts &
-  typeof import('../../i18n/en/lessonPlayer').lessonPlayerTexts &
+  typeof import('../../i18n/en/teach/lessonEditor').lessonEditorTexts &
+  typeof import('../../i18n/en/learn/lessonPlayer').lessonPlayerTexts &
   typeof import('../../i18n/en/loadError').loadErrorTexts &
   typeof import('../../i18n/en/logGrid').logGridTexts &
   typeof import('../../i18n/en/menus').menuTexts &
   typeof import('../../i18n/en/notices').noticeTexts &
   typeof import('../../i18n/en/offline').offlineTexts &
   typeof import('../../i18n/en/pendingEvents').pendingEventTexts &
-  typeof import('../../i18n/en/presentationMode').presentationModeTexts &
+  typeof import('../../i18n/en/teach/presentationMode').presentationModeTexts &
   typeof import('../../i18n/en/print').printTexts &
-  typeof import('../../i18n/en/programConsent').programConsentTexts &
-  typeof import('../../i18n/en/programEditor').programEditorTexts &
-  typeof import('../../i18n/en/programSteps').programStepsTexts &
-  typeof import('../../i18n/en/scenarioLibrary').scenarioLibraryTexts &
-  typeof import('../../i18n/en/scorm').scormTexts &
+  typeof import('../../i18n/en/code/programConsent').programConsentTexts &
+  typeof import('../../i18n/en/code/programEditor').programEditorTexts &
+  typeof import('../../i18n/en/code/programSteps').programStepsTexts &
+  typeof import('../../i18n/en/simulate/scenarioLibrary').scenarioLibraryTexts &
+  typeof import('../../i18n/en/teach/scorm').scormTexts &
   typeof import('../../i18n/en/screenReader').screenReaderTexts &
   typeof import('../../i18n/en/settings').settingsTexts &
   typeof import('../../i18n/en/shareLinkNotices').linkNoticeTexts &
-  typeof import('../../i18n/en/taskSubmission').taskSubmissionTexts &
-  typeof import('../../i18n/en/teach').teachTexts &
+  typeof import('../../i18n/en/learn/taskSubmission').taskSubmissionTexts &
+  typeof import('../../i18n/en/teach/teach').teachTexts &
   typeof import('../../i18n/en/timeNavigation').timeNavigationTexts &
   typeof import('../../i18n/en/timeline').timelineTexts &
   typeof import('../../i18n/en/topology').topologyTexts &
-  typeof import('../../i18n/en/whatIf').whatIfTexts &
-  typeof import('../../i18n/en/worksheet').worksheetTexts;
+  typeof import('../../i18n/en/simulate/whatIf').whatIfTexts &
+  typeof import('../../i18n/en/teach/worksheet').worksheetTexts;
 
 /** Without the suffix for a plural form or a context. */
 type BaseKey<Key> = Key extends `${infer Base}_${string}` ? Base : Key;

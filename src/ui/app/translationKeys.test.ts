@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { TranslationTable } from '../../i18n/initTranslations';
 import { fillTemplate, PLACEHOLDER } from '../../lib/textFormats';
-import { EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
+import { EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/key-events/keyEvent';
 import { CLUSTER_ACTIONS } from '../state/actions/clusterActions';
 import { pageActionTexts } from '../state/actions/pageActions';
 import { QUICK_ACTIONS } from '../state/player/quickNodeActions';
 
-const modules = import.meta.glob<Record<string, TranslationTable>>('/src/i18n/en/*.ts', {
+const modules = import.meta.glob<Record<string, TranslationTable>>('/src/i18n/en/**/*.ts', {
   eager: true,
 });
 const entries = [...Object.values(modules), { pageActionTexts }]

@@ -4,12 +4,12 @@
  */
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
-import type { PopoverAnchor } from '../../drawing/popoverPlacement';
+import type { PopoverAnchor } from '../../drawing/layout/popoverPlacement';
 import {
   isPopoverPositionValid,
   placePopover,
   placeScrollablePopover,
-} from '../../drawing/popoverPlacement';
+} from '../../drawing/layout/popoverPlacement';
 import type { Point, StageScene } from '../../drawing/types';
 
 /**

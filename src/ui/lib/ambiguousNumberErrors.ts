@@ -4,7 +4,7 @@ import {
   parseTypedNumber,
   parseTypedNumberList,
   getAmbiguousNumberReadings,
-} from '../../scenario/parseTypedNumber';
+} from '../../scenario/parsing/parseTypedNumber';
 import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumberMessage';
 import { registerUiTranslations } from '../../i18n/initTranslations';
 

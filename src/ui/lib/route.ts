@@ -1,5 +1,5 @@
 /** What a URL of this site names. */
-import { formatShortLink, parseShortLink } from '../../scenario/shortLinks';
+import { formatShortLink, parseShortLink } from '../../scenario/links/shortLinks';
 
 /** The views that list material and show no run. */
 export type IndexView = 'learn' | 'practice' | 'teach' | 'grade';

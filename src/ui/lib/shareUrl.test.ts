@@ -1,6 +1,6 @@
 /** Tests which address links get, and what the page says about it. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { getLinkReach } from '../../scenario/linkReach';
+import { getLinkReach } from '../../scenario/links/linkReach';
 import { findReachWarning, getShareUrl, parseCourseSite, setCourseSite } from './shareUrl';
 
 afterEach(() => void vi.unstubAllGlobals());

@@ -1,7 +1,7 @@
 /** Builds every URL that is meant for someone else: on the course site if one was entered, and otherwise on this page. */
 import { useSyncExternalStore } from 'react';
-import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/linkReach';
-import { isTrackingParameter } from '../../scenario/repairLink';
+import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/links/linkReach';
+import { isTrackingParameter } from '../../scenario/links/repairLink';
 import { readLocalStorage, watchOtherTabs, writeLocalStorage } from './browserStorage';
 
 /** The choice that storage refused. */

@@ -1,6 +1,6 @@
 /** Parses and formats times in text fields, such as `1,500`, `2.5 s`, `1 min` or `18:51.5`. */
 import type { Micros } from '../../engine/protocol';
-import { parseTypedNumber } from '../../scenario/parseTypedNumber';
+import { parseTypedNumber } from '../../scenario/parsing/parseTypedNumber';
 import { MAX_TIME_MS } from '../../scenario/limits';
 
 const MS_PER_UNIT: { readonly [unit: string]: number } = {

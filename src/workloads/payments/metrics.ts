@@ -1,6 +1,6 @@
 /** Payments metrics, computed from the actual state of the bank and the customers. */
 import type { WorldView } from '../../engine/protocol';
-import { sumCounts } from '../../lib/immutableCounterArray';
+import { sumCounts } from '../../lib/collections/immutableCounterArray';
 import type { BankState, CustomerState } from './protocol/types';
 
 /** Every charge of an invoice after the first is a duplicate. */

@@ -1,6 +1,6 @@
 /** Register metrics: completed operations, stale reads, latency and unavailability. */
 import type { NodeId, WorldView } from '../../engine/protocol';
-import { listToArray } from '../../lib/persistentList';
+import { listToArray } from '../../lib/collections/persistentList';
 import { findNonLinearizableReads } from '../../lib/linearizability';
 import type { RegisterOperation } from '../../lib/linearizability';
 import type { UserState } from './protocol/types';

@@ -12,7 +12,7 @@ import { layer } from './singleNodeHarness';
 import { startPresetRun, startScenarioRun } from './runScenario';
 import type { TestRun } from './runScenario';
 import type { MessageContext, State } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 import { listSeeds } from '../../../lib/testing/testDepth';
 import { fillTemplate } from '../../../lib/textFormats';
 

@@ -4,17 +4,17 @@
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
-import type { RunSpec } from '../../../engine/runSpec';
+import type { RunSpec } from '../../../engine/types/runSpec';
 import { Trace } from '../../../engine/packedTrace';
 import { properties } from '../properties';
 import { PropertyMonitor } from '../../../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../../../properties/types';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as bully } from '../index';
 import type { State } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 /** A simulation run that a test can advance and inspect. */
 export interface TestRun {

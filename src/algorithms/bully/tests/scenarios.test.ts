@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import { startPresetRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 const EXPECTED_VIOLATIONS: { readonly [preset: string]: readonly string[] } = {
   'slow-answer': ['B3', 'B6'],

@@ -86,7 +86,7 @@ export function deriveParams(
     holdUs: Math.floor(((sessionLeaseUs / MILLION) * (MILLION - 2 * marginPpm) * 3) / 4),
     /** How long a client waits for a reply before it tries the next replica: 250 ms by default. */
     retryUs: Math.max(1000, Math.floor(sessionLeaseUs / 48)),
-    // Only `scenario/formerReleases.ts` turns these two off.
+    // Only `scenario/versions/formerReleases.ts` turns these two off.
     keepsVoteAfterRestart: given['keepsVoteAfterRestart'] !== false,
     pausesAfterSplitVotes: given['pausesAfterSplitVotes'] !== false,
   };

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readLesson } from '../../../lessons';
 import { unwrap } from '../../../lessons/testing/loadTestLesson';
 import { gradeAtOnce, toSubmissionUrl } from '../../../grading/testing/sampleHomework';
-import { FIRST_REVISION, withFormerAlgorithm } from '../../../scenario/formerReleases';
+import { FIRST_REVISION, withFormerAlgorithm } from '../../../scenario/versions/formerReleases';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { runChubbyScenario } from './runScenario';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import { runChubbyScenarioDocument } from './runScenario';
 import type { ChubbyTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 function runPreset(id: string): ChubbyTestRun {
   return runChubbyScenarioDocument(

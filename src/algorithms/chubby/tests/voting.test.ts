@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listUsedParams, selectAlgorithmVariant } from '../../../engine/algorithmVariants';
 import { loadScenarioDocument } from '../../../scenario/loadScenario';
-import { computeExerciseAnswer } from '../../../session/exerciseAnswer';
+import { computeExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { algorithm } from '../index';
 import { votingScenarios } from '../scenarios/voting';

@@ -5,7 +5,7 @@
 import type { LayerState, Micros, NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
 import { formatRoundedMs } from '../../../lib/textFormats';
-import { emptyList, sliceList } from '../../../lib/persistentList';
+import { emptyList, sliceList } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';

@@ -84,7 +84,7 @@ export function deriveParams({ ttlUs }: ResolvedParams<typeof params>, given: Sc
   });
   return {
     ...raft,
-    /** Only `scenario/formerReleases.ts` turns these two off. */
+    /** Only `scenario/versions/formerReleases.ts` turns these two off. */
     exemptsOwnLeader: given['exemptsOwnLeader'] !== false,
     waitsForReplay: given['waitsForReplay'] !== false,
     // In hashicorp/raft, the leader lease is half the heartbeat timeout.

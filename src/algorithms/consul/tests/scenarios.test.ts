@@ -8,7 +8,7 @@ import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
 import { runScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 /** Runs a preset with optional parameter overrides. */
 function runPreset(id: string, overrides: object = {}): ConsulTestRun {

@@ -1,5 +1,5 @@
 /** The properties of the echo algorithm with extinction. */
-import { hasEdge } from '../../../lib/graphSearch';
+import { hasEdge } from '../../../lib/graphs/graphSearch';
 import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {

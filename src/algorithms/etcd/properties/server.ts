@@ -5,7 +5,7 @@
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
 import { formatRoundedMs } from '../../../lib/textFormats';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';

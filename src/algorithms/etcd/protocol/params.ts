@@ -96,7 +96,7 @@ export function deriveParams(own: ResolvedParams<typeof params>, given: Scenario
     /** The shortest TTL that a server grants: 1.5 times the minimum election timeout, rounded up to whole seconds. */
     ttlLeastUs,
     keepAliveUs: own.keepAliveUs ?? Math.max(1, Math.floor(Math.max(own.ttlUs, ttlLeastUs) / 3)),
-    /** Only `scenario/formerReleases.ts` turns this off. */
+    /** Only `scenario/versions/formerReleases.ts` turns this off. */
     waitsForReplay: given['waitsForReplay'] !== false,
     /** How often the Raft leader checks for expired leases. */
     checkUs: SECOND_US / 2,

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { runEtcdScenarioDocument } from './runScenario';
 import type { EtcdTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 /** Runs a preset with optional parameter overrides. */
 function runPreset(id: string, params: Scenario['params'] = {}): EtcdTestRun {

@@ -1,6 +1,6 @@
 /** The properties of FloodMax. */
 import type { WorldView } from '../../../engine/protocol';
-import { findDistances, getGraphSize } from '../../../lib/graphSearch';
+import { findDistances, getGraphSize } from '../../../lib/graphs/graphSearch';
 import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {

@@ -4,7 +4,7 @@ import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
 import { runKubernetesScenarioDocument } from './runScenario';
 import type { KubernetesTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 function runPreset(id: string): KubernetesTestRun {
   return runKubernetesScenarioDocument(

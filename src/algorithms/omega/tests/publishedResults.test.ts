@@ -1,6 +1,6 @@
 /** Checks the cost of Ω, and that it stabilizes under delay bounds that the nodes do not know. */
 import { expect, it } from 'vitest';
-import { getKeyEvents } from '../../../narration/keyEventList';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import type { Session } from '../../../session/types';
 import { exercises } from '../exercise';

@@ -3,7 +3,7 @@
  * Single-decree Paxos is treated as a log with only slot 0. The helpers do not use the handlers.
  */
 import type { AnyMessage, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import { describeWipe } from '../../../properties/describeFaults';
 import type { FaultStats } from '../../../properties/types';
 import type { MultiState } from '../protocol/multi/types';

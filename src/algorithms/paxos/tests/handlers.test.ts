@@ -2,7 +2,7 @@
  * Tests individual steps of single-decree Paxos and Multi-Paxos where the paper is easy to misread.
  */
 import { describe, expect, it } from 'vitest';
-import { getListItem, listToArray } from '../../../lib/persistentList';
+import { getListItem, listToArray } from '../../../lib/collections/persistentList';
 import { createPaxosTestRun } from './runScenario';
 import type { PaxosTestRun } from './runScenario';
 

@@ -7,7 +7,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, NodeId } from '../../../engine/protocol';
-import { listToArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/collections/persistentList';
 import type { PaxosTestRun } from './runScenario';
 import { createPaxosTestRun } from './runScenario';
 

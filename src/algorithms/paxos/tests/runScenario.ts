@@ -6,12 +6,12 @@ import { Kernel } from '../../../engine/kernel';
 import type { Fact, Json, NodeId, Step } from '../../../engine/protocol';
 import { Trace } from '../../../engine/packedTrace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { MultiState } from '../protocol/multi/types';
 import type { SingleState } from '../protocol/single/types';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 export interface PaxosTestRun {
   readonly kernel: Kernel;

@@ -13,7 +13,7 @@ import {
   overrideHandlerContext,
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getCaptionValues, rules } from '../presentation/rules';
 import { getLastIndex, getLastTerm, getTermAt, isUpToDate } from '../protocol/log';
 import type {

@@ -1,6 +1,6 @@
 /** What is drawn around a server: its votes, lease, membership status, snapshot and log. */
 import type { NodeDecoration, NodeId, WorldView } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getMajoritySize } from '../../shared/quorum';
 import { getKnownMembers, isVoter } from '../protocol/configuration';
 import { getCurrentConfiguration } from '../protocol/effectiveLeader';

@@ -1,6 +1,6 @@
 /** A server's variables, as the Node panel lists them. */
 import type { Json } from '../../../engine/protocol';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import { toRoundedMs } from '../../../lib/milliseconds';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';

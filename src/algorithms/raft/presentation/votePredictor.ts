@@ -9,7 +9,7 @@ import type {
   VotePredictor,
   WorldView,
 } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { countVoters, getKnownMembers, isVoter } from '../protocol/configuration';
 import { isExemptAsOwnLeader } from '../protocol/election';
 import { getLastIndex, getLastTerm, isUpToDate } from '../protocol/log';

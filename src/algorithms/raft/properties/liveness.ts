@@ -4,7 +4,7 @@
  * assumptions held.
  */
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { formatNode } from '../../../lib/nodeNames';
 import { formatRoundedMs } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';

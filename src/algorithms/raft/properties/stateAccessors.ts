@@ -3,7 +3,7 @@
  * without depending on the handlers.
  */
 import type { AnyMessage, Step } from '../../../engine/protocol';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import {
   findSentMessages,
   getMajoritySize,

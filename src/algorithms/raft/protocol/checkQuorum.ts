@@ -1,6 +1,6 @@
 /** CheckQuorum (etcd-io/raft): a leader steps down when a majority has stopped replying. */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { countVoters } from './configuration';
 import { stepDown } from './roles';
 import { EMPTY_MAP } from './state';

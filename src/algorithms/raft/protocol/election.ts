@@ -4,7 +4,7 @@
  * layer.ts explains `ctx.when` and `ctx.given`.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import type { VoteOutcome } from '../../shared/quorum';
 import { canCampaign, countVoters, getOtherVoters, isVoter } from './configuration';
 import { becomeLeader } from './leader';

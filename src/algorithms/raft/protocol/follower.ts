@@ -1,6 +1,6 @@
 /** The follower's handlers: AppendEntries (Raft §5.3, Figure 2) and InstallSnapshot (thesis 5.1). */
 import type { NodeId } from '../../../engine/protocol';
-import { appendToList, truncateList } from '../../../lib/persistentList';
+import { appendToList, truncateList } from '../../../lib/collections/persistentList';
 import { updateMembersFromLog } from './configuration';
 import { countMatchingEntries, getEntry, getLastIndex, getTermAt } from './log';
 import { adoptHigherTerm, revertToFollower, setKnownLeader } from './roles';

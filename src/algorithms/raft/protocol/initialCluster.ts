@@ -4,8 +4,8 @@
  * leader.
  */
 import type { InitialState, InitialStateProblem, NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { appendToList, emptyList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { appendToList, emptyList } from '../../../lib/collections/persistentList';
 import {
   computeTermFromLogs,
   findTermsBelowLogs,

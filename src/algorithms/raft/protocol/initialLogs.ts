@@ -1,6 +1,6 @@
 /** Finds initial logs that satisfy Log Matching, but that no sequence of elections can have produced. */
 import type { InitialState, NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { formatNode } from '../../../lib/nodeNames';
 import { getMajoritySize } from '../../shared/quorum';
 import { getInitialMembers } from './configuration';

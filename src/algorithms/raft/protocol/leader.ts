@@ -3,7 +3,7 @@
  * (Raft §5.3).
  */
 import type { ClientOperation } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { isActive, startQuorumTimer } from './checkQuorum';
 import { getOtherMembers, isMember } from './configuration';
 import { getAnsweredRound, getLeaseDurationUs, renewLease, usesLease } from './lease';

@@ -4,7 +4,7 @@
  * lease expires.
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getMajorityValue } from './configuration';
 import { stepDown } from './roles';
 import { toTickCount } from './timers';

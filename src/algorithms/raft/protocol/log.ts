@@ -2,7 +2,7 @@
  * Reads a log with the paper's 1-based indexes. Index 0 is the empty prefix that all logs share, and
  * its term is 0.
  */
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import type { Log, LogEntry } from './types';
 
 export function getLastIndex(log: Log): number {

@@ -4,7 +4,7 @@
  * there, a peer has no probe or replicate state.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { isMember } from './configuration';
 import { getLastIndex } from './log';
 import { isWithinMinElectionTimeout } from './timers';

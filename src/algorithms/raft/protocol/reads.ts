@@ -2,7 +2,7 @@
  * Client reads and when they can be served: Raft §8, thesis 6.4 (ReadIndex) and 6.4.1 (leases). The
  * `local` and `leader` modes reply immediately with no guarantee, to demonstrate stale reads.
  */
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getConfirmedRound } from './lease';
 import { getLastIndex, getTermAt } from './log';
 import { broadcastHeartbeat } from './replication';

@@ -1,6 +1,6 @@
 /** How a leader appends entries, sends them (Raft §5.3) and commits them (§5.4.2). */
 import type { NodeId } from '../../../engine/protocol';
-import { appendToList, sliceList } from '../../../lib/persistentList';
+import { appendToList, sliceList } from '../../../lib/collections/persistentList';
 import { getMajorityValue, getOtherMembers, getOtherVoters } from './configuration';
 import { renewLease, startRound, usesRounds } from './lease';
 import { getLastIndex, getTermAt } from './log';

@@ -2,7 +2,11 @@
  * Log compaction (Raft thesis 5.1): a server replaces applied entries with a snapshot, and a
  * follower that lacks compacted entries receives the snapshot instead.
  */
-import { appendToList, discardListPrefix, emptyList } from '../../../lib/persistentList';
+import {
+  appendToList,
+  discardListPrefix,
+  emptyList,
+} from '../../../lib/collections/persistentList';
 import { adoptConfiguration, findLatestConfiguration } from './configuration';
 import { getEntry, getTermAt } from './log';
 import type {

@@ -3,7 +3,7 @@
  * than mutated.
  */
 import type { NodeEnv } from '../../../engine/protocol';
-import { emptyList } from '../../../lib/persistentList';
+import { emptyList } from '../../../lib/collections/persistentList';
 import { getInitialMembers } from './configuration';
 import type { RaftParams, RaftState } from './types';
 

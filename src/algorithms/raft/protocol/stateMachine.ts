@@ -2,7 +2,7 @@
  * The replicated state machine, a key-value store. All servers apply the same commands in the same
  * order, so their stores agree up to the last applied entry (Raft §2 and §5.3).
  */
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import type { KeyValueStore, RaftState } from './types';
 
 /** Committed entries are applied immediately, because applying takes no simulated time. */

@@ -4,7 +4,7 @@
  * Algorithm", USENIX ATC 2014, Figure 2.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { PersistentList } from '../../../lib/persistentList';
+import type { PersistentList } from '../../../lib/collections/persistentList';
 import type { MESSAGES } from './messages';
 import type { RaftParams } from './params';
 

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { drawRaftLogs } from '../../../lessons/templates/drawLogs';
 import { RandomStream } from '../../../lib/seededRandomStream';
-import { validateScenario } from '../../../scenario/validateScenario';
-import { computeExerciseAnswer } from '../../../session/exerciseAnswer';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
+import { computeExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { algorithm } from '../index';
 

@@ -7,7 +7,7 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation, MessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import type { RaftState } from '../protocol/types';
 
 type Members = RaftState['members'];

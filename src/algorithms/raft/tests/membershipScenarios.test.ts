@@ -1,11 +1,11 @@
 /** Checks that each built-in membership change scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
-import { listToArray } from '../../../lib/persistentList';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { listToArray } from '../../../lib/collections/persistentList';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import { algorithm } from '../index';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 function runPreset(id: string): RaftTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

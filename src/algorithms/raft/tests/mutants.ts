@@ -12,7 +12,7 @@ import {
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { getListItem, getListLength, truncateList } from '../../../lib/persistentList';
+import { getListItem, getListLength, truncateList } from '../../../lib/collections/persistentList';
 import * as bugs from '../fuzz/bugs';
 import type { AppendEntries, RaftState, RequestVote } from '../protocol/types';
 import { membershipMutants } from './membershipMutants';

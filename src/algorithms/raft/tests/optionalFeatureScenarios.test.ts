@@ -2,11 +2,11 @@
  * Checks that each built-in scenario for an optional Raft feature behaves as its description says.
  */
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import { algorithm } from '../index';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 function runPreset(id: string): RaftTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

@@ -11,7 +11,7 @@ import { algorithm } from '../index';
 import { createLogFromTerms } from './singleServerHarness';
 import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 import { findLeaderWithQuorum } from '../protocol/effectiveLeader';
 import type { RaftState } from '../protocol/types';
 import { fillTemplate } from '../../../lib/textFormats';

@@ -3,7 +3,7 @@
  * commits, and the order of disk writes and messages.
  */
 import { describe, expect, it } from 'vitest';
-import { listToArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/collections/persistentList';
 import { createLogFromTerms, createTestServer } from './singleServerHarness';
 import type { TestServer } from './singleServerHarness';
 import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/replication';

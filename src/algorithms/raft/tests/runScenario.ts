@@ -4,9 +4,9 @@
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
-import type { RunSpec } from '../../../engine/runSpec';
+import type { RunSpec } from '../../../engine/types/runSpec';
 import { Trace } from '../../../engine/packedTrace';
-import { listToArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/collections/persistentList';
 import type { Violation, Checker, CheckerRunInfo } from '../../../properties/types';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../scenario/types';

@@ -3,13 +3,13 @@
  * expected properties, and passes schema validation.
  */
 import { describe, expect, it } from 'vitest';
-import { getListItem } from '../../../lib/persistentList';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { getListItem } from '../../../lib/collections/persistentList';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Fact } from '../../../engine/protocol';
 import { algorithm } from '../index';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 import { getLastTerm } from '../protocol/log';
 
 function runPreset(id: string): RaftTestRun {

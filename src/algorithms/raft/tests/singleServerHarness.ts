@@ -3,7 +3,7 @@
  * records effects, and methods to deliver messages.
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
-import { appendToList, emptyList } from '../../../lib/persistentList';
+import { appendToList, emptyList } from '../../../lib/collections/persistentList';
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { layer } from '../protocol/layer';
 import { resolveParams } from '../protocol/params';

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../engine/protocol';
 import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import type { TestClusterOptions } from '../../../engine/testing/clusterDriver';
-import { listToArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/collections/persistentList';
 import { algorithm } from '../index';
 import type { RaftState } from '../protocol/types';
 

@@ -1,9 +1,9 @@
 /** The `highest-id` variant: its cost, its recovery, and what its scenarios say. */
 import { describe, expect, it } from 'vitest';
 import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
-import { explainLeadershipStatus } from '../../../narration/explainLeadershipStatus';
-import { listViolationSteps } from '../../../narration/violationSteps';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { explainLeadershipStatus } from '../../../narration/cluster-status/explainLeadershipStatus';
+import { listViolationSteps } from '../../../narration/violations/violationSteps';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 import type { Command } from '../../../engine/protocol';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { didStepApplyRule } from '../../shared/stepPredicates';

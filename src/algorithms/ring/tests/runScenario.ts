@@ -6,7 +6,7 @@ import { Kernel } from '../../../engine/kernel';
 import type { Command, Fact, Json, NodeId, Step } from '../../../engine/protocol';
 import { Trace } from '../../../engine/packedTrace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { State } from '../protocol/types';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import type { RingTestRun } from './runScenario';
 import { validateAndStartScenario } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 function startPreset(id: string): RingTestRun {
   return validateAndStartScenario(

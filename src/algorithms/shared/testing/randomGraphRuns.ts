@@ -1,6 +1,6 @@
 /** Test helpers for algorithms on general graphs: fault-free runs on many random graphs. */
 import type { GraphSize } from '../../../engine/protocol';
-import { getGraphSize } from '../../../lib/graphSearch';
+import { getGraphSize } from '../../../lib/graphs/graphSearch';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 

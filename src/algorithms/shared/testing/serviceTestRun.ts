@@ -6,7 +6,7 @@ import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { Trace } from '../../../engine/packedTrace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 
 /**

@@ -10,7 +10,7 @@ import type {
   NodeEnv,
   NodeId,
 } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { defineLayer } from '../../../sdk/defineLayer';
 import { getMajoritySize } from '../../shared/quorum';
 import { majorityMessages } from './messages';

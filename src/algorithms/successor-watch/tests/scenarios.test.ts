@@ -1,8 +1,8 @@
 /** The library scenarios and exercises behave as described, with the IDs 3, 5, 6, 12, 32 and 80. */
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
-import { describeExercise } from '../../../session/describeExercise';
-import { computeExerciseAnswer } from '../../../session/exerciseAnswer';
+import { describeExercise } from '../../../session/exercises/describeExercise';
+import { computeExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import type { Session } from '../../../session/types';
 import type { WatchState } from '../protocol/types';

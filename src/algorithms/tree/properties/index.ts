@@ -1,6 +1,6 @@
 /** The properties of the election in a tree. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { hasEdge } from '../../../lib/graphSearch';
+import { hasEdge } from '../../../lib/graphs/graphSearch';
 import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import {

@@ -12,8 +12,8 @@ import type {
   NodeId,
   WorldView,
 } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { getListItem, sliceList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { getListItem, sliceList } from '../../../lib/collections/persistentList';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
 import type { PresentationOptions } from '../../../sdk/types';

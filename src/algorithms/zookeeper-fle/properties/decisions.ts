@@ -1,9 +1,9 @@
 /** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { formatNode } from '../../../lib/nodeNames';
 import { formatRoundedMs } from '../../../lib/textFormats';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';

@@ -1,7 +1,7 @@
 /** Properties F8 to F11: committed transactions are durable, and all logs agree. */
 import type { NodeId } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
 import { isLeaderElectedAfterCommit } from '../../../properties/isLeaderElectedAfterCommit';

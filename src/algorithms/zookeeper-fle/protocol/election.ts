@@ -4,7 +4,7 @@
  * `startActivation` and `startFollowing`.
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getMajoritySize } from '../../shared/quorum';
 import { startFollowing } from './follower';
 import { startActivation } from './leaderActivation';

@@ -4,7 +4,7 @@
  * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { appendToList } from '../../../lib/persistentList';
+import { appendToList } from '../../../lib/collections/persistentList';
 import { startElection } from './startElection';
 import type { Context, Log, MessageContext, Messages, State } from './types';
 import {

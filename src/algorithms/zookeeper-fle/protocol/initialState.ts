@@ -3,8 +3,8 @@
  * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
 import type { InitialState, InitialStateProblem, NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { appendToList, emptyList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { appendToList, emptyList } from '../../../lib/collections/persistentList';
 import {
   computeTermFromLogs,
   findTermsBelowLogs,

@@ -6,7 +6,7 @@
  * either detects the gap or times out, and starts a new election.
  */
 import type { NodeEnv } from '../../../engine/protocol';
-import { emptyList } from '../../../lib/persistentList';
+import { emptyList } from '../../../lib/collections/persistentList';
 import { defineLayer } from '../../../sdk/defineLayer';
 import { createQuorumLeaderFinder } from '../../shared/quorum';
 import { onFinalizeTimer, onNotification, onResendTimer } from './election';

@@ -4,7 +4,7 @@
  * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getMajoritySize } from '../../shared/quorum';
 import {
   computeNextEpoch,

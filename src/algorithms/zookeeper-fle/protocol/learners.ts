@@ -3,8 +3,8 @@
  * the epoch and synchronized the log.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { sliceList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { sliceList } from '../../../lib/collections/persistentList';
 import { getHighestReachedByMajority } from '../../shared/quorum';
 import type { Learner, Learners, Log, LogEntry, Messages, Params, Zxid } from './types';
 import { countEntriesUpToZxid } from './zxid';

@@ -3,8 +3,8 @@
  * and timeouts. Source: Leader.java (propose, ping), LearnerHandler.java, Learner.java.
  */
 import type { ClientOperation } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { appendToList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { appendToList } from '../../../lib/collections/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { commitUpTo, isSyncedWithLeader, resetSyncLimitTimer } from './follower';
 import { advanceCommitPoint, listFollowers, sendBacklogs } from './leaderActivation';

@@ -3,7 +3,7 @@
  * quorum. Source: the start of FastLeaderElection.lookForLeader, and QuorumPeer.run.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import type { Context, MessageContext, State } from './types';
 import { createSelfVote, getOutgoingVote } from './votes';
 

@@ -10,7 +10,7 @@ import type {
   Micros,
   NodeId,
 } from '../../../engine/protocol';
-import type { PersistentList } from '../../../lib/persistentList';
+import type { PersistentList } from '../../../lib/collections/persistentList';
 import type { MESSAGES } from './messages';
 import type { Params } from './params';
 

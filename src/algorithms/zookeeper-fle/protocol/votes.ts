@@ -3,7 +3,7 @@
  * FastLeaderElection.java.
  */
 import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import type { ReceivedVote, State, Vote, VoteNotification, Votes } from './types';
 import { getLastZxid } from './zxid';
 

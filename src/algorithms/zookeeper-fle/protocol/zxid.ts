@@ -2,7 +2,7 @@
  * Pure helpers for zxids (transaction IDs) and log lookups. A zxid packs an epoch and a counter
  * into one number, so comparing zxids compares their epochs first.
  */
-import { appendToList, getListItem, truncateList } from '../../../lib/persistentList';
+import { appendToList, getListItem, truncateList } from '../../../lib/collections/persistentList';
 import type { Log, LogEntry, Zxid } from './types';
 
 /** ZooKeeper keeps the epoch in the upper and the counter in the lower 32 bits. */

@@ -7,7 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
 import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
-import { listToArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/collections/persistentList';
 import { algorithm } from '../index';
 import { layer } from '../protocol/layer';
 import { startRun, startRunFromDocument } from './runScenario';
@@ -20,7 +20,7 @@ import {
   getNextZxid,
   replaceLogSuffix,
 } from '../protocol/zxid';
-import { appendToList, emptyList } from '../../../lib/persistentList';
+import { appendToList, emptyList } from '../../../lib/collections/persistentList';
 import type { State } from '../protocol/types';
 
 const put = (atMs: number, node = 'n3', value = '1') =>

@@ -4,7 +4,7 @@ import { algorithm } from '../index';
 import type { TestRun } from './runScenario';
 import { startPresetRun } from './runScenario';
 import { formatZxid, getLastZxid } from '../protocol/zxid';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 /** Lists the established leaders and their epochs in order, formatted as `n1 in 2`. */
 function listLeaderships({ facts }: TestRun): readonly string[] {

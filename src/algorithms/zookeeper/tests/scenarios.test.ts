@@ -4,7 +4,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
 import { startRunFromDocument } from './runScenario';
 import type { TestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 function runPreset(id: string, untilMs: number): TestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

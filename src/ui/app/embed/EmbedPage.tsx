@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { parseEmbedLink } from '../../../scenario/embedLink';
+import { parseEmbedLink } from '../../../scenario/links/embedLink';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { Problem } from '../../../scenario/types';
 import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';

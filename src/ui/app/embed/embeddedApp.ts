@@ -3,10 +3,10 @@
  * nothing.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { EmbedOptions } from '../../../scenario/embedLink';
-import { encodeShareLink } from '../../../scenario/shareLink';
+import type { EmbedOptions } from '../../../scenario/links/embedLink';
+import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { RunInShareLink } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { App } from '../../state/context/appContext';

@@ -1,6 +1,6 @@
 /** Runs the app without React, on a fake history, storage and clock. */
 import { afterEach, beforeEach, vi } from 'vitest';
-import { encodeShareLink } from '../../../scenario/shareLink';
+import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import '../../features/lesson/LessonPlayerPanel';

@@ -1,7 +1,7 @@
 /** What the walks through the modes open, and the mode that each URL stands for. */
-import { decodeShareLink } from '../../../scenario/shareLink';
+import { decodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
-import { encodeJsonFragment } from '../../../scenario/urlFragmentCodec';
+import { encodeJsonFragment } from '../../../scenario/links/urlFragmentCodec';
 import { parseRunRoute } from '../../lib/route';
 
 /** `run` includes exercises, which differ only in their time unit. */

@@ -1,7 +1,7 @@
 /** Tests what a page keeps and drops when its mode or its URL changes, with a fake browser. */
 import { describe, expect, it, vi } from 'vitest';
 import { encodeLessonLink, readLessonText } from '../../../lessons';
-import { decodeShareLink, encodeShareLink } from '../../../scenario/shareLink';
+import { decodeShareLink, encodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import * as comparisonLauncher from '../../features/compare/comparisonLauncher';

@@ -7,12 +7,12 @@ import type { KeyboardEvent, ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { PopoverAnchor } from '../../../drawing/popoverPlacement';
+import type { PopoverAnchor } from '../../../drawing/layout/popoverPlacement';
 import {
   createLinkPopoverAnchor,
   createNodePopoverAnchor,
   createPointPopoverAnchor,
-} from '../../../drawing/popoverPlacement';
+} from '../../../drawing/layout/popoverPlacement';
 import type { Point, StageScene } from '../../../drawing/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
 import { openActionMenu } from '../../state/stores/actionMenuStore';

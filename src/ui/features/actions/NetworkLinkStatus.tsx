@@ -9,7 +9,7 @@ import {
   getBlockedMessageTypes,
   getEffectiveLinkSettings,
   getCurrentNetworkSettings,
-} from '../../../drawing/currentNetworkSettings';
+} from '../../../drawing/network/currentNetworkSettings';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeNetworkLinkSettings } from './describeLinkSettings';
 

@@ -1,6 +1,6 @@
 /** Converts network link settings to form fields, and edited fields back to settings. */
 import { MAX_TIME_MS } from '../../../scenario/limits';
-import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
 import type { NetworkDelay, NetworkLinkSettings } from '../../../engine/protocol';
 
 export interface LinkSettingsFormFields {

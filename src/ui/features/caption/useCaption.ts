@@ -2,10 +2,10 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { StuckClusterDiagnosis } from '../../../narration/stuckClusterDetection';
-import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
-import { getCurrentCaption, formatCaptionText } from '../../../narration/currentCaption';
-import type { KeyEvent } from '../../../narration/keyEvent';
+import type { StuckClusterDiagnosis } from '../../../narration/cluster-status/stuckClusterDetection';
+import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
+import { getCurrentCaption, formatCaptionText } from '../../../narration/captions/currentCaption';
+import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -13,7 +13,7 @@ import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useBreakpointMessage } from './useBreakpointMessage';
-import { getStartEvent, hasRounds } from '../../../narration/rounds';
+import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
 import { useRoundCaption } from './useRoundCaption';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 

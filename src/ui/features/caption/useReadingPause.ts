@@ -1,8 +1,11 @@
 /** In lessons and presentation mode, makes playback wait while a key event's caption is read aloud. */
 import { useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { KeyEvent } from '../../../narration/keyEvent';
-import { getReadingTimeMs, shouldWaitForCaption } from '../../../narration/captionReadingTime';
+import type { KeyEvent } from '../../../narration/key-events/keyEvent';
+import {
+  getReadingTimeMs,
+  shouldWaitForCaption,
+} from '../../../narration/pacing/captionReadingTime';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { CaptionContent } from './useCaption';

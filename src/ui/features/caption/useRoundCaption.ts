@@ -1,7 +1,7 @@
 /** Loads the code that summarizes rounds, which only runs under textbook timing need. */
 import { useEffect, useState } from 'react';
-import { hasRounds } from '../../../narration/rounds';
-import type { getRoundCaption } from '../../../narration/roundSummary';
+import { hasRounds } from '../../../narration/rounds/rounds';
+import type { getRoundCaption } from '../../../narration/rounds/roundSummary';
 import type { RunView } from '../../../session/types';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
 
@@ -12,7 +12,7 @@ export function useRoundCaption(run: RunView): typeof getRoundCaption | null {
   const isNeeded = hasRounds(run);
   useEffect(() => {
     if (!isNeeded) return;
-    import('../../../narration/roundSummary').then(
+    import('../../../narration/rounds/roundSummary').then(
       (module) => setLoaded(() => module.getRoundCaption),
       fail,
     );

@@ -13,7 +13,7 @@ import {
   getChartHeightPx,
 } from '../../../render/leader-bar/ComparisonChart';
 import { updateText } from '../../../render/updateText';
-import { findSharedDetectionMs } from '../../../scenario/matchedDetection';
+import { findSharedDetectionMs } from '../../../scenario/editing/matchedDetection';
 import type { ComparisonSummary, OutageDots } from '../../../drawing/leader-bar/comparisonSummary';
 import { layOutStatusBar } from '../../../drawing/leader-bar/statusBarLayout';
 import { Button } from '../../components/Button';

@@ -17,8 +17,8 @@ import {
   findSharedDetectionMs,
   getDetectionParams,
   listDetectionParamNames,
-} from '../../../scenario/matchedDetection';
-import { isExercise } from '../../../session/exerciseAnswer';
+} from '../../../scenario/editing/matchedDetection';
+import { isExercise } from '../../../session/exercises/exerciseAnswer';
 import { Button } from '../../components/Button';
 import { DropdownButton, MenuChoices, MenuItem, MenuSection } from '../../components/Menu';
 import type { ActiveComparison } from '../../state/context/appContext';

@@ -8,7 +8,7 @@ import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { FAULT_TABLE } from '../../../experiments/faultTable';
 import { getLoadedProperties } from '../../../properties/registry';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import type { RunView } from '../../../session/types';
 import type { ComparedCluster } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';

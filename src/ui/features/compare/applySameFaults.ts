@@ -7,10 +7,10 @@ import {
   findTimeWhenAllClustersHaveLeader,
   copyFaultsFromFirstScenario,
 } from '../../../experiments/clusterComparison';
-import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
-import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
-import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
-import { msToUs } from '../../../scenario/timeUnits';
+import type { AdaptedScenario } from '../../../scenario/editing/adaptToAlgorithm';
+import { adaptScenarioToAlgorithm } from '../../../scenario/editing/adaptToAlgorithm';
+import { getScenarioTimeShiftUs } from '../../../scenario/editing/commandTimeShift';
+import { msToUs } from '../../../scenario/parsing/timeUnits';
 import type { Result, Scenario } from '../../../scenario/types';
 import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
 import {
@@ -18,7 +18,7 @@ import {
   retargetFaultsToClusterLeader,
 } from '../../../session/alignComparedClusterLeaders';
 import { createSession } from '../../../session/createSession';
-import { canApplyIntent, withRecordedIntents } from '../../../session/faultIntent';
+import { canApplyIntent, withRecordedIntents } from '../../../session/commands/faultIntent';
 import type { Session } from '../../../session/types';
 import { CombinedSession } from './combinedSession';
 

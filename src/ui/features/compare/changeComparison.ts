@@ -1,22 +1,22 @@
 /** Starts and changes comparisons. Every change keeps the other clusters and the faults. */
-import { hasSetup } from '../../../scenario/algorithmEntries';
-import { menuEntries } from '../../../scenario/algorithmCatalog';
+import { hasSetup } from '../../../scenario/library/algorithmEntries';
+import { menuEntries } from '../../../scenario/library/algorithmCatalog';
 import {
   CUT_OFF_LEADER,
   FIVE_WAYS,
   FIVE_WAYS_DETECTION_MS,
   FIVE_WAYS_FAULT_MS,
-} from '../../../scenario/fiveWaysComparison';
+} from '../../../scenario/library/fiveWaysComparison';
 import {
   DETECTION_CHOICES_MS,
   findSharedDetectionMs,
   getDetectionParams,
   listDetectionParamNames,
   withDetection,
-} from '../../../scenario/matchedDetection';
+} from '../../../scenario/editing/matchedDetection';
 import type { Scenario } from '../../../scenario/types';
 import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
-import { isTiedToRun } from '../../../session/faultIntent';
+import { isTiedToRun } from '../../../session/commands/faultIntent';
 import type { ActiveComparison, App } from '../../state/context/appContext';
 import { getComparison } from '../../state/context/currentMode';
 import { loadClusters, openAsGiven } from './openClusters';

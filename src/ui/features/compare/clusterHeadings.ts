@@ -11,9 +11,9 @@ import {
   describeDisagreement,
   formatElectionCost,
   formatOutcome,
-} from '../../../session/describeAnswer';
-import { getExerciseProgress, isExercise } from '../../../session/exerciseAnswer';
-import { listExerciseDifferences } from '../../../session/exerciseDifferences';
+} from '../../../session/exercises/describeAnswer';
+import { getExerciseProgress, isExercise } from '../../../session/exercises/exerciseAnswer';
+import { listExerciseDifferences } from '../../../session/exercises/exerciseDifferences';
 import { findViolatedProperty, findViolationSoFar } from '../../../session/safetyViolations';
 import type { RunView } from '../../../session/types';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';

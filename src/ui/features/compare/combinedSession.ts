@@ -3,7 +3,7 @@
  * reads return the first. This lets a comparison use the same controls as a single run.
  */
 import type { CommandAction, Micros } from '../../../engine/protocol';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type {
   UserActionResult,
   UndoableChange,
@@ -11,7 +11,7 @@ import type {
   RunEndInfo,
   Session,
 } from '../../../session/types';
-import { canApplyIntent, recordIntent } from '../../../session/faultIntent';
+import { canApplyIntent, recordIntent } from '../../../session/commands/faultIntent';
 import { areBugTwins } from '../../../scenario/bugSettings';
 
 export class CombinedSession implements Session {

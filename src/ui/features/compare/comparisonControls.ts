@@ -5,7 +5,7 @@
 import i18next from 'i18next';
 import type { CommandAction, Micros } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
@@ -18,7 +18,7 @@ import { createPlaybackControls } from '../../state/player/playbackControls';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createComparisonStepControls, seekToAllAnswers } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 
 export interface ComparisonControlsDependencies {
   /** The `App` of the main run, which is the run that the URL tracks. */

@@ -5,7 +5,7 @@ import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
+import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import { chooseDetectionMs } from './changeComparison';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 

@@ -3,9 +3,13 @@
  * with.
  */
 import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
-import { getMenuEntry, getParamsForVariant, menuEntries } from '../../../scenario/algorithmCatalog';
-import type { AlgorithmEntry } from '../../../scenario/algorithmEntries';
-import { algorithmEntries, getEntryOf } from '../../../scenario/algorithmEntries';
+import {
+  getMenuEntry,
+  getParamsForVariant,
+  menuEntries,
+} from '../../../scenario/library/algorithmCatalog';
+import type { AlgorithmEntry } from '../../../scenario/library/algorithmEntries';
+import { algorithmEntries, getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import {
   findExerciseDefinition,
@@ -18,11 +22,11 @@ import {
 } from '../../../scenario/exercise/exerciseScenario';
 import { getTopologySpec } from '../../../scenario/getTopologySpec';
 import { isTimerParamOff } from '../../../scenario/textbookTiming';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { getVariantFormSpec, omitUnusedParams } from '../../../scenario/variantFormSpecs';
-import { isExercise } from '../../../session/exerciseAnswer';
+import { isExercise } from '../../../session/exercises/exerciseAnswer';
 import type { ParamDraft } from '../settings/paramFormValues';
 import {
   paramValueToDraft,

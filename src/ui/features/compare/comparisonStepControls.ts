@@ -2,11 +2,14 @@
  * Steps to the next or previous notable event in any of the compared runs. It computes ahead as
  * needed, and discards that work if no event is found.
  */
-import { getKeyEvents } from '../../../narration/keyEventList';
-import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
-import { hasRounds } from '../../../narration/rounds';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
+import {
+  findNextNotableEvent,
+  findPreviousNotableEvent,
+} from '../../../narration/key-events/notableEvents';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import type { Micros } from '../../../engine/protocol';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Session } from '../../../session/types';
 import { notifyNothingAhead } from '../../state/player/notifyNothingAhead';
 import type { LessonStore } from '../../state/stores/lessonStore';

@@ -9,7 +9,7 @@ import { METRICS, getRangeFromFirstFault } from '../../../measure/metrics';
 import { getMetricOverRange, listMetricNames } from '../../../measure/released/lessonMetrics';
 import { RUN_START } from '../../../measure/statusHistory';
 import type { TotalsColumn } from '../../../drawing/leader-bar/comparisonSummary';
-import { getExerciseProgress } from '../../../session/exerciseAnswer';
+import { getExerciseProgress } from '../../../session/exercises/exerciseAnswer';
 import type { Playhead, RunView } from '../../../session/types';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';
 

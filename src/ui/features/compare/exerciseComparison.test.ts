@@ -9,7 +9,7 @@ import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario
 import { EMPTY_EXERCISE, buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import { computeExerciseAnswer } from '../../../session/exerciseAnswer';
+import { computeExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
 import { runToEnd } from '../../../session/runToEnd';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { getComparedClusterNames } from './clusterNames';
@@ -22,7 +22,7 @@ import {
   getDefaultComparisonChoice,
 } from './comparisonScenarioBuilder';
 import { seekToAllAnswers } from './comparisonStepControls';
-import { listExerciseDifferences } from '../../../session/exerciseDifferences';
+import { listExerciseDifferences } from '../../../session/exercises/exerciseDifferences';
 import { TIME_FORMATTERS } from '../../../i18n/timeFormatter';
 
 const RING: Scenario = {

@@ -4,14 +4,14 @@
  * comparison ends.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
-import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
+import type { AutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
+import { computeAutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
 import { findTimeWhenAllClustersHaveLeader } from '../../../experiments/clusterComparison';
 import { seekSessionToPosition } from '../../../lessons';
-import { withEnvironmentOf } from '../../../scenario/adaptToAlgorithm';
+import { withEnvironmentOf } from '../../../scenario/editing/adaptToAlgorithm';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import { countChanges } from '../../../measure/statusHistory';
-import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
+import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import { getDetectionUs } from '../../../session/detectionTime';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';

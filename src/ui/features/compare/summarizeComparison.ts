@@ -6,12 +6,15 @@ import { readAfterFault } from '../../../experiments/statistics';
 import { METRICS } from '../../../measure/metrics';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_SEED } from '../../../scenario/defaultSettings';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
-import { findSharedDetectionMs, listDetectionParamNames } from '../../../scenario/matchedDetection';
+import {
+  findSharedDetectionMs,
+  listDetectionParamNames,
+} from '../../../scenario/editing/matchedDetection';
 import type { Command } from '../../../engine/protocol';
 import type { ComparisonSummary } from '../../../drawing/leader-bar/comparisonSummary';
-import { isExercise } from '../../../session/exerciseAnswer';
+import { isExercise } from '../../../session/exercises/exerciseAnswer';
 import type { RunView } from '../../../session/types';
-import { capitalizeCommand, describeCommand } from '../../../session/describeCommand';
+import { capitalizeCommand, describeCommand } from '../../../session/commands/describeCommand';
 import { describeNetworkLinkSettings } from '../actions/describeLinkSettings';
 import { describeClusters, groupHeadings } from './clusterHeadings';
 import { findFirstFaultUs, listAnswers, listStatistics, listTotals } from './comparisonTotals';

@@ -14,10 +14,10 @@ import {
 import type { SearchableProperty } from '../../../fuzz/search/searchOptions';
 import { loadSearchTarget } from '../../../fuzz/search/searchTarget';
 import type { SearchTarget } from '../../../fuzz/search/types';
-import { counterexampleTexts } from '../../../i18n/en/counterexample';
+import { counterexampleTexts } from '../../../i18n/en/simulate/counterexample';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
-import { Checkbox, Radio } from '../../components/Checkbox';
+import { Checkbox, Radio } from '../../components/forms/Checkbox';
 import { ProgressBar } from '../../components/ProgressBar';
 import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';

@@ -5,7 +5,7 @@ import type { BugDescription } from '../../../engine/protocol';
 import { logGridTexts } from '../../../i18n/en/logGrid';
 import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
-import { readLogGrid } from '../../../session/logGrid';
+import { readLogGrid } from '../../../session/logs/logGrid';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { LogGridTable } from '../inspector/LogGridTable';

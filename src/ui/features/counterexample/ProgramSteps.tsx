@@ -7,7 +7,7 @@ import {
   formatFinalStatesHeading,
 } from '../../../diagnosis/formatDetails';
 import type { Explanation } from '../../../diagnosis/types';
-import { programStepsTexts } from '../../../i18n/en/programSteps';
+import { programStepsTexts } from '../../../i18n/en/code/programSteps';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { TextWithCode } from '../../components/TextWithCode';
 import './explanation.css';

@@ -3,7 +3,7 @@ import { Bug, Zap } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { counterexampleTexts } from '../../../i18n/en/counterexample';
+import { counterexampleTexts } from '../../../i18n/en/simulate/counterexample';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
 import { Chip } from '../../components/Chip';

@@ -3,7 +3,7 @@ import { Bug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { switchBugOn } from '../../../scenario/bugSettings';
-import { Segmented } from '../../components/Segmented';
+import { Segmented } from '../../components/forms/Segmented';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useApp } from '../../state/context/appContext';
 import { compareWithCorrectAlgorithm, getCorrectScenario } from '../what-if/bugActions';

@@ -11,9 +11,9 @@ import {
   findExplainedViolation,
 } from '../../../fuzz/search/findExplainedViolation';
 import type { FoundViolation } from '../../../fuzz/search/types';
-import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
+import { listClockDrifts } from '../../../narration/violations/clockDriftAtViolation';
 import { formatPhrase } from '../../../narration/phraseFormat';
-import { listViolationSteps } from '../../../narration/violationSteps';
+import { listViolationSteps } from '../../../narration/violations/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
 import type { Session } from '../../../session/types';
 import { createPhraseTranslator } from '../../lib/translateCaptions';

@@ -6,8 +6,8 @@ import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Algorithm } from '../../../engine/protocol';
-import { groupAlgorithms } from '../../../scenario/algorithmCatalog';
-import { exerciseFormTexts } from '../../../i18n/en/exerciseForm';
+import { groupAlgorithms } from '../../../scenario/library/algorithmCatalog';
+import { exerciseFormTexts } from '../../../i18n/en/simulate/exerciseForm';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import {
   findExerciseDefinition,
@@ -20,9 +20,9 @@ import { applyExerciseEdit } from '../../../scenario/exercise/editExercise';
 import type { ExerciseProblems, ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { listEmptyTwistFields } from '../../../scenario/exercise/twists';
-import { findInitialLogsWarning } from '../../../scenario/initialTermsValidation';
+import { findInitialLogsWarning } from '../../../scenario/validation/initialTermsValidation';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useMainApp } from '../../state/context/currentMode';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';

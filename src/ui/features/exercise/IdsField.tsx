@@ -6,7 +6,7 @@ import type { ExerciseNode } from '../../../scenario/exercise/parseIds';
 import { formatIds, orderNodes, parseIds } from '../../../scenario/exercise/parseIds';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { generateSeed } from '../../lib/randomSeed';
 import { editDraft } from './draftStore';
 import { setDraftIds } from './exerciseDraft';

@@ -6,11 +6,11 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { EditableExercise } from '../../../scenario/exercise/editExercise';
 import type { Command } from '../../../engine/protocol';
-import { describePlannedCommand } from '../../../session/describeExercise';
+import { describePlannedCommand } from '../../../session/exercises/describeExercise';
 import { draftStore, editDraft } from './draftStore';
 import type { FieldProps } from './fieldParts';
 import { FieldProblem, getProblemId } from './fieldParts';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 
 function describePart(
   path: string,

@@ -9,7 +9,7 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { formatEdges } from '../../../scenario/exercise/parseEdges';
-import { listTopologyKinds } from '../../../scenario/topologyValidation';
+import { listTopologyKinds } from '../../../scenario/validation/topologyValidation';
 import { editDraft } from './draftStore';
 import { setDraftEdges } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';

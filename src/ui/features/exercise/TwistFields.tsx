@@ -14,9 +14,9 @@ import {
   getTwistField,
 } from '../../../scenario/exercise/twists';
 import { Button } from '../../components/Button';
-import type { FormFieldProps } from '../../components/formField';
-import type { SelectOption } from '../../components/Select';
-import { Select } from '../../components/Select';
+import type { FormFieldProps } from '../../components/forms/formField';
+import type { SelectOption } from '../../components/forms/Select';
+import { Select } from '../../components/forms/Select';
 import { editDraft } from './draftStore';
 import type { FieldProps } from './fieldParts';
 import { ExerciseTextField, FieldProblem, getProblemId } from './fieldParts';

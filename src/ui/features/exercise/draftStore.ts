@@ -6,7 +6,7 @@ import type { EditableExercise } from '../../../scenario/exercise/editExercise';
 import { openExerciseForEditing } from '../../../scenario/exercise/editExercise';
 import { readExerciseValues } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
-import { hasAnswer } from '../../../session/exerciseAnswer';
+import { hasAnswer } from '../../../session/exercises/exerciseAnswer';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';
 import type { ExerciseDraft } from './exerciseDraft';
 import {

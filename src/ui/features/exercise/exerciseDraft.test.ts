@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
-import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../../../scenario/library/scenarioLibrary';
 import { draftStore, editDraft, restoreReplacedDraft, startDraftFromRun } from './draftStore';
 import {
   createDraft,

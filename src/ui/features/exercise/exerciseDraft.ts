@@ -1,6 +1,6 @@
 /** What the user has entered in the exercise form, and the defaults for everything else. */
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { getEntryById } from '../../../scenario/algorithmEntries';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { getEntryById } from '../../../scenario/library/algorithmEntries';
 import { getRecommendedValues } from '../../../scenario/exercise/conventions';
 import type { PerNodeExerciseField } from '../../../scenario/exercise/definitionTypes';
 import { findExerciseDefinition } from '../../../scenario/exercise/definitions';

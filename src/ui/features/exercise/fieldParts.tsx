@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { useId } from 'react';
 import type { ExerciseProblems } from '../../../scenario/exercise/exerciseScenario';
 import type { ExerciseDraft, ResolvedDraft } from './exerciseDraft';
-import { Radio } from '../../components/Checkbox';
-import { TextField } from '../../components/TextField';
-import type { TextFieldProps } from '../../components/TextField';
+import { Radio } from '../../components/forms/Checkbox';
+import { TextField } from '../../components/forms/TextField';
+import type { TextFieldProps } from '../../components/forms/TextField';
 
 export interface FieldProps extends ResolvedDraft {
   readonly draft: ExerciseDraft;

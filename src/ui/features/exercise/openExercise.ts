@@ -1,6 +1,6 @@
 /** Opens a scenario from the exercise form, paused at its answer or at its start. */
 import type { Scenario } from '../../../scenario/types';
-import { hasAnswer } from '../../../session/exerciseAnswer';
+import { hasAnswer } from '../../../session/exercises/exerciseAnswer';
 import { seekToAnswer } from '../../state/actions/exerciseActions';
 import type { App } from '../../state/context/appContext';
 

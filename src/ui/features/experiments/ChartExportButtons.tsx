@@ -8,7 +8,7 @@ import { useStore } from 'zustand';
 import type { ChartSize } from '../../../export/chartImage';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
 import { experimentStore } from './experimentStore';
 import { ExportSizeContext } from './useChartSize';

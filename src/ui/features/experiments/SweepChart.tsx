@@ -11,7 +11,7 @@ import {
   findPublishedReferenceCurves,
   getCurveValue,
 } from '../../../experiments/publishedReferenceCurves';
-import { groupBy } from '../../../lib/groupBy';
+import { groupBy } from '../../../lib/collections/groupBy';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';

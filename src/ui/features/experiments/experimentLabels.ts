@@ -4,10 +4,10 @@ import type { Algorithm, Json } from '../../../engine/protocol';
 import type { DurationUnit, TimeFormatter } from '../../../i18n/timeFormatter';
 import { FAULT_COMMANDS } from '../../../measure/metrics';
 import { findSweepHint } from '../../../experiments/sweepHints';
-import { groupBy } from '../../../lib/groupBy';
+import { groupBy } from '../../../lib/collections/groupBy';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
-import { describeCommand } from '../../../session/describeCommand';
+import { describeCommand } from '../../../session/commands/describeCommand';
 import { getParamLabel } from '../../lib/labels/paramLabel';
 import type { ExperimentResultGroup } from './experimentStore';
 

@@ -5,7 +5,10 @@ import { algorithm as franklin } from '../../../algorithms/franklin/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import { algorithm as ring } from '../../../algorithms/ring/index';
 import type { Algorithm } from '../../../engine/protocol';
-import { findScenarioLibraryEntry, loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
+import {
+  findScenarioLibraryEntry,
+  loadScenarioLibrary,
+} from '../../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import type { ExperimentCluster, ExperimentRequest } from './planExperiment';
 import { canShuffleNodes, planExperiment } from './planExperiment';

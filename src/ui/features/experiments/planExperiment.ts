@@ -6,10 +6,10 @@ import {
   isNodeCount,
 } from '../../../experiments/parseAndApplySweepValues';
 import { findSweptValueType } from '../../../experiments/sweepSuggestions';
-import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
+import { adaptScenarioToAlgorithm } from '../../../scenario/editing/adaptToAlgorithm';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
-import { validateScenario } from '../../../scenario/validateScenario';
-import { isTiedToRun } from '../../../session/faultIntent';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
+import { isTiedToRun } from '../../../session/commands/faultIntent';
 import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';
 
 export interface ExperimentCluster {

@@ -1,9 +1,9 @@
 /** The clusters that "Run many times" measures. */
 import { useMemo } from 'react';
-import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
+import { getScenarioTimeShiftUs } from '../../../scenario/editing/commandTimeShift';
 import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { withRecordedIntents } from '../../../session/faultIntent';
+import { withRecordedIntents } from '../../../session/commands/faultIntent';
 import type { Session } from '../../../session/types';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { ComparedCluster } from '../../state/context/appContext';

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { ProgressBar } from '../../components/ProgressBar';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';

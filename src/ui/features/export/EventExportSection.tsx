@@ -11,7 +11,7 @@ import { downloadText } from '../../lib/download';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { withRunComputedTo } from './withRunComputedTo';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
 
 export function EventExportSection({ range }: { readonly range: ExportTimeRange }): ReactNode {

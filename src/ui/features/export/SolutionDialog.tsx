@@ -18,7 +18,7 @@ import { exportTexts } from '../../../i18n/en/export';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { computeCorrectResponse, describeInstance } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
-import { hasAnswer } from '../../../session/exerciseAnswer';
+import { hasAnswer } from '../../../session/exercises/exerciseAnswer';
 import { Button } from '../../components/Button';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 import { ExportButton } from '../notices/ExportButton';

@@ -16,10 +16,10 @@ import {
   createStaticSceneOptions,
 } from '../../../export/clusterViewImage';
 import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../../export/svgTree';
-import { advanceAutoPlayback } from '../../../narration/advanceAutoPlayback';
-import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
-import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
-import { buildStageLegend } from '../../../drawing/buildLegend';
+import { advanceAutoPlayback } from '../../../narration/pacing/advanceAutoPlayback';
+import { computeAutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
+import { computeAutoPlaybackSeconds } from '../../../narration/pacing/playbackDuration';
+import { buildStageLegend } from '../../../drawing/legend/buildLegend';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { RunView, Session } from '../../../session/types';

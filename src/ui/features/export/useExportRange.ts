@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ExportTimeRange } from '../../../export/eventLogExport';
 import { getDefaultExportTimeRange } from '../../../export/eventLogExport';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { useApp } from '../../state/context/appContext';
 import { getPlaybackLoopRange } from '../../state/stores/timeNavigationStore';
 import { withRunComputedTo } from './withRunComputedTo';

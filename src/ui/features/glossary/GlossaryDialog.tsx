@@ -6,7 +6,7 @@ import { glossaryTexts } from '../../../i18n/en/glossary';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { glossaryQueryStore } from './glossaryRequest';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import './glossary.css';
 
 registerUiTranslations(glossaryTexts);

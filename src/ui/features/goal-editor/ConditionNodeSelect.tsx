@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
-import { Select } from '../../components/Select';
-import { Checkbox } from '../../components/Checkbox';
+import { Select } from '../../components/forms/Select';
+import { Checkbox } from '../../components/forms/Checkbox';
 
 type NodeSelection = NodeId | readonly NodeId[] | undefined;
 

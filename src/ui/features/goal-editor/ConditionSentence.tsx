@@ -4,14 +4,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
-import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
+import { getSupportedEventConditionKeys } from '../../../scenario/schema/eventConditionSchema';
 import type { EventCondition } from '../../../engine/protocol';
 import type { MetricGoal } from '../../../scenario/types';
-import { isDurationGoal } from '../../../session/goalEvaluation';
+import { isDurationGoal } from '../../../session/goals/goalEvaluation';
 import { useApp } from '../../state/context/appContext';
-import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
 import { formatTimeInput, parseTimeInput } from '../../lib/timeInput';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import type { GoalConditionType } from './conditionTypes';
 import {
   createGoalCondition,

@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import type { GoalConditionType } from './conditionTypes';
 import {
   GOAL_CONDITION_CATEGORIES,

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_SUBGOALS, MAX_GOAL_DEPTH } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import type { GoalOperator, SingleConditionGoal } from './goalTreeEdits';
 import {
   GOAL_OPERATORS,

@@ -10,7 +10,7 @@ import { MAX_SUBGOALS } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import { useApp } from '../../state/context/appContext';
-import { conditionEditorTexts } from '../../../i18n/en/conditionEditor';
+import { conditionEditorTexts } from '../../../i18n/en/teach/conditionEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { createGoalCondition } from './conditionTypes';
 import {

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Goal } from '../../../scenario/types';
-import type { GoalResult } from '../../../session/goalEvaluation';
+import type { GoalResult } from '../../../session/goals/goalEvaluation';
 import type { Playhead } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 
 interface Props {
   readonly label: string;

@@ -2,17 +2,20 @@
  * The kinds of condition that the goal editor offers: events, lasting states and metrics. The list
  * is derived from the goal evaluator, so new kinds appear automatically.
  */
-import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
+import { getSupportedEventConditionKeys } from '../../../scenario/schema/eventConditionSchema';
 import type { EventCondition, EventConditionName } from '../../../engine/protocol';
 import type { MetricGoal, StateCondition } from '../../../scenario/types';
-import { canEventConditionMatch } from '../../../session/findMatchingEvents';
+import { canEventConditionMatch } from '../../../session/goals/findMatchingEvents';
 import { listMetricNames } from '../../../measure/released/lessonMetrics';
-import { isDurationGoal } from '../../../session/goalEvaluation';
-import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+import { isDurationGoal } from '../../../session/goals/goalEvaluation';
+import {
+  EVENT_CONDITIONS,
+  EVENT_CONDITION_NAMES,
+} from '../../../session/goals/eventConditionKinds';
 import {
   CLUSTER_STATE_CONDITIONS,
   CLUSTER_STATE_CONDITION_NAMES,
-} from '../../../session/clusterStateTimeRanges';
+} from '../../../session/goals/clusterStateTimeRanges';
 import type { RunView } from '../../../session/types';
 import type { SingleConditionGoal } from './goalTreeEdits';
 

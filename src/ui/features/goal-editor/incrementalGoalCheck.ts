@@ -3,8 +3,8 @@
  * runs.
  */
 import type { Goal } from '../../../scenario/types';
-import { evaluateGoalWatcher, createGoalWatcher } from '../../../session/goalEvaluation';
-import type { GoalResult } from '../../../session/goalEvaluation';
+import { evaluateGoalWatcher, createGoalWatcher } from '../../../session/goals/goalEvaluation';
+import type { GoalResult } from '../../../session/goals/goalEvaluation';
 import type { Playhead, RunView } from '../../../session/types';
 
 export interface IncrementalGoalCheck {

@@ -1,7 +1,7 @@
 /** Labels for the condition types of the open run. */
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { conditionEditorTexts } from '../../../i18n/en/conditionEditor';
+import { conditionEditorTexts } from '../../../i18n/en/teach/conditionEditor';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { useApp } from '../../state/context/appContext';
 import type { GoalConditionType } from './conditionTypes';

@@ -13,9 +13,9 @@ import {
   findWorksheetProblem,
 } from '../../../grading/gradebooks/moodleWorksheet';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
-import { truncateWithEllipsis } from '../../../scenario/validationProblems';
+import { truncateWithEllipsis } from '../../../scenario/validation/validationProblems';
 import { Button } from '../../components/Button';
-import { CopyField, useCopyField } from '../../components/CopyField';
+import { CopyField, useCopyField } from '../../components/forms/CopyField';
 import { downloadText, toFileName } from '../../lib/download';
 import { ExportButton } from '../notices/ExportButton';
 import type { GradedClass } from './gradedClass';

@@ -6,7 +6,7 @@ import type { MarkChange, StudentGrade } from '../../../grading/gradeTypes';
 import { isDecision } from '../../../grading/gradebooks/markChanges';
 import { sumPoints } from '../../../lessons/sumPoints';
 import { Button } from '../../components/Button';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { showNotice } from '../../state/stores/noticeStore';
 import { getStudentLabel, needsReview } from './GradesTable';
 

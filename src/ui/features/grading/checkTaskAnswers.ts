@@ -9,7 +9,7 @@ import type { GradedAnswer } from '../../../grading/tasks/grading';
 import { startGradingAnswers } from '../../../grading/tasks/grading';
 import type { StudentGrade } from '../../../grading/gradeTypes';
 import { readInputFiles } from '../../../grading/submissions/submissionFiles';
-import { truncateWithEllipsis } from '../../../scenario/validationProblems';
+import { truncateWithEllipsis } from '../../../scenario/validation/validationProblems';
 import { formatProblems } from '../../lib/labels/formatProblems';
 import { getShareUrl } from '../../lib/shareUrl';
 import { runInTimeSlices } from '../../lib/timeSlicing';

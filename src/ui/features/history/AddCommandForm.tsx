@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatTarget } from '../../../session/describeCommand';
+import { formatTarget } from '../../../session/commands/describeCommand';
 import type { Command, CommandAction, NodeId } from '../../../engine/protocol';
-import { createManualCommandAtMs } from '../../../session/editManualCommands';
+import { createManualCommandAtMs } from '../../../session/commands/editManualCommands';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { useApp } from '../../state/context/appContext';
 import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickNodeActions';
 import { useCommandTimeField } from './useCommandTimeField';

@@ -9,7 +9,7 @@ import {
   getManualCommands,
   sortCommandsByTime,
   rescheduleCommand,
-} from '../../../session/editManualCommands';
+} from '../../../session/commands/editManualCommands';
 import type { Command } from '../../../engine/protocol';
 import type { CommandRecord } from '../../../session/types';
 import { ActionButton } from '../actions/ActionButton';

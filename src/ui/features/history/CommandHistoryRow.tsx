@@ -4,14 +4,14 @@ import type { ReactNode } from 'react';
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
-import { describeEvent } from '../../../narration/stepCaptions';
+import { describeEvent } from '../../../narration/captions/stepCaptions';
 import { describeCommandSkipReason } from '../../../session/runSummary';
 import type { CommandRecord } from '../../../session/types';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { Chip } from '../../components/Chip';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { capitalizeCommand, describeCommand } from '../../../session/describeCommand';
+import { capitalizeCommand, describeCommand } from '../../../session/commands/describeCommand';
 import { useCommandTimeField } from './useCommandTimeField';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 

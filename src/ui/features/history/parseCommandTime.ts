@@ -1,8 +1,8 @@
 /** Parses and validates the time that a user types for a command. */
 import type { Micros } from '../../../engine/protocol';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Scenario } from '../../../scenario/types';
-import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
 import { parseTimeInput } from '../../lib/timeInput';
 
 /**

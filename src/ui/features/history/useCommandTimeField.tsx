@@ -7,7 +7,7 @@ import { useApp } from '../../state/context/appContext';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { parseCommandTime } from './parseCommandTime';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { appendTimeUnit } from '../../../lib/textFormats';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 

@@ -3,7 +3,7 @@ import { ClipboardCheck, FileOutput, Printer } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { instructorTexts } from '../../../i18n/en/instructor';
+import { instructorTexts } from '../../../i18n/en/teach/instructor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LoadedLesson } from '../../../lessons';
 import { Button } from '../../components/Button';

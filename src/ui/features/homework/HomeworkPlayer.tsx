@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
+import { homeworkPlayerTexts } from '../../../i18n/en/learn/homeworkPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { hasTemporaryStorage, isScormPackage } from '../../lib/detectHosting';

@@ -11,7 +11,7 @@ import {
   markOwnHomework,
   ownHomeworkStore,
 } from '../../state/stores/ownHomework';
-import { FileButton } from '../../components/FileInput';
+import { FileButton } from '../../components/forms/FileInput';
 import { HomeworkActions } from './HomeworkActions';
 import { readLessonFile } from '../lesson-file/readLessonFile';
 import './instructorTools.css';

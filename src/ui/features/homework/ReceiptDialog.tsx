@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
-import { lessonPlayerTexts } from '../../../i18n/en/lessonPlayer';
+import { homeworkPlayerTexts } from '../../../i18n/en/learn/homeworkPlayer';
+import { lessonPlayerTexts } from '../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { SubmittedAnswer } from '../../../lessons/submission';
 import { decodeSubmission } from '../../../lessons/submission';

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { hasVariants, normalizeStudentId } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { OwnTabOffer } from '../../components/OwnTabOffer';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { hasTemporaryStorage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import {

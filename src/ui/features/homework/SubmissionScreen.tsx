@@ -8,8 +8,8 @@ import type { LoadedLesson, LoadedLessonScene, QuestionResponse } from '../../..
 import { finishSceneDryRun } from '../../../lessons';
 import { encodeSubmissionLink } from '../../../lessons/submission';
 import { Button } from '../../components/Button';
-import type { CopyFieldElement } from '../../components/CopyField';
-import { CopyField } from '../../components/CopyField';
+import type { CopyFieldElement } from '../../components/forms/CopyField';
+import { CopyField } from '../../components/forms/CopyField';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { isScormPackage } from '../../lib/detectHosting';
 import { pageStore } from '../../state/stores/globalUiStore';

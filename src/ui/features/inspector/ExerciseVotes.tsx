@@ -6,15 +6,15 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createSession } from '../../../session/createSession';
-import type { LogGrid } from '../../../session/logGrid';
-import { readLogGrid } from '../../../session/logGrid';
+import type { LogGrid } from '../../../session/logs/logGrid';
+import { readLogGrid } from '../../../session/logs/logGrid';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
 import type { RunView } from '../../../session/types';
-import { isAnswerReached } from '../../../session/exerciseAnswer';
+import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import { useApp } from '../../state/context/appContext';
 import { LogGridTable } from './LogGridTable';
 import { useVotePredictor, VotePredictionTable } from './VotePredictionTable';
-import { RadioGroup } from '../../components/Checkbox';
+import { RadioGroup } from '../../components/forms/Checkbox';
 
 const LOG_TIMES = ['start', 'end'] as const;
 

@@ -8,7 +8,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { HeldEventKind, PendingEvent } from '../../../engine/protocol';
 import { getActionShortcut } from '../../state/actions/pageActions';
-import { getMessageAppearance } from '../../../drawing/messageAppearance';
+import { getMessageAppearance } from '../../../drawing/messages/messageAppearance';
 import { formatMessageLabel } from '../../../narration/formatMessageName';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeView, Algorithm } from '../../../engine/protocol';
-import { formatParamAssignments } from '../../../session/describeCommand';
+import { formatParamAssignments } from '../../../session/commands/describeCommand';
 import { describeNodeForScreenReader } from '../../../narration/describeNode';
 import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -25,7 +25,7 @@ import {
   findLastHandledEvent,
   diffVariables,
 } from './variableDiff';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { Button } from '../../components/Button';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './nodePanel.css';

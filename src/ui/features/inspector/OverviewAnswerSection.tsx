@@ -8,32 +8,32 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { ROUND_US } from '../../../narration/rounds';
+import { ROUND_US } from '../../../narration/rounds/rounds';
 import {
   describeAnswerEnd,
   describeAnswerTime,
   describeElections,
   describeDisagreement,
   formatOutcome,
-} from '../../../session/describeAnswer';
-import { formatAttemptSuffix } from '../../../session/exerciseElections';
+} from '../../../session/exercises/describeAnswer';
+import { formatAttemptSuffix } from '../../../session/exercises/exerciseElections';
 import {
   describeRunArrivalOrder,
   formatNodes,
   formatNodesInSentence,
   listInitiators,
-} from '../../../session/describeExercise';
+} from '../../../session/exercises/describeExercise';
 import type {
   ConventionInForce,
   ExerciseAnswer,
   ExerciseProgress,
-} from '../../../session/exerciseAnswer';
-import { getExerciseProgress } from '../../../session/exerciseAnswer';
-import { findLeadership } from '../../../session/exerciseElections';
+} from '../../../session/exercises/exerciseAnswer';
+import { getExerciseProgress } from '../../../session/exercises/exerciseAnswer';
+import { findLeadership } from '../../../session/exercises/exerciseElections';
 import { getTimeUnit } from '../../../session/displayUnit';
-import { describeOverwrittenEntries } from '../../../session/overwrittenEntries';
+import { describeOverwrittenEntries } from '../../../session/logs/overwrittenEntries';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { seekToAnswer, switchConvention } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';

@@ -4,14 +4,14 @@ import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { listStarters } from '../../../scenario/exercise/exerciseScenario';
-import type { EvaluatedFormula } from '../../../session/exerciseAnswer';
+import type { EvaluatedFormula } from '../../../session/exercises/exerciseAnswer';
 import {
   formatFormulaInputs,
   isAnswerReached,
   listFormulas,
-} from '../../../session/exerciseAnswer';
+} from '../../../session/exercises/exerciseAnswer';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';

@@ -7,7 +7,7 @@ import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
 import { hasPrimary } from '../../../measure/clusterStatus';
 import { getStatus } from '../../../measure/measureAtPlayhead';
-import { getCaptionTermLabelKey } from '../../../narration/electionRoundLabels';
+import { getCaptionTermLabelKey } from '../../../narration/rounds/electionRoundLabels';
 import { listStatusParts } from '../../lib/labels/formatStatus';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 

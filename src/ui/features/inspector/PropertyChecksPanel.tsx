@@ -16,7 +16,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getLoadedProperties } from '../../../properties/registry';
 import type { Violation, PropertyResult } from '../../../properties/types';
-import { describeLeaderConflict } from '../../../narration/leaderConflictCaptions';
+import { describeLeaderConflict } from '../../../narration/cluster-status/leaderConflictCaptions';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Step } from '../../../engine/protocol';
-import { describeEvent } from '../../../narration/stepCaptions';
+import { describeEvent } from '../../../narration/captions/stepCaptions';
 import { getProgramOutput } from '../../../session/programEventDetails';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';

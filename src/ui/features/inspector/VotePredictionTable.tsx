@@ -12,9 +12,9 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { LogRow } from '../../../session/logGrid';
+import type { LogRow } from '../../../session/logs/logGrid';
 import { useApp } from '../../state/context/appContext';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { Table } from '../../components/Table';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 

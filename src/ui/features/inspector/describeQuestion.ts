@@ -1,12 +1,12 @@
 /** The question that the Overview shows before an exercise's answer. */
 import type { Algorithm } from '../../../engine/protocol';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { readTwists } from '../../../scenario/exercise/twists';
-import { hasLibraryDescription } from '../../../scenario/scenarioLibrary';
+import { hasLibraryDescription } from '../../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import { describeExercise } from '../../../session/describeExercise';
-import { formatDefaultQuestion } from '../../../session/exerciseTime';
+import { describeExercise } from '../../../session/exercises/describeExercise';
+import { formatDefaultQuestion } from '../../../session/exercises/exerciseTime';
 
 const MAX_EVENTS = 10_000;
 

@@ -3,8 +3,8 @@
  * node pair, so that a million rows stay cheap.
  */
 import type { TFunction } from 'i18next';
-import { formatCommandEvent } from '../../../session/describeCommand';
-import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
+import { formatCommandEvent } from '../../../session/commands/describeCommand';
+import { isDeadlineEvent } from '../../../session/goals/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { EventMatcher } from './filteredEventList';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';

@@ -1,8 +1,8 @@
 /** Formats state and message values as short text. */
 import type { Json } from '../../../engine/protocol';
 import { translateTextToPython } from '../../../diagnosis/translateToPython';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
-import { formatProgramValue, readTaggedValue } from '../../../lib/programValues';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
+import { formatProgramValue, readTaggedValue } from '../../../lib/programs/programValues';
 
 /** Longer values are truncated with an ellipsis. */
 const MAX_LENGTH = 400;

@@ -7,7 +7,7 @@ import { loadAlgorithm } from '../../../algorithms/registry';
 import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { Scenario } from '../../../scenario/types';
 import { getLeaseRows } from './NodeLeaseSection';
-import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 
 it('shows both sides of a lease, and how far a slow clock overruns it', async () => {
   const algorithm = await loadAlgorithm('consul');

@@ -3,8 +3,8 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { getCurrentCaption } from '../../../narration/currentCaption';
-import { isMainStepInRun } from '../../../narration/mainSteps';
+import { getCurrentCaption } from '../../../narration/captions/currentCaption';
+import { isMainStepInRun } from '../../../narration/pacing/mainSteps';
 
 export function useCaptionEventDetails(): Step | null {
   const { session, stores } = useApp();

@@ -1,7 +1,7 @@
 /** Display names of messages and timers in the inspector panels. */
 import { useTranslation } from 'react-i18next';
 import type { AnyMessage } from '../../../engine/protocol';
-import { getMessageAppearance } from '../../../drawing/messageAppearance';
+import { getMessageAppearance } from '../../../drawing/messages/messageAppearance';
 import { formatMessageLabel } from '../../../narration/formatMessageName';
 import { useApp } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';

@@ -2,7 +2,7 @@
  * Computes how an event changed a node's variables, and finds the last event that a node handled.
  */
 import type { Presentation, LayerState, Step } from '../../../engine/protocol';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import type { RunView } from '../../../session/types';
 import { NO_VALUE_TEXT, formatStateValue } from './formatStateValue';
 

@@ -10,7 +10,7 @@ import { CachedSvgElement, roundToTenth } from '../../../render/cachedSvgElement
 import type { LeaderBarFormatters } from '../../../render/leader-bar/StatusBar';
 import { getLeaderBarSpanUs } from '../../../drawing/leader-bar/leaderBarLayout';
 import { getBarEndUs } from '../../../drawing/leader-bar/statusBarLayout';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import type { RunView } from '../../../session/types';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useTimeFormatter } from '../../../i18n/initTranslations';

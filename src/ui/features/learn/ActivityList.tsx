@@ -3,7 +3,7 @@ import { BookOpen, Check, Code, Dices, Play, Presentation } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { MaterialKind } from '../../../scenario/shortLinks';
+import type { MaterialKind } from '../../../scenario/links/shortLinks';
 import type { Activity } from '../../state/catalog/syllabus.precomputed';
 import { isCompleted } from '../../state/stores/completedActivities';
 import { CopyLinkButton } from './CopyLinkButton';

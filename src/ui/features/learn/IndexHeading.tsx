@@ -1,7 +1,7 @@
 /** The heading of Learn or Teach. */
 import type { ReactNode } from 'react';
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { learnTexts } from '../../../i18n/en/learn';
+import { learnTexts } from '../../../i18n/en/learn/learn';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import './indexPage.css';
 

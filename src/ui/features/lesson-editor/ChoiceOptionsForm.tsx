@@ -9,7 +9,7 @@ import { useTranslation } from 'react-i18next';
 import type { AnswerOption, ChoiceQuestion } from '../../../lessons';
 import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
 import { Button } from '../../components/Button';
-import { Checkbox, Radio } from '../../components/Checkbox';
+import { Checkbox, Radio } from '../../components/forms/Checkbox';
 import { getNewLeaderCondition } from './suggestExercises';
 import { updateDraftScene } from './draftStoreInstance';
 import { LessonTextField } from './LessonTextField';

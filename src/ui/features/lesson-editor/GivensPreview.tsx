@@ -1,7 +1,7 @@
 /** Shows the givens that students see with an exercise, so that the author need not write them. */
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
-import { lessonPlayerTexts } from '../../../i18n/en/lessonPlayer';
+import { lessonPlayerTexts } from '../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LessonScene } from '../../../lessons';
 import { describeInstance } from '../../../lessons';

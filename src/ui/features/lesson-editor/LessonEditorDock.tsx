@@ -10,7 +10,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { getActionShortcut } from '../../state/actions/pageActions';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
+import { lessonEditorTexts } from '../../../i18n/en/teach/lessonEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { addCurrentRunToLesson } from './addScenes';

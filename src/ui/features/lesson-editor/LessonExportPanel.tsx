@@ -9,7 +9,7 @@ import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText, toFileName } from '../../lib/download';
 import { markOwnHomework } from '../../state/stores/ownHomework';
 import { Button } from '../../components/Button';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { ExportButton } from '../notices/ExportButton';
 import { useDraftCheck, useHandOutProblems } from './checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';

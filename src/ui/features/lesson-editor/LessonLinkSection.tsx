@@ -12,8 +12,8 @@ import type { Result } from '../../../scenario/types';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { useShareUrl } from '../../lib/shareUrl';
 import { Button } from '../../components/Button';
-import type { CopyFieldElement } from '../../components/CopyField';
-import { CopyField } from '../../components/CopyField';
+import type { CopyFieldElement } from '../../components/forms/CopyField';
+import { CopyField } from '../../components/forms/CopyField';
 import { LinkReach } from '../course-site/LinkReach';
 import { revealOnMount } from '../../lib/revealOnMount';
 

@@ -1,7 +1,7 @@
 /** A labeled text field that filters out characters that a lesson document cannot contain. */
 import type { ReactNode } from 'react';
-import type { TextFieldProps } from '../../components/TextField';
-import { TextField } from '../../components/TextField';
+import type { TextFieldProps } from '../../components/forms/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { sanitizeLessonText } from './lessonDraft';
 import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 

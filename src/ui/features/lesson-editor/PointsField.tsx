@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_POINTS } from '../../../lessons/limits';
-import { NumberField } from '../../components/TextField';
+import { NumberField } from '../../components/forms/TextField';
 import { draftStore } from './draftStoreInstance';
 import { setPoints } from './sceneGroupEdits';
 

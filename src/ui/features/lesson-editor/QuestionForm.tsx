@@ -13,8 +13,8 @@ import type {
 import { computeAnswer, computeCorrectResponse, getQuestionType } from '../../../lessons';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
-import { NumberField } from '../../components/TextField';
+import { Select } from '../../components/forms/Select';
+import { NumberField } from '../../components/forms/TextField';
 import { BLANK_OPTIONS, ChoiceOptionsForm } from './ChoiceOptionsForm';
 import { removeSceneExercise } from './draftEdits';
 import { draftStore, updateDraftScene } from './draftStoreInstance';

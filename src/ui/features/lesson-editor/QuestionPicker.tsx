@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { LessonScene, LoadedLessonScene } from '../../../lessons';
 import { loadPracticeTemplate } from '../../../lessons';
 import { Button } from '../../components/Button';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { generateRandomId } from '../../lib/randomId';
 import type { TopicSummary } from '../../state/catalog/lessons.precomputed';
 import { practiceTopics } from '../../state/catalog/lessons.precomputed';

@@ -6,9 +6,9 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { SceneTemplate, TemplateOption } from '../../../lessons';
 import { MAX_DRAWN_ID } from '../../../lessons/limits';
 import { MAX_NODES } from '../../../scenario/limits';
-import { Checkbox } from '../../components/Checkbox';
-import { Select } from '../../components/Select';
-import { NumberField } from '../../components/TextField';
+import { Checkbox } from '../../components/forms/Checkbox';
+import { Select } from '../../components/forms/Select';
+import { NumberField } from '../../components/forms/TextField';
 
 registerUiTranslations(topologyTexts);
 

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, SceneTemplate } from '../../../lessons';
 import { listTemplateOptions, suggestTemplate } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { AnswerSpreadTable } from './AnswerSpreadTable';
 import type { DraftCheck } from './checkDraft';
 import { findLoadedScene } from './checkDraft';

@@ -4,9 +4,9 @@
  */
 import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../lessons';
 import { convertUserCommandsToScript } from '../../../lessons';
-import { findEquivalentLibraryEntry } from '../../../scenario/scenarioLibrary';
+import { findEquivalentLibraryEntry } from '../../../scenario/library/scenarioLibrary';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
-import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
+import { addVersionsToScenario } from '../../../scenario/versions/simulatorVersions';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { getComparison } from '../../state/context/currentMode';

@@ -4,7 +4,7 @@
  */
 import type { SceneBoundary, LessonScene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
-import { findFirstMatchingEvent } from '../../../session/findMatchingEvents';
+import { findFirstMatchingEvent } from '../../../session/goals/findMatchingEvents';
 import type { RunView } from '../../../session/types';
 import type { LessonScenePreview, SceneScenarioAndRange } from './simulateScenePreview';
 import { simulateLessonScenePreview } from './simulateScenePreview';

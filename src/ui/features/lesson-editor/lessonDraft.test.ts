@@ -10,8 +10,8 @@ import { evaluateAnswerOptions, readLesson, getAvailablePlaceholderNames } from 
 import { listOptionKeys } from '../../../lessons/answerOptionLetters';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { createTestTranslator } from '../../../narration/testing/testTranslator';
-import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
-import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
+import { findScenarioLibraryEntry } from '../../../scenario/library/scenarioLibrary';
+import { lessonEditorTexts } from '../../../i18n/en/teach/lessonEditor';
 import { simulateLessonScenePreview, createLessonSceneSession } from './simulateScenePreview';
 import type { LessonScenePreview } from './simulateScenePreview';
 import type { LessonDraft, DraftScene } from './lessonDraft';

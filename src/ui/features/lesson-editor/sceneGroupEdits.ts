@@ -7,7 +7,7 @@ import { IDLE_SCENARIO } from '../../../lessons/questions/textOnlyQuestion';
 import { applyConvention } from '../../../scenario/exercise/conventions';
 import { findDefinition } from '../../../scenario/exercise/definitions';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
-import { truncateWithEllipsis } from '../../../scenario/validationProblems';
+import { truncateWithEllipsis } from '../../../scenario/validation/validationProblems';
 import { generateRandomId } from '../../lib/randomId';
 import { editDraftScene, renameDraftScene } from './draftEdits';
 import type { DraftScene, LessonDraft } from './lessonDraft';

@@ -6,9 +6,9 @@ import type { SceneBoundary, AnswerOption, LessonQuestion, LessonTask } from '..
 import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
 import type { EventCondition, NodeId } from '../../../engine/protocol';
 import type { Goal } from '../../../scenario/types';
-import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
+import { findFirstMatchingEvent as firstMet } from '../../../session/goals/findMatchingEvents';
 import { listMetricNames } from '../../../measure/released/lessonMetrics';
-import { evaluateGoal } from '../../../session/goalEvaluation';
+import { evaluateGoal } from '../../../session/goals/goalEvaluation';
 import type { LessonScenePreview } from './simulateScenePreview';
 
 /** Looks up a UI string by its i18n key. */

@@ -2,7 +2,7 @@
 import type { LoadedLesson } from '../../../lessons';
 import { readLessonText } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { failWithProblem } from '../../../scenario/validationProblems';
+import { failWithProblem } from '../../../scenario/validation/validationProblems';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
 import { looksLikeLessonLink, readLessonLink } from '../../../lessons/lessonLinkEncoding';
 

@@ -6,8 +6,8 @@ import type { LessonQuestion, QuestionResponse, SceneDryRun } from '../../../les
 import { getQuestionType, listOfferedNodes, parseResponse } from '../../../lessons';
 import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { LessonText } from './LessonText';
-import { Checkbox } from '../../components/Checkbox';
-import { TextField } from '../../components/TextField';
+import { Checkbox } from '../../components/forms/Checkbox';
+import { TextField } from '../../components/forms/TextField';
 import './answerField.css';
 
 interface Props {

@@ -3,7 +3,7 @@ import { ChevronDown, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonScene } from '../../../lessons';
-import { groupBy } from '../../../lib/groupBy';
+import { groupBy } from '../../../lib/collections/groupBy';
 import { Button } from '../../components/Button';
 import { DropdownButton, MenuChoices } from '../../components/Menu';
 import { listStepStates, StepProgress } from '../../components/StepProgress';

@@ -14,7 +14,7 @@ import { useApp } from '../../state/context/appContext';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
-import { lessonPlayerTexts } from '../../../i18n/en/lessonPlayer';
+import { lessonPlayerTexts } from '../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { PresentedLesson } from './PresentationLessonView';
 import { answerQuestion, goToLessonScene } from './lessonController';

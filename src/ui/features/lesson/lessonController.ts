@@ -6,7 +6,7 @@ import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lesso
 import { computeCorrectResponse, isCorrectResponse, startSceneDryRun } from '../../../lessons';
 import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { chooseLessonNodeLayout } from '../../../drawing/chooseLessonNodeLayout';
+import { chooseLessonNodeLayout } from '../../../drawing/layout/chooseLessonNodeLayout';
 import type { Playhead } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../state/stores/globalUiStore';

@@ -3,7 +3,7 @@
  * detection.
  */
 import { describe, expect, it } from 'vitest';
-import { looksLikeLessonDocument } from '../../../scenario/detectDocument';
+import { looksLikeLessonDocument } from '../../../scenario/parsing/detectDocument';
 import { buildLessonSceneScenario } from './lessonController';
 import { getTaskEndMessageKey } from './sceneProgress';
 import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';

@@ -2,7 +2,7 @@
 import type { LoadedLesson } from '../../../lessons';
 import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../lessons';
 import type { Lecture } from '../../../lessons/syllabus';
-import { formatShortLink } from '../../../scenario/shortLinks';
+import { formatShortLink } from '../../../scenario/links/shortLinks';
 import type { Result } from '../../../scenario/types';
 import { getRouteUrl } from '../../lib/route';
 import { isCompleted, markCompleted } from '../../state/stores/completedActivities';

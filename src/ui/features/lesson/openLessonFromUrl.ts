@@ -5,7 +5,7 @@
 import type { LoadedLesson } from '../../../lessons';
 import { loadPracticeTemplate, readLessonLink, readLessonText } from '../../../lessons';
 import { LECTURES } from '../../../lessons/syllabus';
-import { failWithProblem } from '../../../scenario/validationProblems';
+import { failWithProblem } from '../../../scenario/validation/validationProblems';
 import type { Result } from '../../../scenario/types';
 import { builtInLessons, practiceTopics } from '../../state/catalog/lessons.precomputed';
 import type { App } from '../../state/context/appContext';
@@ -17,7 +17,7 @@ import { isNotFoundResponse } from '../../lib/offline/hostedFileCache';
 import { loadCatalogLesson, loadLecture, loadParsedLesson } from './openCatalogOrFileLesson';
 import { loadLessonInstance } from './openLessonInstance';
 import { setLessonLocation } from './lessonMode';
-import { repairLessonPath } from '../../../scenario/repairLink';
+import { repairLessonPath } from '../../../scenario/links/repairLink';
 import type { Commit } from '../../state/context/routerTypes';
 import type { LessonRoute } from '../../lib/route';
 import { getShownApp } from '../../state/context/currentMode';

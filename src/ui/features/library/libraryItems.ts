@@ -1,9 +1,9 @@
 /** Builds the items that Search and the scenario list show, with their searchable text. */
 import type { TFunction } from 'i18next';
-import { groupAlgorithms } from '../../../scenario/algorithmCatalog';
+import { groupAlgorithms } from '../../../scenario/library/algorithmCatalog';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import type { Material } from '../../../scenario/shortLinks';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import type { Material } from '../../../scenario/links/shortLinks';
 import { workloadRegistry } from '../../../workloads/registry';
 import type { LessonSummary, SceneSummary } from '../../state/catalog/lessons.precomputed';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';

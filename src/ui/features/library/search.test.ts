@@ -2,7 +2,7 @@
 import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { scenarioLibraryTexts } from '../../../i18n/en/scenarioLibrary';
+import { scenarioLibraryTexts } from '../../../i18n/en/simulate/scenarioLibrary';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { buildLibraryItems } from './libraryItems';
 import { createLibrarySearch } from './search';

@@ -3,7 +3,7 @@
  * their synonyms. An item's score depends on which fields contain each concept, not on how often.
  * Ties go to the items of the open algorithm.
  */
-import { findClosestWord } from '../../../scenario/fuzzyMatch';
+import { findClosestWord } from '../../../scenario/validation/fuzzyMatch';
 
 export interface SearchFields {
   /** Names of the item's algorithm, variant and authors. */

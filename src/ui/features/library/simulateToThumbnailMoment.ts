@@ -2,11 +2,11 @@
 import { seekSessionToPosition } from '../../../lessons/evaluateSceneProgress';
 import type { LoadedLessonScene } from '../../../lessons/readLesson';
 import { startSceneDryRun } from '../../../lessons/sceneDryRun';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { loadProperties } from '../../../properties/registry';
-import type { ScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
+import type { ScenarioLibraryEntry } from '../../../scenario/library/scenarioLibrary';
 import { createSession } from '../../../session/createSession';
-import { findHighlightEvent } from '../../../session/findHighlightEvent';
+import { findHighlightEvent } from '../../../session/goals/findHighlightEvent';
 import type { Session } from '../../../session/types';
 
 const EVENTS_PER_STEP = 50;

@@ -1,6 +1,6 @@
 /** The thumbnails of all built-in scenarios and lesson scenes. */
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
-import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
+import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import type { SvgShape } from './drawThumbnail';
 import { drawThumbnail } from './drawThumbnail';
 import { simulateScenario, simulateScene } from './simulateToThumbnailMoment';

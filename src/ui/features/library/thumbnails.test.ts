@@ -2,10 +2,10 @@
 import i18next from 'i18next';
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { getEntryById } from '../../../scenario/algorithmEntries';
-import { getLibraryListing } from '../../../scenario/loadLibraryListings';
-import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
-import { findHighlightEvent } from '../../../session/findHighlightEvent';
+import { getEntryById } from '../../../scenario/library/algorithmEntries';
+import { getLibraryListing } from '../../../scenario/library/loadLibraryListings';
+import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
+import { findHighlightEvent } from '../../../session/goals/findHighlightEvent';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { lessonCovers } from './covers.precomputed';
 import { exampleScenarios, libraryListings } from '../../state/catalog/scenarios.precomputed';

@@ -3,7 +3,7 @@ import { Code, Columns3, PenLine } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
-import { menuGroups } from '../../../scenario/algorithmCatalog';
+import { menuGroups } from '../../../scenario/library/algorithmCatalog';
 import { MenuSection } from '../../components/Menu';
 import { chooseAlgorithm, getChosenEntryId } from '../../state/actions/chooseAlgorithm';
 import { openProgramEditor } from '../../state/actions/editorActions';

@@ -3,12 +3,12 @@ import { FastForward, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
+import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
 import { MenuSection, Submenu } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
 import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 
 export function SpeedMenuItems(): ReactNode {

@@ -7,7 +7,7 @@ import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../../lib/csvWriter';
 import { ExportButton } from '../notices/ExportButton';
 import { downloadText } from '../../lib/download';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { ChartExportButtons } from '../experiments/ChartExportButtons';
 import type { MeasuredLine } from './measureLines';
 import { FormulaChart } from './FormulaChart';

@@ -9,8 +9,8 @@ import { isNodeCount, parseSweepValues } from '../../../experiments/parseAndAppl
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { ProgressBar } from '../../components/ProgressBar';
-import { Select } from '../../components/Select';
-import { TextField } from '../../components/TextField';
+import { Select } from '../../components/forms/Select';
+import { TextField } from '../../components/forms/TextField';
 import { useApp } from '../../state/context/appContext';
 import { MAX_SERIES } from '../experiments/SeriesLegend';
 import { useClusters } from '../experiments/useClusters';

@@ -1,6 +1,6 @@
 /** The formulas that can be plotted, and the sets of them that the dialog offers. */
 import { listPlottedFormulas } from '../../../experiments/formulaSweep';
-import { groupBy } from '../../../lib/groupBy';
+import { groupBy } from '../../../lib/collections/groupBy';
 import {
   findDefinition,
   findExerciseDefinition,

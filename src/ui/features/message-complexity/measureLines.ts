@@ -6,7 +6,7 @@ import {
   runFormulaSweep,
 } from '../../../experiments/formulaSweep';
 import type { JobRunner } from '../../../experiments/runBatchExperiment';
-import { getGraphSize } from '../../../lib/graphSearch';
+import { getGraphSize } from '../../../lib/graphs/graphSearch';
 import { loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
 import type { FormulaLine } from './formulaLines';
 

@@ -3,7 +3,7 @@
  * Renders nothing.
  */
 import { useEffect } from 'react';
-import { getKeyEvents } from '../../../narration/keyEventList';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { showNotice } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 

@@ -4,9 +4,9 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
-import { searchMenuEntries } from '../../../scenario/algorithmCatalog';
+import { searchMenuEntries } from '../../../scenario/library/algorithmCatalog';
 import { chooseAlgorithm } from '../../state/actions/chooseAlgorithm';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { glossaryTexts } from '../../../i18n/en/glossary';
@@ -26,7 +26,7 @@ import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
 import { pageActionList, formatShortcutSequence } from '../../state/actions/pageActions';
 import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
 import { useActionLabels } from '../actions/useActionLabels';
-import { Combobox } from '../../components/Combobox';
+import { Combobox } from '../../components/forms/Combobox';
 
 registerUiTranslations(glossaryTexts);
 

@@ -4,9 +4,12 @@ import type { FormEvent, ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { canEventConditionMatch } from '../../../session/findMatchingEvents';
-import type { EventCondition } from '../../../session/findMatchingEvents';
-import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+import { canEventConditionMatch } from '../../../session/goals/findMatchingEvents';
+import type { EventCondition } from '../../../session/goals/findMatchingEvents';
+import {
+  EVENT_CONDITIONS,
+  EVENT_CONDITION_NAMES,
+} from '../../../session/goals/eventConditionKinds';
 import type { RunView } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
 import {
@@ -17,8 +20,8 @@ import {
 } from '../../state/stores/breakpointStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
-import { Checkbox } from '../../components/Checkbox';
+import { Select } from '../../components/forms/Select';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { getBreakpointLabel } from './watchBreakpoints';
 
 /**

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_TIME_MS } from '../../../scenario/limits';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { parseTimeInput } from '../../lib/timeInput';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';

@@ -3,7 +3,10 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/keyEvent';
+import {
+  EVENT_SYMBOL_STYLES,
+  EVENT_SYMBOLS_BY_SEVERITY,
+} from '../../../narration/key-events/keyEvent';
 import { KeyEventIcon } from '../../../render/leader-bar/KeyEventIcon';
 import { BAND_RADIUS } from '../../../render/leader-bar/StatusBar';
 import { LEADER_BAR_SYMBOLS } from '../../../drawing/leader-bar/leaderBarLayout';

@@ -18,7 +18,7 @@ import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { PAGE_ACTIONS } from '../../state/actions/pageActions';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 

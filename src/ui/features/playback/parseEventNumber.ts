@@ -1,5 +1,5 @@
 /** Parses and validates the event number typed into the Go to dialog. */
-import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
 
 /** Seeking further than this beyond the computed events would block the page. */
 const MAX_EVENTS_AHEAD = 20_000;

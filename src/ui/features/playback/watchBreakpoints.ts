@@ -1,10 +1,16 @@
 /** Pauses playback at enabled breakpoints and reports which one was hit. */
-import type { EventCondition, EventConditionMatch } from '../../../session/findMatchingEvents';
+import type {
+  EventCondition,
+  EventConditionMatch,
+} from '../../../session/goals/findMatchingEvents';
 import {
   canEventConditionMatch,
   getEventConditionNodes,
-} from '../../../session/findMatchingEvents';
-import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+} from '../../../session/goals/findMatchingEvents';
+import {
+  EVENT_CONDITIONS,
+  EVENT_CONDITION_NAMES,
+} from '../../../session/goals/eventConditionKinds';
 import type { Session } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
 import type { App } from '../../state/context/appContext';

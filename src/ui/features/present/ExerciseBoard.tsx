@@ -5,12 +5,12 @@
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatOutcome } from '../../../session/describeAnswer';
+import { formatOutcome } from '../../../session/exercises/describeAnswer';
 import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { getExerciseProgress } from '../../../session/exerciseAnswer';
-import { formatDuration } from '../../../session/exerciseTime';
+import { getExerciseProgress } from '../../../session/exercises/exerciseAnswer';
+import { formatDuration } from '../../../session/exercises/exerciseTime';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeQuestion } from '../inspector/describeQuestion';
 import { isAtQuestion, isPlainExercise } from './exerciseRounds';

@@ -9,7 +9,7 @@ import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
 import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { Button } from '../../components/Button';
-import { presentationModeTexts } from '../../../i18n/en/presentationMode';
+import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { formatPresenterClock } from './formatPresenterClock';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { splitBoldText } from '../../../lessons/splitBoldText';

@@ -1,8 +1,8 @@
 /** Tests which rounds a presented exercise stops at. */
 import { expect, it } from 'vitest';
-import { getRoundEndUs } from '../../../narration/rounds';
+import { getRoundEndUs } from '../../../narration/rounds/rounds';
 import { createTestSession } from '../../../drawing/testing/fixtures';
-import { isAnswerReached } from '../../../session/exerciseAnswer';
+import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import { findNextRound, findPreviousRound } from './exerciseRounds';
 
 it('skips the rounds in which nothing happens, in both directions', async () => {

@@ -1,6 +1,6 @@
 /** Steps through a presented exercise: the question, each round in which something happens, the answer. */
-import { getRoundNumber, getStartEvent } from '../../../narration/rounds';
-import { isQuestion } from '../../../session/exerciseAnswer';
+import { getRoundNumber, getStartEvent } from '../../../narration/rounds/rounds';
+import { isQuestion } from '../../../session/exercises/exerciseAnswer';
 import type { RunView, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 

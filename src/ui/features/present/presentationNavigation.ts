@@ -2,10 +2,10 @@
  * Next and Back navigation for presentations, through a lesson's scenes, an exercise's rounds or the key
  * events of another run. The lesson controller decides what each scene shows.
  */
-import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/keyEventList';
-import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
-import { hasRounds } from '../../../narration/rounds';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
+import { findNextStop, findPreviousStop } from '../../../narration/pacing/presentationStops';
+import { hasRounds } from '../../../narration/rounds/rounds';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Playhead, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { prefersReducedMotion } from '../../lib/reducedMotion';

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
 import { Heading } from 'react-aria-components';
-import { programConsentTexts } from '../../../i18n/en/programConsent';
+import { programConsentTexts } from '../../../i18n/en/code/programConsent';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { ButtonVariant } from '../../components/Button';
 import { Button } from '../../components/Button';

@@ -1,9 +1,9 @@
 /** The page's program policy: a program runs only after the user has agreed, and after a worker has tried it. */
 import i18next from 'i18next';
-import { findLanguage } from '../../../lib/programLanguage';
+import { findLanguage } from '../../../lib/programs/programLanguage';
 import { failWithProgramError } from '../../../scenario/programPolicy';
 import type { ProgramPolicy } from '../../../scenario/programPolicy';
-import { failWithProblem } from '../../../scenario/validationProblems';
+import { failWithProblem } from '../../../scenario/validation/validationProblems';
 import { approveProgram, isProgramApproved } from '../../state/programs/approvedPrograms';
 import { loadInterpreter, tryProgram } from '../../state/programs/tryProgram';
 import { askForConsent } from './ConsentDialog';

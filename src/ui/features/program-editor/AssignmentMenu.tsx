@@ -5,7 +5,7 @@ import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
-import { FileInput } from '../../components/FileInput';
+import { FileInput } from '../../components/forms/FileInput';
 import { DropdownButton, MenuChoices, MenuItem } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { assignmentStore, listAssignments } from './assignmentStore';

@@ -2,10 +2,10 @@
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { assignmentTexts } from '../../../i18n/en/assignment';
-import { programEditorTexts } from '../../../i18n/en/programEditor';
+import { assignmentTexts } from '../../../i18n/en/code/assignment';
+import { programEditorTexts } from '../../../i18n/en/code/programEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
+import { PROGRAM_EXTENSION } from '../../../lib/programs/programLanguage';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { hasTemporaryStorage, isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
-import { Segmented } from '../../components/Segmented';
+import { Segmented } from '../../components/forms/Segmented';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { hasTemporaryStorage, isScormPackage } from '../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../state/context/appContext';

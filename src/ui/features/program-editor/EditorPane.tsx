@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
-import { formatShortLink } from '../../../scenario/shortLinks';
+import { formatShortLink } from '../../../scenario/links/shortLinks';
 import { getProgramHandlers } from '../../../session/programEventDetails';
 import { Button } from '../../components/Button';
 import { OwnTabOffer } from '../../components/OwnTabOffer';

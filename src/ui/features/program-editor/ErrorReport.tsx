@@ -1,7 +1,7 @@
 /** A program's error, with buttons that go to its line and its event. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatProgramError } from '../../../lib/programError';
+import { formatProgramError } from '../../../lib/programs/programError';
 import { Button } from '../../components/Button';
 import { TextWithCode } from '../../components/TextWithCode';
 import { useApp } from '../../state/context/appContext';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { translateApiNames } from '../../../lib/programApiNames';
+import { translateApiNames } from '../../../lib/programs/programApiNames';
 import { getProgramOutput } from '../../../session/programEventDetails';
 import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';

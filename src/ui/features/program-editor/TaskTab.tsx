@@ -5,7 +5,7 @@ import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
-import { translateApiNames } from '../../../lib/programApiNames';
+import { translateApiNames } from '../../../lib/programs/programApiNames';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';

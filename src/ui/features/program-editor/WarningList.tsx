@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatProgramWarning, mergeWarnings } from '../../../lib/programWarnings';
-import type { ProgramWarning } from '../../../lib/programWarnings';
+import { formatProgramWarning, mergeWarnings } from '../../../lib/programs/programWarnings';
+import type { ProgramWarning } from '../../../lib/programs/programWarnings';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { syntaxStore } from './CodeEditor';

@@ -11,7 +11,7 @@ import {
 } from '../../../assignments/assignmentLanguages';
 import { readAssignmentText } from '../../../assignments/readAssignment';
 import type { Assignment } from '../../../assignments/types';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { EXAMPLES_BY_LANGUAGE } from '../../../programs/examples';
 import type { Problem } from '../../../scenario/types';
 import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { readAssignmentText } from '../../../assignments/readAssignment';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import type { Problem } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
 import type { BrowserHistoryMode } from '../../state/context/runOpenSaveApiTypes';

@@ -3,8 +3,12 @@
  * opens as another draft, and so does a version that conflicts with another tab's.
  */
 import { createStore } from 'zustand/vanilla';
-import { LANGUAGE_EXTENSIONS, PROGRAM_EXTENSION, findLanguage } from '../../../lib/programLanguage';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import {
+  LANGUAGE_EXTENSIONS,
+  PROGRAM_EXTENSION,
+  findLanguage,
+} from '../../../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { EXAMPLES_BY_LANGUAGE, PROGRAM_EXAMPLES } from '../../../programs/examples';
 import type { ExampleId } from '../../../programs/examples';
 import {

@@ -16,7 +16,7 @@ import { Compartment, Prec, StateEffect, StateField, countColumn } from '@codemi
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { checkSource } from '../../../programs/checkSource';
 import type { SourceCheck } from '../../../programs/interpreter';
 import { editorTheme } from './editorTheme';

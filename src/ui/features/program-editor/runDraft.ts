@@ -1,8 +1,8 @@
 /** Runs the draft on the cluster, and keeps the editor on the draft that belongs to the open run. */
 import { createStore } from 'zustand/vanilla';
-import { ProgramError } from '../../../lib/programError';
-import type { ProgramErrorDetails } from '../../../lib/programError';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import { ProgramError } from '../../../lib/programs/programError';
+import type { ProgramErrorDetails } from '../../../lib/programs/programError';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import type { Result, Scenario } from '../../../scenario/types';
 import { loadProgramWithWorkload } from '../../../scenario/loadWorkload';
 import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';

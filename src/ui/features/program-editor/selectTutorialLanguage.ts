@@ -1,6 +1,6 @@
 /** The tutorial's file has both languages, and the page shows one. */
-import { translateApiNames } from '../../../lib/programApiNames';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import { translateApiNames } from '../../../lib/programs/programApiNames';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 
 const OTHER = { javascript: ['Python', 'python'], python: ['JavaScript', 'js'] } as const;
 

@@ -1,6 +1,6 @@
 /** Chooses the language. Code is never translated or overwritten, so this opens the draft in the other language. */
-import { recognizeLanguage } from '../../../lib/programLanguage';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import { recognizeLanguage } from '../../../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { writeLocalStorage } from '../../lib/browserStorage';
 import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';

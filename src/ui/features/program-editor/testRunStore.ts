@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { skipTest, stopsLaterTests } from '../../../assignments/testLimits';
 import { failWithoutRun } from '../../../assignments/testResults';
 import type { TestJob, TestProgress, TestResult } from '../../../assignments/types';
-import { ProgramError } from '../../../lib/programError';
+import { ProgramError } from '../../../lib/programs/programError';
 import { createDedicatedWorkers } from '../../lib/workers/workerPool';
 import { assignmentStore } from './assignmentStore';
 import type { AssignmentChoice } from './assignmentStore';

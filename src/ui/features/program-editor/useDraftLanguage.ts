@@ -1,6 +1,6 @@
 /** The language of the draft in the editor. */
 import { useStore } from 'zustand';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { draftStore, getDraftLanguage } from './draftStore';
 
 export const useDraftLanguage = (): ProgramLanguage =>

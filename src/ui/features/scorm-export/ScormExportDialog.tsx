@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Activity } from '../../../assignments/activity';
 import { getActivityDocument, toLessonActivity } from '../../../assignments/activity';
-import { scormTexts } from '../../../i18n/en/scorm';
+import { scormTexts } from '../../../i18n/en/teach/scorm';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import {
   LOW_STAKES_WARNING,
@@ -13,7 +13,7 @@ import {
   describePackageSize,
 } from '../../../grading/scorm/buildScormPackage';
 import { Button } from '../../components/Button';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 import { isSingleFileBuild } from '../../lib/detectHosting';
 import { downloadBlob, toFileName } from '../../lib/download';
 import { scormRequestStore } from '../../state/actions/openScormExport';

@@ -1,5 +1,8 @@
 /** One student's work and score, as the LMS keeps them. */
-import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragmentCodec';
+import {
+  compressToUrlFragment,
+  decompressUrlFragment,
+} from '../../../scenario/links/urlFragmentCodec';
 import type { LmsConnection } from './lmsConnection';
 
 export interface SavedWork {

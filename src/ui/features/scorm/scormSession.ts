@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { createStore } from 'zustand/vanilla';
 import { roundDecimal } from '../../../lib/roundDecimal';
-import { scormTexts } from '../../../i18n/en/scorm';
+import { scormTexts } from '../../../i18n/en/teach/scorm';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { PackagedActivity } from '../../../grading/scorm/packagedActivity';
 import { ACTIVITY_FILE } from '../../../grading/scorm/packagedActivity';

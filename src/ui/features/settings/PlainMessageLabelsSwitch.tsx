@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 
 export function PlainMessageLabelsSwitch(): ReactNode {
   const { t } = useTranslation();

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { isSmallPage } from '../../lib/pageWidth';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import type { DialogId } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { getAlgorithmName } from '../../state/context/algorithmName';

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 
 export function SeedField(): ReactNode {
   const { t } = useTranslation();

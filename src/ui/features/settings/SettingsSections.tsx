@@ -9,7 +9,7 @@ import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { useApp } from '../../state/context/appContext';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramFormValues';
 import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramFormValues';

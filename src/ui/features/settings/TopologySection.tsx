@@ -7,7 +7,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { findDefinition } from '../../../scenario/exercise/definitions';
 import { formatEdges } from '../../../scenario/exercise/parseEdges';
 import { getTopologySpec } from '../../../scenario/getTopologySpec';
-import { listTopologyKinds } from '../../../scenario/topologyValidation';
+import { listTopologyKinds } from '../../../scenario/validation/topologyValidation';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, algorithmRegistry } from '../../../algorithms/registry';
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import { getAlgorithmLibraryEntries } from '../../../scenario/scenarioLibrary';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { getAlgorithmLibraryEntries } from '../../../scenario/library/scenarioLibrary';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import {

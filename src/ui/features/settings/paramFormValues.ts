@@ -3,8 +3,8 @@
  * specs.
  */
 import type { Json, NodeId, ParamSpec } from '../../../engine/protocol';
-import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parseTypedNumber';
-import { mapValues } from '../../../lib/mapValues';
+import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parsing/parseTypedNumber';
+import { mapValues } from '../../../lib/collections/mapValues';
 
 export type ParamValues = { readonly [name: string]: Json };
 

@@ -12,9 +12,9 @@ import type {
 } from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
-import { numberNodesByPriority } from '../../../scenario/numberNodesByPriority';
+import { numberNodesByPriority } from '../../../scenario/editing/numberNodesByPriority';
 import { isTimerParamOff } from '../../../scenario/textbookTiming';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
 import type { RunInitialConditions } from '../../state/player/editScenario';

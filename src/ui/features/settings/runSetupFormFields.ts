@@ -3,8 +3,8 @@ import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../../../scenario/limits';
 import type { NodeId, NumberOrRange } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { RunInitialConditions } from '../../state/player/editScenario';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
 
 export interface RunSetupFormFields {
   readonly crashedInbox: 'lost' | 'kept';

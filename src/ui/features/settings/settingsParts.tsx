@@ -1,7 +1,7 @@
 /** The parts that several sections of Settings share. */
 import type { ReactNode } from 'react';
-import type { SelectProps } from '../../components/Select';
-import { Select } from '../../components/Select';
+import type { SelectProps } from '../../components/forms/Select';
+import { Select } from '../../components/forms/Select';
 
 export function SettingsSection(props: {
   readonly title: string;

@@ -3,7 +3,7 @@
  * default. Settings therefore shows such a timeout with a switch, and null means that it is not given.
  */
 import type { Algorithm } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';

@@ -3,8 +3,8 @@
  * the effect of applying them.
  */
 import { useCallback, useMemo, useState } from 'react';
-import { getParamsForVariant } from '../../../scenario/algorithmCatalog';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getParamsForVariant } from '../../../scenario/library/algorithmCatalog';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import type { ProgramLoadOptions } from '../../../scenario/programPolicy';
 import type { Scenario } from '../../../scenario/types';
@@ -30,7 +30,7 @@ import type { RunSetupFormFields } from './runSetupFormFields';
 import { scenarioToRunSetupFields, parseRunSetupFields } from './runSetupFormFields';
 import type { SettingsFormSpec } from './timerSwitches';
 import { clearUngivenTimeouts, getSettingsFormSpec } from './timerSwitches';
-import { mapValues } from '../../../lib/mapValues';
+import { mapValues } from '../../../lib/collections/mapValues';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };

@@ -5,22 +5,22 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
-import type { EmbedOptions } from '../../../scenario/embedLink';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
+import type { EmbedOptions } from '../../../scenario/links/embedLink';
 import {
   EMBED_THEMES,
   DEFAULT_EMBED_OPTIONS,
   formatEmbedLink,
   parseEmbedLink,
-} from '../../../scenario/embedLink';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+} from '../../../scenario/links/embedLink';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { isSingleFileBuild } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
-import { TextField } from '../../components/TextField';
-import { Checkbox } from '../../components/Checkbox';
-import { CopyField, useCopyField } from '../../components/CopyField';
+import { Select } from '../../components/forms/Select';
+import { TextField } from '../../components/forms/TextField';
+import { Checkbox } from '../../components/forms/Checkbox';
+import { CopyField, useCopyField } from '../../components/forms/CopyField';
 import { embedTexts } from '../../../i18n/en/embed';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { buildEmbedCode } from './embedCode';

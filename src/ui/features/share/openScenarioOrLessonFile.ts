@@ -1,5 +1,5 @@
 /** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
-import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
+import { PROGRAM_EXTENSION } from '../../../lib/programs/programLanguage';
 import type { LoadError } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { loadLessonPlayer } from '../lesson/lessonLauncher';

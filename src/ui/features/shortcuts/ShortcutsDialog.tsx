@@ -9,7 +9,7 @@ import { pageActionList } from '../../state/actions/pageActions';
 import { localizeKeyNames, isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
 import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 
 const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LegendIcon } from '../../../render/LegendIcon';
-import { LEGEND_ENTRY_ORDER } from '../../../drawing/buildLegend';
+import { LEGEND_ENTRY_ORDER } from '../../../drawing/legend/buildLegend';
 import { useApp } from '../../state/context/appContext';
 import type { LegendRow } from './fullLegendStore';
 import { fullLegendStore } from './fullLegendStore';

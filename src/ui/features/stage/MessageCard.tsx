@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { createMessagePopoverAnchor } from '../../../drawing/popoverPlacement';
+import { createMessagePopoverAnchor } from '../../../drawing/layout/popoverPlacement';
 import type { Point, StageScene } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 import { selectMessage } from '../../state/stores/selectionStore';

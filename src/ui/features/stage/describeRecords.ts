@@ -1,6 +1,6 @@
 /** Describes the watch arrows, countdown bars and record card for screen readers. */
 import type { TFunction } from 'i18next';
-import { buildCountdownMark, buildNodeCountdown } from '../../../drawing/countdownBars';
+import { buildCountdownMark, buildNodeCountdown } from '../../../drawing/nodes/countdownBars';
 import type { CountdownMark, StageViewOptions } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 

@@ -4,13 +4,13 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageLegend } from '../../../drawing/buildLegend';
+import { buildStageLegend } from '../../../drawing/legend/buildLegend';
 import { buildStageScene } from '../../../drawing/buildScene';
-import { getNodeLabelBoxes } from '../../../drawing/nodeLabelLayout';
+import { getNodeLabelBoxes } from '../../../drawing/nodes/nodeLabelLayout';
 import { createTestSession, createTestViewOptions } from '../../../drawing/testing/fixtures';
 import type { Algorithm, Command } from '../../../engine/protocol';
-import type { LegendKey } from '../../../drawing/legendSymbolIds';
-import { formatLegendEntry, omitRepeatedMessage } from '../../../drawing/legendText';
+import type { LegendKey } from '../../../drawing/legend/legendSymbolIds';
+import { formatLegendEntry, omitRepeatedMessage } from '../../../drawing/legend/legendText';
 import type { StageScene, StageViewOptions } from '../../../drawing/types';
 import { legendTexts } from '../../../i18n/en/legend';
 import { fillTemplate } from '../../../lib/textFormats';

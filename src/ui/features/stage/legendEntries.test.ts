@@ -1,6 +1,6 @@
 /** Tests which legend entries are shown during playback, and in which order. */
 import { expect, it } from 'vitest';
-import type { StageLegendContent } from '../../../drawing/buildLegend';
+import type { StageLegendContent } from '../../../drawing/legend/buildLegend';
 import { mergeLegendEntries } from './legendEntries';
 
 const createLegend = (

@@ -4,12 +4,12 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { StageLegendContent, LegendEntry } from '../../../drawing/buildLegend';
+import type { StageLegendContent, LegendEntry } from '../../../drawing/legend/buildLegend';
 import {
   LEGEND_ENTRY_ORDER,
   MAX_LEGEND_ENTRIES,
   getMainLegendEntries,
-} from '../../../drawing/buildLegend';
+} from '../../../drawing/legend/buildLegend';
 import { useApp } from '../../state/context/appContext';
 
 /**

@@ -3,7 +3,7 @@
  * the simulation state directly, so that it works even if drawing fails.
  */
 import type { NodeView } from '../../../engine/protocol';
-import { isDiskWiped, isShownAsLeader } from '../../../drawing/buildNodeMarks';
+import { isDiskWiped, isShownAsLeader } from '../../../drawing/nodes/buildNodeMarks';
 import type { NodeDrawingData } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';

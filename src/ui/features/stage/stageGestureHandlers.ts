@@ -6,10 +6,10 @@ import type { NodeId } from '../../../engine/protocol';
 import {
   getPartitionCommandForStroke,
   previewPartitionStroke,
-} from '../../../drawing/partitionToolGeometry';
-import { toRelativeStagePosition } from '../../../drawing/nodeLayout';
+} from '../../../drawing/network/partitionToolGeometry';
+import { toRelativeStagePosition } from '../../../drawing/layout/nodeLayout';
 import type { Point, StageScene, StageViewOptions } from '../../../drawing/types';
-import { toUnzoomedPoint } from '../../../drawing/stageZoom';
+import { toUnzoomedPoint } from '../../../drawing/layout/stageZoom';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';

@@ -10,8 +10,8 @@ import {
   createStageSceneCache,
   getTargetNodeLayout,
 } from '../../../drawing/buildScene';
-import { interpolateNodePositions } from '../../../drawing/nodeLayout';
-import type { NodeLayout } from '../../../drawing/nodeLayout';
+import { interpolateNodePositions } from '../../../drawing/layout/nodeLayout';
+import type { NodeLayout } from '../../../drawing/layout/nodeLayout';
 import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 

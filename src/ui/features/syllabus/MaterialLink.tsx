@@ -1,6 +1,6 @@
 /** A link that opens built-in material. */
 import type { ReactNode } from 'react';
-import type { Material } from '../../../scenario/shortLinks';
+import type { Material } from '../../../scenario/links/shortLinks';
 import type { PageLinkProps } from '../../components/PageLink';
 import { PageLink } from '../../components/PageLink';
 import { useApp } from '../../state/context/appContext';

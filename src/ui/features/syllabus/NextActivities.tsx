@@ -2,7 +2,7 @@
 import { ArrowRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Material } from '../../../scenario/shortLinks';
+import type { Material } from '../../../scenario/links/shortLinks';
 import { PageLink } from '../../components/PageLink';
 import { listNextActivities } from '../../state/catalog/syllabusProgress';
 import { isScormPackage } from '../../lib/detectHosting';

@@ -13,7 +13,7 @@ import {
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
-import { FileButton } from '../../components/FileInput';
+import { FileButton } from '../../components/forms/FileInput';
 import { DropdownButton, MenuItem, MenuSection } from '../../components/Menu';
 import { OwnTabOffer } from '../../components/OwnTabOffer';
 import { hasTemporaryStorage } from '../../lib/detectHosting';

@@ -2,7 +2,7 @@
 import { ClipboardCheck, Code, FilePenLine, Globe, Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { teachTexts } from '../../../i18n/en/teach';
+import { teachTexts } from '../../../i18n/en/teach/teach';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { useDocumentTitle } from '../../lib/useDocumentTitle';

@@ -13,7 +13,7 @@ import {
 import { useApp } from '../../state/context/appContext';
 import { setMessageKindVisible } from '../../state/stores/timelineStore';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
-import { Checkbox } from '../../components/Checkbox';
+import { Checkbox } from '../../components/forms/Checkbox';
 
 const LANE_STYLES = ['leads', 'claims', 'stands', 'plain', 'down', 'paused'] as const;
 

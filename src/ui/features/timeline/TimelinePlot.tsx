@@ -7,7 +7,7 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getCaptionTermLabelKey } from '../../../narration/electionRoundLabels';
+import { getCaptionTermLabelKey } from '../../../narration/rounds/electionRoundLabels';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { TimelineRangeBracket } from './TimelineRangeBracket';

@@ -6,7 +6,7 @@ import { ArrowLeftToLine, ArrowRightToLine, Crosshair, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getKeyEvents } from '../../../narration/keyEventList';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import {

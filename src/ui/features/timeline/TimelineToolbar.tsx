@@ -13,7 +13,7 @@ import {
 } from '../../../drawing/timeline/timeWindow';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { Segmented } from '../../components/Segmented';
+import { Segmented } from '../../components/forms/Segmented';
 import type { TimelineController } from './timelineController';
 import { MessageFilterDialog } from './MessageFilterDialog';
 import { roundDecimal } from '../../../lib/roundDecimal';

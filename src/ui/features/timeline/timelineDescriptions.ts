@@ -5,9 +5,9 @@
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { TranslatablePhrase } from '../../../engine/protocol';
-import { getKeyEvents } from '../../../narration/keyEventList';
-import { formatCommandEvent } from '../../../session/describeCommand';
-import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
+import { formatCommandEvent } from '../../../session/commands/describeCommand';
+import { isDeadlineEvent } from '../../../session/goals/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { TimelineMessageClassifier } from '../../../drawing/timeline/messageClassifier';
 import { useApp } from '../../state/context/appContext';

@@ -2,7 +2,7 @@
 import { Bug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { whatIfTexts } from '../../../i18n/en/whatIf';
+import { whatIfTexts } from '../../../i18n/en/simulate/whatIf';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { useApp } from '../../state/context/appContext';
 import './bugBanner.css';

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { createStore } from 'zustand';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
-import { whatIfTexts } from '../../../i18n/en/whatIf';
+import { whatIfTexts } from '../../../i18n/en/simulate/whatIf';
 import { initTranslations } from '../../../i18n/initTranslations';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';

@@ -7,7 +7,7 @@ import { openRosterFile } from '../../../grading/rosters/rosterFile';
 import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import type { Result } from '../../../scenario/types';
 import { Button } from '../../components/Button';
-import { Select } from '../../components/Select';
+import { Select } from '../../components/forms/Select';
 import { failWithReadError } from '../lesson-file/readLessonFile';
 
 export interface RosterFile {

@@ -1,10 +1,10 @@
 /** The controls that the worksheet dialog and the question bank dialog share. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { worksheetTexts } from '../../../i18n/en/worksheet';
+import { worksheetTexts } from '../../../i18n/en/teach/worksheet';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { Problem } from '../../../scenario/types';
-import { TextField } from '../../components/TextField';
+import { TextField } from '../../components/forms/TextField';
 import { ProgressBar } from '../../components/ProgressBar';
 import { formatProblem, formatProblems } from '../../lib/labels/formatProblems';
 import type { ExamBuild } from './useExamBuild';

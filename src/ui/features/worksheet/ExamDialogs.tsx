@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { LoadedLesson } from '../../../lessons';
 import { readLesson } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { FileButton } from '../../components/FileInput';
+import { FileButton } from '../../components/forms/FileInput';
 import { useApp } from '../../state/context/appContext';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';

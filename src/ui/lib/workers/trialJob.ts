@@ -1,6 +1,6 @@
 /** The job that tries a user's program in a worker, before the page itself runs it. */
-import type { ProgramErrorDetails } from '../../../lib/programError';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import type { ProgramErrorDetails } from '../../../lib/programs/programError';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { loadProgramWithWorkload, loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';

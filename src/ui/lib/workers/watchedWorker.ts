@@ -3,7 +3,7 @@
  * shared memory, so the worker reports its calls by message, and normally only a sample of them. Silence after a sample
  * proves nothing, so the job is then repeated with every call reported.
  */
-import { ProgramError } from '../../../lib/programError';
+import { ProgramError } from '../../../lib/programs/programError';
 import { describeHungCall } from '../../../programs/callMonitor';
 import type { CallSite } from '../../../programs/callMonitor';
 import { PROGRAM_LIMITS } from '../../../programs/limits';

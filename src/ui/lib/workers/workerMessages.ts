@@ -1,5 +1,5 @@
 /** The messages between the page and a web worker. */
-import type { ProgramErrorDetails } from '../../../lib/programError';
+import type { ProgramErrorDetails } from '../../../lib/programs/programError';
 
 export interface WorkerRequest {
   readonly kind: string;

@@ -3,7 +3,7 @@
  * returned in job order. Stopping the pool returns the results so far.
  */
 import type { JobRunner } from '../../../experiments/runBatchExperiment';
-import { ProgramError } from '../../../lib/programError';
+import { ProgramError } from '../../../lib/programs/programError';
 import { startWatchedWorker as startWorker } from './watchedWorker';
 import type { JobWorker } from './watchedWorker';
 import type { WorkerResponse, WorkerRequest } from './workerMessages';

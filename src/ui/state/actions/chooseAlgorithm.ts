@@ -1,7 +1,7 @@
 /** What choosing an entry of the algorithm menu does. */
-import { findEntryForVariant } from '../../../scenario/algorithmCatalog';
-import type { AlgorithmEntry } from '../../../scenario/algorithmEntries';
-import { getEntryOf, hasSetup } from '../../../scenario/algorithmEntries';
+import { findEntryForVariant } from '../../../scenario/library/algorithmCatalog';
+import type { AlgorithmEntry } from '../../../scenario/library/algorithmEntries';
+import { getEntryOf, hasSetup } from '../../../scenario/library/algorithmEntries';
 import type { App } from '../context/appContext';
 import { getMainApp } from '../context/currentMode';
 

@@ -1,7 +1,7 @@
 /** What users can do with an exercise: skip to its answer and switch a convention. */
 import { applyConvention } from '../../../scenario/exercise/conventions';
 import type { Convention } from '../../../scenario/types';
-import { isAnswerReached } from '../../../session/exerciseAnswer';
+import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import type { App } from '../context/appContext';
 import { stepToExerciseEnd } from '../player/stepToExerciseEnd';
 

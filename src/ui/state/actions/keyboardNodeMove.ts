@@ -3,8 +3,8 @@
  * Escape cancels. Losing focus also confirms. Positions are view state and can be undone.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { clampToStage, toRelativeStagePosition } from '../../../drawing/nodeLayout';
-import { toUnzoomedPoint } from '../../../drawing/stageZoom';
+import { clampToStage, toRelativeStagePosition } from '../../../drawing/layout/nodeLayout';
+import { toUnzoomedPoint } from '../../../drawing/layout/stageZoom';
 import { setMovingNode } from '../stores/pointerToolStore';
 import { setNodePosition } from '../stores/runViewSettingsStore';
 import type { App } from '../context/appContext';

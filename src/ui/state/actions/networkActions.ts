@@ -6,7 +6,7 @@ import {
   getEffectiveLinkSettings,
   doesMessageBlockApplyToLink,
   getCurrentNetworkSettings,
-} from '../../../drawing/currentNetworkSettings';
+} from '../../../drawing/network/currentNetworkSettings';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';

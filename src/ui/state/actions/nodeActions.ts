@@ -5,8 +5,8 @@ import { usesNetworkConnections, readsWallClock } from '../../../scenario/algori
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { acceptsClientRequests } from '../player/quickNodeActions';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { hasEdge } from '../../../lib/graphSearch';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { hasEdge } from '../../../lib/graphs/graphSearch';
 import type { MenuAction, PaletteQueryNumbers, MenuActionChoice } from './menuActionTypes';
 import {
   prependTypedNumberToDefaults,

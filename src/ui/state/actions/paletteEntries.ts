@@ -3,7 +3,7 @@
  * each target. The query determines which links are included.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { hasEdge } from '../../../lib/graphSearch';
+import { hasEdge } from '../../../lib/graphs/graphSearch';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { findCurrentLeader } from '../player/quickNodeActions';

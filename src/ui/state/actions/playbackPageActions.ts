@@ -11,7 +11,7 @@ import {
   StepBack,
   StepForward,
 } from 'lucide-react';
-import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
+import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
 import type { App } from '../context/appContext';
 import { isAtRunEnd } from '../player/isAtRunEnd';
 import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';

@@ -6,13 +6,13 @@ import type { NodeId } from '../../../engine/protocol';
 import { distance } from '../../../drawing/geometry';
 import { getExclusiveHitRadius, findNodeAtPoint } from '../../../drawing/hitTest';
 import type { Point, StageScene, StageZoom } from '../../../drawing/types';
-import { toUnzoomedPoint } from '../../../drawing/stageZoom';
+import { toUnzoomedPoint } from '../../../drawing/layout/stageZoom';
 import {
   clampZoom,
   panStage as panned,
   zoomAroundPoint,
   createAnchoredZoom,
-} from '../../../drawing/stageZoom';
+} from '../../../drawing/layout/stageZoom';
 import type { App } from '../context/appContext';
 import type { StageHandle } from '../context/gestureState';
 

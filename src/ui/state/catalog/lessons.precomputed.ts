@@ -1,6 +1,6 @@
 /** What lists and searches need to know about the built-in lessons and practice templates. */
 import type { LessonCatalogEntry } from '../../../lessons/lessonCatalog';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { loadLessonCatalog, loadPracticeCatalog } from '../../../lessons/lessonCatalog';
 import type { LessonScene } from '../../../lessons/types';
 

@@ -1,8 +1,12 @@
 /** The scenario library as data, so that listing and searching it loads no algorithm. */
-import { algorithmEntries, getEntryById, getEntryOf } from '../../../scenario/algorithmEntries';
-import { getLibraryListing } from '../../../scenario/loadLibraryListings';
-import type { ScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
-import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
+import {
+  algorithmEntries,
+  getEntryById,
+  getEntryOf,
+} from '../../../scenario/library/algorithmEntries';
+import { getLibraryListing } from '../../../scenario/library/loadLibraryListings';
+import type { ScenarioLibraryEntry } from '../../../scenario/library/scenarioLibrary';
+import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import type { LibraryListing, Scenario } from '../../../scenario/types';
 import { workloadRegistry } from '../../../workloads/registry';
 

@@ -4,8 +4,8 @@ import type { LessonCatalogEntry } from '../../../lessons/lessonCatalog';
 import { loadLessonCatalog, loadPracticeCatalog } from '../../../lessons/lessonCatalog';
 import type { Lecture, SyllabusTopic } from '../../../lessons/syllabus';
 import { LECTURES, SYLLABUS } from '../../../lessons/syllabus';
-import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
-import type { Material } from '../../../scenario/shortLinks';
+import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
+import type { Material } from '../../../scenario/links/shortLinks';
 
 export interface Activity extends Material {
   readonly title: string;

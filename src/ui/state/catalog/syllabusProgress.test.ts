@@ -1,7 +1,7 @@
 /** Tests that the syllabus has all built-in material, and what it offers next. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
-import { formatShortLink, parseShortLink } from '../../../scenario/shortLinks';
+import { formatShortLink, parseShortLink } from '../../../scenario/links/shortLinks';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import { completedInThisTab } from '../stores/completedActivities';
 import { lessonProgressStore } from '../stores/lessonProgress';

@@ -1,5 +1,5 @@
 /** Where the user is in the syllabus, and what comes next. */
-import type { Material } from '../../../scenario/shortLinks';
+import type { Material } from '../../../scenario/links/shortLinks';
 import { isCompleted } from '../stores/completedActivities';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import type { Activity, Topic } from './syllabus.precomputed';

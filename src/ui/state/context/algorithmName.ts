@@ -1,6 +1,6 @@
 /** The display name of a scenario's algorithm. */
 import i18next from 'i18next';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import type { Scenario } from '../../../scenario/types';
 
 export const getAlgorithmName = (scenario: Scenario): string =>

@@ -2,7 +2,7 @@
 import type { ShareLinkContent } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import { shortenNumberedNodes } from '../../../scenario/numberedNodes';
-import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
+import { addVersionsToScenario } from '../../../scenario/versions/simulatorVersions';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';

@@ -4,10 +4,13 @@
  * as unsaved work, so its URL still works in this tab.
  */
 import type { Json } from '../../../engine/protocol';
-import { sortKeysDeep } from '../../../scenario/canonicalKeyOrder';
-import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragmentCodec';
-import type { ShareLinkKind } from '../../../scenario/urlFragmentCodec';
-import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/shareLink';
+import { sortKeysDeep } from '../../../scenario/schema/canonicalKeyOrder';
+import {
+  compressToUrlFragment,
+  decompressUrlFragment,
+} from '../../../scenario/links/urlFragmentCodec';
+import type { ShareLinkKind } from '../../../scenario/links/urlFragmentCodec';
+import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/links/shareLink';
 import { loadLinkContentJson, failWithRunNotStoredLocally } from '../../../scenario/loadScenario';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';

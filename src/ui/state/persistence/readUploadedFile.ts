@@ -1,5 +1,5 @@
 /** Reads files that the user opens. */
-import { decodeTextFile } from '../../../scenario/decodeTextFile';
+import { decodeTextFile } from '../../../scenario/parsing/decodeTextFile';
 import { MAX_SCENARIO_FILE_BYTES } from '../../../scenario/limits';
 import type { Result } from '../../../scenario/types';
 

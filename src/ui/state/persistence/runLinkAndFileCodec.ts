@@ -4,7 +4,7 @@
  */
 import type { RunInShareLink, ShareLinkContent, Result } from '../../../scenario/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
-import { encodeShareLink } from '../../../scenario/shareLink';
+import { encodeShareLink } from '../../../scenario/links/shareLink';
 import * as load from '../../../scenario/loadScenario';
 import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/globalUiStore';
@@ -15,12 +15,15 @@ import {
   storeOversizedRun,
   loadStoredRun,
 } from './oversizedRunStorage';
-import { looksLikeJsonObject } from '../../../scenario/detectDocument';
-import { findFirstPastedLink } from '../../../scenario/findPastedLinks';
-import { omitSpeakerNotes } from '../../../scenario/omitSpeakerNotes';
-import { findPastedShortLink } from '../../../scenario/shortLinks';
+import { looksLikeJsonObject } from '../../../scenario/parsing/detectDocument';
+import { findFirstPastedLink } from '../../../scenario/links/findPastedLinks';
+import { omitSpeakerNotes } from '../../../scenario/links/omitSpeakerNotes';
+import { findPastedShortLink } from '../../../scenario/links/shortLinks';
 
-export { looksLikeAssignment, looksLikeLessonDocument } from '../../../scenario/detectDocument';
+export {
+  looksLikeAssignment,
+  looksLikeLessonDocument,
+} from '../../../scenario/parsing/detectDocument';
 export { readUploadedFile } from './readUploadedFile';
 export { encodeShareLink, markRunInFile };
 export { showRunOpenedNotices } from './runOpenedNotices';

@@ -3,8 +3,8 @@
  * about its file.
  */
 import i18next from 'i18next';
-import { hasDifferentVersions } from '../../../scenario/simulatorVersions';
-import { findVersionWarning } from '../../../scenario/versionWarning';
+import { hasDifferentVersions } from '../../../scenario/versions/simulatorVersions';
+import { findVersionWarning } from '../../../scenario/versions/versionWarning';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import type { Problem } from '../../../scenario/types';
 import type { Session } from '../../../session/types';

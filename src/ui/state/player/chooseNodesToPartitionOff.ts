@@ -1,6 +1,6 @@
 /** Chooses which nodes the Partition button separates from the rest of the cluster. */
 import type { NodeId } from '../../../engine/protocol';
-import { findDistances } from '../../../lib/graphSearch';
+import { findDistances } from '../../../lib/graphs/graphSearch';
 import { listServers } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 import { findCurrentLeader } from './quickNodeActions';

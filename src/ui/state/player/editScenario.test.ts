@@ -1,9 +1,9 @@
 /** Tests what an edit keeps and drops, and that every edited scenario passes validation. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { getAlgorithmLibraryEntries } from '../../../scenario/scenarioLibrary';
+import { getAlgorithmLibraryEntries } from '../../../scenario/library/scenarioLibrary';
 import { getCandidatePriorities } from '../../../scenario/expandNodeList';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { runToEnd } from '../../../session/runToEnd';
 import { buildRunSummary } from '../../../session/runSummary';

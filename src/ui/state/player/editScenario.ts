@@ -3,7 +3,7 @@
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
-import { getEntryById } from '../../../scenario/algorithmEntries';
+import { getEntryById } from '../../../scenario/library/algorithmEntries';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import {
   areNodesNumbered,

@@ -1,6 +1,6 @@
 /** Keeps the topology valid after a change of algorithm or node count. */
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { adaptTopology } from '../../../scenario/adaptTopology';
+import { adaptTopology } from '../../../scenario/editing/adaptTopology';
 import type { Scenario } from '../../../scenario/types';
 import { showNotice } from '../stores/noticeStore';
 

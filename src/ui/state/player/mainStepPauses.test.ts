@@ -1,9 +1,9 @@
 /** Plays runs frame by frame, and checks which steps the caption shows and for how long. */
 import { expect, it } from 'vitest';
-import { getCurrentCaption } from '../../../narration/currentCaption';
-import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
+import { getCurrentCaption } from '../../../narration/captions/currentCaption';
+import { getSkimmingTimeMs } from '../../../narration/pacing/captionReadingTime';
 import type { TranslatablePhrase } from '../../../engine/protocol';
-import { getEntryById } from '../../../scenario/algorithmEntries';
+import { getEntryById } from '../../../scenario/library/algorithmEntries';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { createFrameLoop } from '../../lib/frameLoop';
 import { createRunStores } from '../stores/createRunStores';

@@ -1,7 +1,11 @@
 /** Makes automatic playback wait at the main steps of an election, and keeps their captions up. */
-import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
-import { findMainStep, isMainStepInRun, isMainStepSuperseded } from '../../../narration/mainSteps';
-import { hasRounds } from '../../../narration/rounds';
+import { getSkimmingTimeMs } from '../../../narration/pacing/captionReadingTime';
+import {
+  findMainStep,
+  isMainStepInRun,
+  isMainStepSuperseded,
+} from '../../../narration/pacing/mainSteps';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import type { Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
 import { pageStore } from '../stores/globalUiStore';

@@ -3,9 +3,12 @@
  * speed. Each notifies the page once.
  */
 import type { Micros } from '../../../engine/protocol';
-import { getKeyEvents } from '../../../narration/keyEventList';
-import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
-import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
+import {
+  findNextNotableEvent,
+  findPreviousNotableEvent,
+} from '../../../narration/key-events/notableEvents';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { notifyNothingAhead } from './notifyNothingAhead';
 import { getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
@@ -14,9 +17,14 @@ import { seekToStart, skipStartupEvents } from './seekToStart';
 import { stepToExerciseEnd } from './stepToExerciseEnd';
 import { isAtRunEnd } from './isAtRunEnd';
 import { applyTimeUnit } from '../../../i18n/initTranslations';
-import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
-import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
-import { getRoundEndUs, getRoundNumber, getStartEvent, hasRounds } from '../../../narration/rounds';
+import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
+import { findNextStop, findPreviousStop } from '../../../narration/pacing/presentationStops';
+import {
+  getRoundEndUs,
+  getRoundNumber,
+  getStartEvent,
+  hasRounds,
+} from '../../../narration/rounds/rounds';
 
 /** The maximum number of events that a forward search simulates. */
 const SEARCH_EVENTS = 60_000;

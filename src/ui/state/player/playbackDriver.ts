@@ -4,11 +4,14 @@
  * frames. It does not draw.
  */
 import type { Micros } from '../../../engine/protocol';
-import { scenarioHighlightHooks } from '../../../narration/keyEventList';
+import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventList';
 import { getRunHistory } from '../../../narration/runHistoryIndex';
-import { advanceAutoPlayback } from '../../../narration/advanceAutoPlayback';
-import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
-import { computeAutoPlaybackSpeed, easePlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
+import { advanceAutoPlayback } from '../../../narration/pacing/advanceAutoPlayback';
+import type { AutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
+import {
+  computeAutoPlaybackSpeed,
+  easePlaybackSpeed,
+} from '../../../narration/pacing/autoPlaybackSpeed';
 import type { Session } from '../../../session/types';
 import type { FrameTiming, FrameLoop } from '../../lib/frameLoop';
 import { closeNotice, noticeStore, showNotice } from '../stores/noticeStore';
@@ -18,7 +21,7 @@ import { isAtRunEnd } from './isAtRunEnd';
 import { createMainStepPauses } from './mainStepPauses';
 import { createLoopController } from './playbackLoopController';
 import { roundSpeedForDisplay } from './playbackSpeed';
-import { hasRounds } from '../../../narration/rounds';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { createStepAnimation } from './stepAnimation';
 
 /** The number of events that take about 6 ms to simulate with all properties checked. */

@@ -1,6 +1,6 @@
 /** Tests the 1-2-5 speed presets, finding the nearest preset and rounding speeds for display. */
 import { expect, it } from 'vitest';
-import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/autoPlaybackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/pacing/autoPlaybackSpeed';
 import {
   getFasterSpeed,
   getNearestSpeed,

@@ -1,5 +1,5 @@
 /** Steps through the preset playback speeds and rounds speeds for display. */
-import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/autoPlaybackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/pacing/autoPlaybackSpeed';
 
 /** Returns the next faster preset, or the fastest one if there is none. */
 export function getFasterSpeed(speed: number, presets = SELECTABLE_PLAYBACK_SPEEDS): number {

@@ -5,8 +5,8 @@
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
 import type { CommandAction, NodeId, WorldView } from '../../../engine/protocol';
-import { canCutLink } from '../../../drawing/partitionToolGeometry';
-import { getCurrentNetworkSettings } from '../../../drawing/currentNetworkSettings';
+import { canCutLink } from '../../../drawing/network/partitionToolGeometry';
+import { getCurrentNetworkSettings } from '../../../drawing/network/currentNetworkSettings';
 import type { RunView } from '../../../session/types';
 
 export interface QuickAction {

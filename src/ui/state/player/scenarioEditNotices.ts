@@ -1,6 +1,6 @@
 /** Notifies the user of side effects that an edit had on the scenario. */
 import { assumesFifoChannels } from '../../../algorithms/registry';
-import { getEntryById, hasSetup } from '../../../scenario/algorithmEntries';
+import { getEntryById, hasSetup } from '../../../scenario/library/algorithmEntries';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
 import { showNotice } from '../stores/noticeStore';

@@ -1,5 +1,5 @@
 /** Moves the playhead to where a run is shown before it plays. */
-import { getStartEvent, hasRounds } from '../../../narration/rounds';
+import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
 import type { Session } from '../../../session/types';
 
 export function seekToStart(session: Session): void {

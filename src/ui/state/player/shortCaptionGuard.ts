@@ -1,9 +1,9 @@
 /** Makes playback wait before it replaces a caption that has only just appeared. */
-import { getSkimmingTimeMs } from '../../../narration/captionReadingTime';
-import { KEY_EVENT_KINDS } from '../../../narration/keyEvent';
-import type { PlaybackCaption } from '../../../narration/playbackCaption';
-import { getPlaybackCaption } from '../../../narration/playbackCaption';
-import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
+import { getSkimmingTimeMs } from '../../../narration/pacing/captionReadingTime';
+import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
+import type { PlaybackCaption } from '../../../narration/captions/playbackCaption';
+import { getPlaybackCaption } from '../../../narration/captions/playbackCaption';
+import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import type { Session } from '../../../session/types';
 import type { PlayerStore } from '../stores/playerStore';
 

@@ -3,7 +3,10 @@ import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
-import type { EventCondition, EventConditionMatch } from '../../../session/findMatchingEvents';
+import type {
+  EventCondition,
+  EventConditionMatch,
+} from '../../../session/goals/findMatchingEvents';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import { createBreakpointChecker } from './stopAtBreakpoints';

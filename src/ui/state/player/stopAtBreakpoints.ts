@@ -4,9 +4,12 @@
  * breakpoints work at any speed.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { EventCondition, EventConditionMatch } from '../../../session/findMatchingEvents';
-import { findFirstMatchingEvent } from '../../../session/findMatchingEvents';
-import { EVENT_CONDITIONS } from '../../../session/eventConditionKinds';
+import type {
+  EventCondition,
+  EventConditionMatch,
+} from '../../../session/goals/findMatchingEvents';
+import { findFirstMatchingEvent } from '../../../session/goals/findMatchingEvents';
+import { EVENT_CONDITIONS } from '../../../session/goals/eventConditionKinds';
 import type { Session } from '../../../session/types';
 
 /** Events are simulated in batches of this size when a condition is expensive to check. */

@@ -1,11 +1,11 @@
 /** The picker can switch from any algorithm and topology to any other algorithm. */
 import { expect, it } from 'vitest';
 import { algorithmRegistry, loadAlgorithm } from '../../../algorithms/registry';
-import { menuEntries } from '../../../scenario/algorithmCatalog';
-import { getEntryOf } from '../../../scenario/algorithmEntries';
-import { listTopologyKinds } from '../../../scenario/topologyValidation';
+import { menuEntries } from '../../../scenario/library/algorithmCatalog';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
+import { listTopologyKinds } from '../../../scenario/validation/topologyValidation';
 import type { Scenario } from '../../../scenario/types';
-import { validateScenario } from '../../../scenario/validateScenario';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
 import { editScenarioAndTopology } from './editScenario';
 
 it('gives a valid scenario after every switch', async () => {

@@ -1,9 +1,9 @@
 /** Tries a program in a worker under a watchdog, so that a hang gives an error instead of freezing the page. */
 import type { Algorithm } from '../../../engine/protocol';
-import { ProgramError } from '../../../lib/programError';
-import type { ProgramErrorDetails } from '../../../lib/programError';
-import { findLanguage } from '../../../lib/programLanguage';
-import type { ProgramLanguage } from '../../../lib/programLanguage';
+import { ProgramError } from '../../../lib/programs/programError';
+import type { ProgramErrorDetails } from '../../../lib/programs/programError';
+import { findLanguage } from '../../../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
 import { loadProperties } from '../../../properties/registry';
 import { loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
 import type { ProgramPolicy } from '../../../scenario/programPolicy';

@@ -4,7 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import type { EventCondition } from '../../../session/findMatchingEvents';
+import type { EventCondition } from '../../../session/goals/findMatchingEvents';
 
 export interface Breakpoint {
   readonly stop: EventCondition;

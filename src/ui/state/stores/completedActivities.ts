@@ -1,5 +1,5 @@
 /** Remembers which built-in material the user has completed on this device. */
-import type { Material } from '../../../scenario/shortLinks';
+import type { Material } from '../../../scenario/links/shortLinks';
 import type { StorageKey } from '../../lib/browserStorage';
 import {
   requestPersistentStorage,

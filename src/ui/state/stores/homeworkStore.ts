@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Lesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
 import { normalizeStudentId } from '../../../lessons';
 import { followChoice, hashOptions } from '../../../grading/homework/followChoice';
-import { CURRENT_REVISION, FIRST_REVISION } from '../../../scenario/formerReleases';
+import { CURRENT_REVISION, FIRST_REVISION } from '../../../scenario/versions/formerReleases';
 import type { Command } from '../../../engine/protocol';
 import type { Playhead } from '../../../session/types';
 import type { StorageKey } from '../../lib/browserStorage';

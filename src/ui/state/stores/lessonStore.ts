@@ -7,7 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
 import type { CommandAction } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import type { NodeLayoutChooser } from '../../../drawing/nodeLayout';
+import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
 import type { Playhead } from '../../../session/types';
 import type { FirstAnswerCorrectness } from './lessonProgress';
 

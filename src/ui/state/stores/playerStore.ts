@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { MainStep } from '../../../narration/mainSteps';
+import type { MainStep } from '../../../narration/pacing/mainSteps';
 
 /** Simulated ms per real second, or `auto` to adapt the speed to what is happening in the run. */
 export type PlaybackSpeed = 'auto' | number;

@@ -11,7 +11,11 @@ import type {
   WithWorkloadParams,
   WorldView,
 } from '../../../engine/protocol';
-import { EMPTY_CHUNKED_COUNTS, getCountAt, sumCounts } from '../../../lib/immutableCounterArray';
+import {
+  EMPTY_CHUNKED_COUNTS,
+  getCountAt,
+  sumCounts,
+} from '../../../lib/collections/immutableCounterArray';
 import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';

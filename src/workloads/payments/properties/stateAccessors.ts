@@ -1,6 +1,6 @@
 /** Reads states and messages for the checkers, which must not import the handlers. */
 import type { Step, WorldView } from '../../../engine/protocol';
-import { getCountAt } from '../../../lib/immutableCounterArray';
+import { getCountAt } from '../../../lib/collections/immutableCounterArray';
 import { describeWipe } from '../../../properties/describeFaults';
 import { findSentMessages, readWorkloadParams } from '../../../properties/stepAccessors';
 import type { SentMessageFinder } from '../../../properties/stepAccessors';

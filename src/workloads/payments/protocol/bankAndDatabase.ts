@@ -8,7 +8,7 @@ import {
   EMPTY_CHUNKED_COUNTS,
   getCountAt,
   incrementCountAt,
-} from '../../../lib/immutableCounterArray';
+} from '../../../lib/collections/immutableCounterArray';
 import { defineLayer } from '../../../sdk/defineLayer';
 import { BANK_MESSAGES, DATABASE_MESSAGES, SERVER_MESSAGES } from './messages';
 import type { BankState, DatabaseState, Messages, Params } from './types';

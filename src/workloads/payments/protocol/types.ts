@@ -1,6 +1,6 @@
 /** The node states and messages. Checkers can import them without depending on the handlers. */
 import type { MessagesOf, NodeId } from '../../../engine/protocol';
-import type { ChunkedCounts } from '../../../lib/immutableCounterArray';
+import type { ChunkedCounts } from '../../../lib/collections/immutableCounterArray';
 import type {
   BANK_MESSAGES,
   CUSTOMER_MESSAGES,

@@ -9,7 +9,7 @@ import type {
   WithWorkloadParams,
   WorldView,
 } from '../../../engine/protocol';
-import { getListItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/collections/persistentList';
 import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
 import { formatMs, listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';

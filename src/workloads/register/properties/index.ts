@@ -2,7 +2,7 @@
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
 import { findNonLinearizableReads } from '../../../lib/linearizability';
 import type { RegisterOperation } from '../../../lib/linearizability';
-import { getListItem, getListLength } from '../../../lib/persistentList';
+import { getListItem, getListLength } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeWipe } from '../../../properties/describeFaults';
 import {

@@ -1,7 +1,7 @@
 /** The node states and messages. Checkers can import them without depending on the handlers. */
 import type { MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { RegisterOperation } from '../../../lib/linearizability';
-import type { PersistentList } from '../../../lib/persistentList';
+import type { PersistentList } from '../../../lib/collections/persistentList';
 import type { SERVER_MESSAGES, USER_MESSAGES } from './messages';
 
 export type { Params } from './params';

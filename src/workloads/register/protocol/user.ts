@@ -4,7 +4,7 @@
  * the outcome of a timed-out write is unknown.
  */
 import type { Context, NodeEnv, NodeId, WithWorkloadParams } from '../../../engine/protocol';
-import { appendToList, emptyList } from '../../../lib/persistentList';
+import { appendToList, emptyList } from '../../../lib/collections/persistentList';
 import { defineLayer } from '../../../sdk/defineLayer';
 import { SERVER_MESSAGES, USER_MESSAGES } from './messages';
 import type { Messages, Params, UserState } from './types';

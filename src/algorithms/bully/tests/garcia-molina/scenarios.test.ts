@@ -12,7 +12,7 @@ import type { TestRun } from '../runScenario';
 import { startPresetRun, startScenarioRun } from '../runScenario';
 import type { State } from '../../protocol/garcia-molina/types';
 import { applyAlgorithmVariant } from '../../../../engine/algorithmVariants';
-import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/library/loadAlgorithmPresets';
 
 function getState(run: TestRun, node: NodeId): State {
   return run.kernel.view.node(node).state as State;

@@ -1,6 +1,6 @@
 /** The rules that apply without clients, worded as a vote. Their conditions are those of the lock service. */
 import type { RuleConditionValues } from '../../../../engine/protocol';
-import { mapValues } from '../../../../lib/mapValues';
+import { mapValues } from '../../../../lib/collections/mapValues';
 import type { RuleDefinition } from '../../../../sdk/ruleTable';
 import { getMajoritySize } from '../../../shared/quorum';
 import type { Params, ReplicaState } from '../../protocol/types';

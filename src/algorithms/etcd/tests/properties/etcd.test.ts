@@ -9,7 +9,7 @@ import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';
-import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/library/loadAlgorithmPresets';
 
 beforeAll(() => loadProperties('etcd'), 60_000);
 

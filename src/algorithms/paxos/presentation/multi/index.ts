@@ -3,7 +3,7 @@
  * ballot. Contains only data and pure functions.
  */
 import type { LayerState, NodeDecoration, ServerLog, WorldView } from '../../../../engine/protocol';
-import { getListItem } from '../../../../lib/persistentList';
+import { getListItem } from '../../../../lib/collections/persistentList';
 import { listVariables } from '../../../../sdk/styles';
 import type { Variables } from '../../../../sdk/styles';
 import type { PresentationOptions } from '../../../../sdk/types';

@@ -3,7 +3,12 @@
  * Both are persisted before replying. See L. Lamport, "Paxos Made Simple" (2001), sections 2.2 and
  * 3.
  */
-import { appendToList, getListItem, sliceList, truncateList } from '../../../../lib/persistentList';
+import {
+  appendToList,
+  getListItem,
+  sliceList,
+  truncateList,
+} from '../../../../lib/collections/persistentList';
 import { rejectBallot } from '../acceptor';
 import {
   followLeader,

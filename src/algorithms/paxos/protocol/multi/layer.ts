@@ -1,6 +1,6 @@
 /** Maps each message and timer of Multi-Paxos to its handler. Start reading here. */
 import type { NodeEnv } from '../../../../engine/protocol';
-import { emptyList } from '../../../../lib/persistentList';
+import { emptyList } from '../../../../lib/collections/persistentList';
 import { defineLayer } from '../../../../sdk/defineLayer';
 import type { MultiParams } from '../types';
 import { onAccept, onPrepare } from './acceptor';

@@ -4,7 +4,7 @@
  * retransmission are Conclave's additions.
  */
 import type { ClientOperation, MessageOf, NodeId } from '../../../../engine/protocol';
-import { sliceList } from '../../../../lib/persistentList';
+import { sliceList } from '../../../../lib/collections/persistentList';
 import { createQuorumLeaderFinder, getMajoritySize } from '../../../shared/quorum';
 import { sendToAll } from '../messages';
 import { recordChosenValue } from './learner';

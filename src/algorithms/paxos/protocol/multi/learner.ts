@@ -2,7 +2,7 @@
  * The Multi-Paxos learner. Appends chosen values to the ledger in slot order and buffers those
  * after a gap. Also handles heartbeats on followers.
  */
-import { appendToList } from '../../../../lib/persistentList';
+import { appendToList } from '../../../../lib/collections/persistentList';
 import { rejectBallot } from '../acceptor';
 import { followLeader, isBallotUpToDate } from './follower';
 import type { MessageCtx, Messages, MultiState, NumberedLogEntry } from './types';

@@ -3,8 +3,8 @@
  * Each number in an initial log is the ballot of a no-op entry, so the logs cannot conflict.
  */
 import type { InitialState, InitialStateProblem, NodeId } from '../../../../engine/protocol';
-import { getOwnProperty } from '../../../../lib/getOwnProperty';
-import { appendToList, emptyList } from '../../../../lib/persistentList';
+import { getOwnProperty } from '../../../../lib/collections/getOwnProperty';
+import { appendToList, emptyList } from '../../../../lib/collections/persistentList';
 import {
   findTermsBelowLogs,
   getLastLogTerm,

@@ -1,6 +1,6 @@
 /** The log, node state, messages and timers of Multi-Paxos. */
 import type { Context, MessageContext, MessagesOf, NodeId } from '../../../../engine/protocol';
-import type { PersistentList } from '../../../../lib/persistentList';
+import type { PersistentList } from '../../../../lib/collections/persistentList';
 import type { Ballot, MultiParams } from '../types';
 import type { MESSAGES } from './messages';
 

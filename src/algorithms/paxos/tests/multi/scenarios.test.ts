@@ -1,6 +1,6 @@
 /** Checks that each built-in Multi-Paxos scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
-import { listToArray } from '../../../../lib/persistentList';
+import { listToArray } from '../../../../lib/collections/persistentList';
 import type { PaxosTestRun } from '../runScenario';
 import { runPreset } from '../runScenario';
 

@@ -1,6 +1,6 @@
 /** The rules for startup, terms and voting (Raft §5.1, §5.2, §5.4.1). */
 import type { RuleConditionValues } from '../../../../engine/protocol';
-import { getOwnProperty } from '../../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../../lib/collections/getOwnProperty';
 import { toMs, toRoundedMs } from '../../../../lib/milliseconds';
 import { isWaitingForDisk } from '../../../../sdk/ruleConditionHelpers';
 import { getLastIndex } from '../../protocol/log';

@@ -1,6 +1,6 @@
 /** The rules for log replication (Raft §5.3, §5.4.2, §8). */
 import type { RuleConditionValues } from '../../../../engine/protocol';
-import { getOwnProperty } from '../../../../lib/getOwnProperty';
+import { getOwnProperty } from '../../../../lib/collections/getOwnProperty';
 import { getMajoritySize } from '../../../shared/quorum';
 import { getMatchIndex, isNewAcknowledgment } from '../../protocol/progress';
 import type { Rules, RuleStep } from './types';

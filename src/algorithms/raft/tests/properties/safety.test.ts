@@ -18,7 +18,7 @@ import {
   createScriptedScenario,
   createMutantWithMessageHandlers,
 } from './mutantBuilders';
-import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/library/loadAlgorithmPresets';
 import { typedLayer } from '../singleServerHarness';
 import { becomeLeader } from '../../protocol/leader';
 import { getLastIndex, getTermAt } from '../../protocol/log';

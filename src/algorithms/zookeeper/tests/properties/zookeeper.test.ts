@@ -23,7 +23,7 @@ import {
   oneZnodePerSession,
   serversAgreeOnQueue,
 } from '../../properties/serverSafety';
-import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/library/loadAlgorithmPresets';
 
 const played = startRunFromDocument({
   v: 2,

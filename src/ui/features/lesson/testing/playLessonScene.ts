@@ -4,12 +4,15 @@ import { stageTexts } from '../../../../i18n/en/clusterView';
 import { initTranslations } from '../../../../i18n/initTranslations';
 import type { LoadedLessonScene } from '../../../../lessons';
 import { seekSessionToPosition, startSceneDryRun } from '../../../../lessons';
-import { formatCaptionText, getCurrentCaption } from '../../../../narration/currentCaption';
+import {
+  formatCaptionText,
+  getCurrentCaption,
+} from '../../../../narration/captions/currentCaption';
 import { narrationTexts } from '../../../../narration/narrationTexts';
 import { formatPhrase } from '../../../../narration/phraseFormat';
 import { buildStageScene, createStageSceneCache } from '../../../../drawing/buildScene';
-import { chooseLessonNodeLayout } from '../../../../drawing/chooseLessonNodeLayout';
-import { layOutLogGrid } from '../../../../drawing/logGridMarks';
+import { chooseLessonNodeLayout } from '../../../../drawing/layout/chooseLessonNodeLayout';
+import { layOutLogGrid } from '../../../../drawing/nodes/logGridMarks';
 import { createTestViewOptions } from '../../../../drawing/testing/fixtures';
 import type { StageScene } from '../../../../drawing/types';
 import { createSession } from '../../../../session/createSession';

@@ -7,7 +7,7 @@
 import { expect, it } from 'vitest';
 import { loadLessonCatalog } from '../../../../lessons/lessonCatalog';
 import { distance, isBoxWithinBounds } from '../../../../drawing/geometry';
-import { getNodeIdFontPx } from '../../../../drawing/nodeSizes';
+import { getNodeIdFontPx } from '../../../../drawing/layout/nodeSizes';
 import { getSceneBoundingBoxes } from '../../../../drawing/testing/boundingBoxes';
 import { findLayoutProblems } from '../../../../drawing/testing/findLayoutProblems';
 import type { StageScene } from '../../../../drawing/types';

@@ -1,0 +1,159 @@
+/**
+ * The node layout for lessons. Nodes stay in place when the network is partitioned, and are large
+ * enough to tap on a phone, even if that leaves less space for labels and messages.
+ */
+import { chooseNodeLayout } from './chooseNodeLayout';
+import { arePartitionGroupsContiguous, getUnpartitionedNodeAngle } from './circleLayout';
+import { CROWN_REACH, getNodeRadiusWithRing } from './nodeSizes';
+import { getPointOnEllipse } from '../geometry';
+import { countNodeLabelConflicts, placeNodeLabels } from '../nodes/nodeLabelPlacement';
+import { getLabelSizesToTry } from '../nodes/labelSizes';
+import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
+import { computeNodeLayout, getCircleRotation } from './nodeLayout';
+import type { PartitionGapMark } from '../types';
+
+/**
+ * Keeps nodes at least 40 px wide. The extra half pixel allows for the drawing being scaled down
+ * slightly.
+ */
+const MIN_NODE_RADIUS = 20.5;
+/** Step size when searching for the best circle radius, in px. */
+const RADIUS_STEP = 6;
+const MIN_CIRCLE_RADIUS = 48;
+/** If a row has less than this width per node (px), its nodes are staggered over two rows. */
+const MIN_TIER_SPACING = 64;
+const STAGGER_HEIGHT = 76;
+
+export function chooseLessonNodeLayout(
+  topology: NodeLayoutTopology,
+  stage: StageLayoutOptions,
+): NodeLayout {
+  const connected = { ...topology, groups: [topology.ids] };
+  const usual = chooseNodeLayout(connected, stage);
+  const plan =
+    usual.nodeRadius >= MIN_NODE_RADIUS ? usual : (enlargeNodes(connected, stage) ?? usual);
+  const { groupOf, groups, partitionGap, tinted } = computeNodeLayout(
+    topology,
+    stage,
+    plan.label,
+    !plan.narrow,
+  );
+  const gap =
+    partitionGap && buildGapBetweenNeighbors(topology, { ...plan, groupOf }, partitionGap.width);
+  return {
+    ...plan,
+    groupOf,
+    groups,
+    partitionGap: gap,
+    tinted: tinted || (groups > 1 && gap === null),
+  };
+}
+
+/**
+ * Enlarges the nodes and returns the layout with the fewest label conflicts. Ties go to larger
+ * labels, then to a larger circle. Returns null if the enlarged nodes would touch.
+ */
+function enlargeNodes(topology: NodeLayoutTopology, stage: StageLayoutOptions): NodeLayout | null {
+  const { ids } = topology;
+  const { width, height } = stage;
+  const clearance = getNodeRadiusWithRing(MIN_NODE_RADIUS);
+  let best: NodeLayout | null = null;
+  let fewestConflicts = Infinity;
+  for (const label of getLabelSizesToTry('words', width, ids.length, topology.hasCountdowns)) {
+    const usual = computeNodeLayout(topology, stage, label, true);
+    if (usual.detail === 'dots') return null;
+    const enlarged = { ...usual, nodeRadius: MIN_NODE_RADIUS, clearance };
+    const isCrowdedTier =
+      topology.layout === 'tiers' && width < topology.main.length * MIN_TIER_SPACING;
+    const plans = isCrowdedTier
+      ? [staggerTier(enlarged, topology, stage)]
+      : listCircleSizes(enlarged, topology, stage);
+    for (const plan of plans) {
+      if (doNodesTouch(plan)) continue;
+      const places = placeNodeLabels(plan, ids, width, height);
+      const conflicts = countNodeLabelConflicts(plan, places, ids, width, height);
+      if (conflicts === 0) return plan;
+      if (conflicts < fewestConflicts) [best, fewestConflicts] = [plan, conflicts];
+    }
+  }
+  return best;
+}
+
+/** Lists the layout at each circle radius that fits, largest first. */
+function listCircleSizes(
+  plan: NodeLayout,
+  topology: NodeLayoutTopology,
+  stage: StageLayoutOptions,
+): readonly NodeLayout[] {
+  const { main, places } = topology;
+  const { table, clearance } = plan;
+  if (table.radius === 0 || main.length < 2) return [plan];
+  const { x, y } = table;
+  const { width, height } = stage;
+  const toOtherNodes = [...plan.positions]
+    .filter(([id]) => places.has(id))
+    .map(([, at]) => Math.hypot(at.x - x, at.y - y) - clearance);
+  const largest =
+    Math.min(x, y, width - x, height - y, ...toOtherNodes) - plan.nodeRadius * CROWN_REACH;
+  const plans: NodeLayout[] = [];
+  for (let radius = largest; radius >= MIN_CIRCLE_RADIUS; radius -= RADIUS_STEP) {
+    const positions = new Map(plan.positions);
+    main.forEach((id, index) => {
+      const angle = getUnpartitionedNodeAngle(index, main.length) + getCircleRotation(topology);
+      const isPlacedManually = Object.hasOwn(stage.positions, id);
+      if (!isPlacedManually) positions.set(id, getPointOnEllipse(table, radius, angle, 1));
+    });
+    plans.push({ ...plan, radius, positions, table: { x, y, radius, wide: 1 } });
+  }
+  return plans;
+}
+
+/** Staggers the main row of nodes into a zigzag, keeping their left-to-right order. */
+function staggerTier(
+  plan: NodeLayout,
+  { main }: NodeLayoutTopology,
+  stage: StageLayoutOptions,
+): NodeLayout {
+  const positions = new Map(plan.positions);
+  const outward = new Map(plan.outward);
+  const inset = plan.clearance + 2 * RADIUS_STEP;
+  const spacing = (stage.width - 2 * inset) / (main.length - 1);
+  const bottom = stage.height - inset - plan.label.h;
+  main.forEach((id, index) => {
+    if (Object.hasOwn(stage.positions, id)) return;
+    const isRaised = index % 2 === 0;
+    positions.set(id, { x: inset + index * spacing, y: bottom - (isRaised ? STAGGER_HEIGHT : 0) });
+    outward.set(id, { x: 0, y: isRaised ? -1 : 1 });
+  });
+  return { ...plan, positions, outward };
+}
+
+function doNodesTouch({ positions, nodeRadius }: NodeLayout): boolean {
+  const points = [...positions.values()];
+  return points.some((a, index) =>
+    points.slice(index + 1).some((b) => Math.hypot(a.x - b.x, a.y - b.y) < 2.4 * nodeRadius),
+  );
+}
+
+/**
+ * Builds lines from the circle's center that separate the sides of a network partition. Returns
+ * null if the nodes on one side are not all adjacent.
+ */
+function buildGapBetweenNeighbors(
+  topology: NodeLayoutTopology,
+  { groupOf, center, radius, nodeRadius, table }: NodeLayout,
+  width: number,
+): PartitionGapMark | null {
+  const { main } = topology;
+  const groups = main.map((id) => groupOf.get(id));
+  const indexes = [...groups.keys()];
+  const members = [...new Set(groups)].map((group) => indexes.filter((at) => groups[at] === group));
+  if (!arePartitionGroupsContiguous(members, main.length)) return null;
+  const lines = indexes
+    .filter((at) => groups[at] !== groups[(at + 1) % main.length])
+    .map((at) => {
+      const angle = getUnpartitionedNodeAngle(at + 0.5, main.length) + getCircleRotation(topology);
+      return [center, getPointOnEllipse(center, radius + nodeRadius, angle, table.wide)] as const;
+    });
+  return { lines, center, width };
+}

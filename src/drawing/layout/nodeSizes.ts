@@ -1,0 +1,39 @@
+/** The size of a node, and of the ID, ring and crown that it carries. */
+import { MIN_FONT_PX, estimateTextWidth } from '../fontMetrics';
+import type { LabelDetailLevel } from '../types';
+
+export const USUAL_NODE_RADIUS = 32;
+/** Nodes are smaller than this only where they would touch. */
+export const SMALL_NODE_RADIUS = 16;
+export const MAX_NODE_RADIUS = 48;
+const MAX_RADIUS_IN_LARGE_CLUSTER = 20;
+/** A node's radius as a fraction of the distance to its neighbor: preferred, and at most. */
+const SPACING_RATIO = 0.23;
+const TIGHT_SPACING_RATIO = 0.39;
+/** The distance from a node's center to the top of its crown, in radii. */
+export const CROWN_REACH = 1.72;
+
+/** Returns a node's outer radius, including the timer ring drawn around it. */
+export function getNodeRadiusWithRing(nodeRadius: number): number {
+  return nodeRadius + Math.max(4, nodeRadius * 0.32);
+}
+
+export function getNodeRadiusForSpacing(
+  spacing: number,
+  detail: LabelDetailLevel,
+  limit = USUAL_NODE_RADIUS,
+): number {
+  const largest = detail === 'dots' ? MAX_RADIUS_IN_LARGE_CLUSTER : limit;
+  return Math.max(
+    Math.min(SMALL_NODE_RADIUS, spacing * TIGHT_SPACING_RATIO),
+    Math.min(spacing * SPACING_RATIO, largest),
+  );
+}
+
+/** Returns the font size of the ID inside a node, or 0 if it does not fit and goes into the label. */
+export function getNodeIdFontPx(id: string, radius: number): number {
+  const width = estimateTextWidth(id, 1, true);
+  if (width * MIN_FONT_PX > 2 * radius - 2 || radius < 8) return 0;
+  const wanted = Math.max(radius * 0.72, Math.min(18, radius));
+  return Math.max(MIN_FONT_PX, Math.floor(Math.min(wanted, (radius * 1.55) / width)));
+}

@@ -1,0 +1,124 @@
+/**
+ * Tests the caption of a paused run, especially with conflicting leaders, and its length limits.
+ */
+import { describe, expect, it } from 'vitest';
+import { algorithm as bully } from '../../algorithms/bully/index';
+import { algorithm as raft } from '../../algorithms/raft/index';
+import type { Algorithm, TranslatablePhrase } from '../../engine/protocol';
+import { createTestTranslator } from '../testing/testTranslator';
+import { formatPhrase } from '../phraseFormat';
+import type { Scenario } from '../../scenario/types';
+import { createSession } from '../../session/createSession';
+import type { Session } from '../../session/types';
+import { getAlgorithmPresets } from '../../scenario/library/loadAlgorithmPresets';
+import { getCurrentCaption, formatCaptionText, splitSentences } from './currentCaption';
+import { getKeyEvents } from '../key-events/keyEventList';
+import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
+
+function openSession(algorithm: Algorithm, scenario: Scenario, untilMs: number): Session {
+  const session = createSession(scenario, algorithm, undefined, () => []);
+  session.seekUs(untilMs * 1000);
+  return session;
+}
+
+function getPausedCaption(session: Session, maxLength: number): string {
+  const translate = createTestTranslator(session.algorithm.presentation.texts.en);
+  const caption = getCurrentCaption(session, false, 'auto');
+  if (caption === null) return '';
+  return formatCaptionText(
+    session,
+    caption,
+    (phrase: TranslatablePhrase) => formatPhrase(phrase, translate),
+    maxLength,
+  );
+}
+
+const partitionScenario: Scenario = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  seed: '2',
+  commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
+};
+
+it('explains why a node is the initial leader', () => {
+  const crash = getAlgorithmPresets(bully).find(({ id }) => id === 'leader-crashes');
+  const session = openSession(bully, crash?.scenario as unknown as Scenario, 100);
+  expect(getPausedCaption(session, 400)).toBe(
+    'n5 is the initial leader because it has the highest ID.',
+  );
+});
+
+it('composes at most two sentences, and never puts a node name right after a number', () => {
+  const session = openSession(raft, partitionScenario, 1400);
+  let composed = 0;
+  for (let event = session.playhead.event; event > 0; event--) {
+    session.seekEvent(event);
+    const text = getPausedCaption(session, 400);
+    const { length } = splitSentences(text);
+    expect(length, text).toBeLessThanOrEqual(2);
+    expect(text).not.toMatch(/\b\d+\. n\d/);
+    if (length === 2) composed++;
+  }
+  expect(composed).toBeGreaterThan(50);
+});
+
+describe('the caption of a paused run with conflicting leaders', () => {
+  it('names the leader and explains why the stale leader has not stepped down', () => {
+    const session = openSession(raft, partitionScenario, 2900);
+    const text = getPausedCaption(session, 400);
+    expect(text).toMatch(
+      /^n\d is the leader for term \d+, but n\d believes it is still the leader\. /,
+    );
+    expect(text).toMatch(/has not seen term \d+ because of the partition\.$/);
+  });
+
+  it('replaces a routine event with the conflict when both do not fit', () => {
+    const session = openSession(raft, partitionScenario, 2900);
+    expect(getPausedCaption(session, 120)).toMatch(
+      /^n\d is the leader for term \d+, but n\d believes it is still/,
+    );
+  });
+
+  it('stays within the length limit and always names both leaders', () => {
+    const two = getAlgorithmPresets(bully).find(({ id }) => id === 'two-leaders');
+    const scenario = two?.scenario as unknown as Scenario;
+    const session = openSession(bully, scenario, 6000);
+    let both = 0;
+    for (let event = session.playhead.event; event > 0; event -= 3) {
+      session.seekEvent(event);
+      const text = getPausedCaption(session, 150);
+      const { world } = session;
+      const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
+      if (believers.length !== 2) continue;
+      both++;
+      expect(text.length).toBeLessThanOrEqual(150);
+      for (const id of believers) expect(text).toContain(id);
+    }
+    expect(both).toBeGreaterThan(10);
+  });
+
+  it('does not repeat the conflict when the event sentence already describes it', () => {
+    const session = openSession(raft, partitionScenario, 900);
+    session.act({ do: 'partition', groups: [['leader'], ['rest']] });
+    expect(
+      getPausedCaption(session, 150).match(/believes it is still the leader/g)?.length ?? 0,
+    ).toBeLessThanOrEqual(1);
+  });
+});
+
+it('announces a violation at its event, and only there', async () => {
+  const run = await runScenarioDocument({
+    algorithm: 'bully',
+    nodes: 3,
+    bug: 'no-coordinator-timeout',
+    network: { delayMs: 5 },
+    commands: [{ atMs: 20, do: 'timeout', node: 'n2' }],
+    untilMs: 4000,
+  });
+  const violation = getKeyEvents(run).all.find(({ kind }) => kind === 'broken');
+  run.seekEvent(violation?.until ?? 0);
+  expect(getPausedCaption(run, 176)).toMatch(/^The bug breaks property B2: n2 has no coordinator/);
+  run.seekEvent(violation?.event ?? 0);
+  expect(getPausedCaption(run, 176)).not.toContain('property');
+});

@@ -1,0 +1,218 @@
+/**
+ * Separates notable messages and events from routine traffic such as heartbeats. The decision never
+ * depends on what later happens to a message in flight.
+ */
+import type { AnyMessage, NodeId, SentMessageRecord, Micros } from '../../engine/protocol';
+import type { InFlightMessage, RunView } from '../../session/types';
+import { getRunHistory } from '../runHistoryIndex';
+import type { LeaderBelief } from '../runHistoryIndex';
+
+/**
+ * Classification of a message by its content alone: 0 is not yet classified, 1 is routine, 2 is
+ * never routine, 3 is routine and says nothing about the leader.
+ */
+const ROUTINE = 1;
+const SPECIAL = 2;
+const BOOKKEEPING = 3;
+
+interface MessageKindCache {
+  readonly revision: number;
+  kinds: Uint8Array;
+  /** The number of sent messages when the messages in flight were last classified. */
+  end: number;
+}
+
+const caches = new WeakMap<RunView, MessageKindCache>();
+
+function getMessageKindCache(run: RunView, size: number): MessageKindCache {
+  let cache = caches.get(run);
+  if (cache === undefined || cache.revision !== run.revision) {
+    cache = { revision: run.revision, kinds: new Uint8Array(Math.max(1024, size)), end: -1 };
+    caches.set(run, cache);
+  }
+  if (cache.kinds.length < size) {
+    const wider = new Uint8Array(size * 2);
+    wider.set(cache.kinds);
+    cache.kinds = wider;
+  }
+  return cache;
+}
+
+/**
+ * Returns true if the message, judged by content alone, is traffic that recurs in a healthy
+ * cluster.
+ */
+export function isRoutineMessage(run: RunView, message: AnyMessage): boolean {
+  const { presentation } = run.algorithm;
+  const describe = presentation.messages[message.type];
+  if (describe === undefined || !presentation.routine(message)) return false;
+  return describe(message).shape !== 'refusal';
+}
+
+/** Classifies a message by its send index using `isRoutineMessage`, and caches the result. */
+function classifyMessage(run: RunView, sent: number, message?: AnyMessage): number {
+  const { kinds } = getMessageKindCache(run, Math.max(run.trace.sends, sent + 1));
+  const known = kinds[sent] ?? 0;
+  if (known !== 0) return known;
+  const content = message ?? run.message(sent);
+  const routine = run.algorithm.presentation.bookkeeping?.includes(content.type)
+    ? BOOKKEEPING
+    : ROUTINE;
+  const kind = isRoutineMessage(run, content) ? routine : SPECIAL;
+  kinds[sent] = kind;
+  return kind;
+}
+
+/**
+ * Returns true if two nodes agree on the leader and its term or ballot. A heartbeat between them
+ * then carries no news.
+ */
+function agreeOnLeader(a: LeaderBelief, b: LeaderBelief): boolean {
+  return a.leader !== null && a.leader === b.leader && a.attempt === b.attempt;
+}
+
+/**
+ * Returns true if a message is worth showing after `event` events. Non-routine messages always are.
+ * A routine message, such as a heartbeat, is shown if it brings news of a leader, was lost, or
+ * changed the receiver's role, leader or term. It is not shown if its receiver was already down
+ * when it was sent.
+ */
+export function isNotableMessage(
+  run: RunView,
+  message: SentMessageRecord | InFlightMessage,
+  event = run.playhead.event,
+): boolean {
+  if ('message' in message) {
+    if (classifyMessage(run, message.sent, message.message) === SPECIAL) return true;
+    return isInformative(run, message.sent, message, event);
+  }
+  if (classifyMessage(run, message.index) === SPECIAL) return true;
+  const { endedBy, fate, to } = message;
+  if (endedBy < 0 || endedBy >= event) return isInformative(run, message.index, message, event);
+  const history = getRunHistory(run);
+  if (fate === 'crashed') return history.node(to).up.after(message.sentBy + 1);
+  return fate !== 'delivered' || history.hasFacts(endedBy);
+}
+
+/**
+ * Returns true if a message was worth showing at the time it was sent, regardless of what happened
+ * to it later.
+ */
+export function wasNotableWhenSent(run: RunView, sent: SentMessageRecord): boolean {
+  if (classifyMessage(run, sent.index) === SPECIAL) return true;
+  return isInformative(run, sent.index, sent, sent.sentBy + 1);
+}
+
+/**
+ * Returns true if a routine message in flight is worth showing. It is if the two nodes are
+ * connected but disagree on the leader, or if the sender still follows the receiver after the
+ * receiver has crashed.
+ */
+function isInformative(
+  run: RunView,
+  sent: number,
+  { from, to }: { readonly from: NodeId; readonly to: NodeId },
+  events: number,
+): boolean {
+  if (classifyMessage(run, sent) === BOOKKEEPING) return false;
+  const history = getRunHistory(run);
+  if (!history.isCandidate(to)) return false;
+  const sender = history.node(from);
+  const receiver = history.node(to);
+  const belief = sender.belief.after(events);
+  if (belief.leader === null || !sender.up.after(events)) return false;
+  if (!history.linked(from, to, events)) return false;
+  if (!receiver.up.after(events)) return belief.leader === to;
+  return !receiver.paused.after(events) && !agreeOnLeader(belief, receiver.belief.after(events));
+}
+
+/** Counts the messages sent at or before `us`. Their send indexes are [0, count). */
+function countSentUntil(run: RunView, us: Micros): number {
+  const { trace } = run;
+  const count = trace.countAt(us);
+  return count < trace.length ? trace.event(count).sends[0] : trace.sends;
+}
+
+/**
+ * Returns true if a notable message that was sent less than `spanUs` ago is still in flight at
+ * `us`.
+ */
+export function hasNotableMessageInFlight(run: RunView, us: Micros, spanUs: Micros): boolean {
+  const end = countSentUntil(run, us);
+  const first = countSentUntil(run, us - spanUs);
+  if (first === end) return false;
+  if (us === run.playhead.us) classifyMessagesInFlight(run, end);
+  const { kinds } = getMessageKindCache(run, run.trace.sends);
+  const history = getRunHistory(run);
+  const events = run.trace.countAt(us);
+  const agreed = history.agreed.at(us);
+  for (let index = end - 1; index >= first; index--) {
+    if (agreed && kinds[index] === ROUTINE) continue;
+    const sent = run.trace.sent(index);
+    if (sent.endedBy >= 0 && sent.endedUs <= us) continue;
+    if (classifyMessage(run, index) === SPECIAL) return true;
+    if (isInformative(run, index, sent, events)) return true;
+  }
+  return false;
+}
+
+/**
+ * Classifies the messages now in flight as routine or not. Doing this now avoids replaying the run
+ * later to read their content.
+ */
+function classifyMessagesInFlight(run: RunView, end: number): void {
+  const cache = getMessageKindCache(run, run.trace.sends);
+  if (cache.end === end) return;
+  cache.end = end;
+  for (const { sent, message } of run.flights()) classifyMessage(run, sent, message);
+}
+
+/**
+ * Returns true if stepping should stop at this event when routine traffic is skipped. Stepping
+ * stops at commands, at events involving a notable message, and at changes to roles, leaders or
+ * network links.
+ */
+export function isNotableEvent(run: RunView, event: number): boolean {
+  const { trace } = run;
+  const kind = trace.kind(event);
+  if (kind === 'start' || kind === 'command' || kind === 'restart') return true;
+  if (kind === 'request' || kind === 'act') return true;
+  if (getRunHistory(run).hasFacts(event)) return true;
+  const message = trace.messageOf(event);
+  if (message >= 0 && isNotableMessageEnd(run, message, event)) return true;
+  const [first, end] = trace.event(event).sends;
+  for (let sent = first; sent < end; sent++)
+    if (classifyMessage(run, sent) === SPECIAL) return true;
+  return false;
+}
+
+function isNotableMessageEnd(run: RunView, index: number, event: number): boolean {
+  if (classifyMessage(run, index) === SPECIAL) return true;
+  const { kind, fate, sentBy, to } = { kind: run.trace.kind(event), ...run.trace.sent(index) };
+  if (kind !== 'drop') return false;
+  return (
+    fate !== 'crashed' ||
+    getRunHistory(run)
+      .node(to)
+      .up.after(sentBy + 1)
+  );
+}
+
+/** Returns the event count just after the next notable event, or null if none is known. */
+export function findNextNotableEvent(run: RunView, events: number): number | null {
+  for (let event = events; event < run.trace.length; event++) {
+    if (isNotableEvent(run, event)) return event + 1;
+  }
+  return null;
+}
+
+/**
+ * Returns the event count to seek to when stepping back to the previous notable event, or 0 if
+ * there is none.
+ */
+export function findPreviousNotableEvent(run: RunView, events: number): number {
+  for (let event = events - 2; event >= 0; event--) {
+    if (isNotableEvent(run, event)) return event + 1;
+  }
+  return 0;
+}

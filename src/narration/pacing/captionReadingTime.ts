@@ -1,0 +1,39 @@
+/** Decides which captions playback waits for, and for how long. */
+import type { TranslatablePhrase } from '../../engine/protocol';
+import type { RunView } from '../../session/types';
+import type { KeyEvent } from '../key-events/keyEvent';
+import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
+import { narrationTexts } from '../narrationTexts';
+import { NARRATION_NAMESPACE } from '../phraseFormat';
+import { PLACEHOLDER } from '../../lib/textFormats';
+
+/** A typical rate for reading aloud. */
+const WORDS_PER_MINUTE = 150;
+
+export function getReadingTimeMs(text: string): number {
+  return ((text.match(/\S+/g)?.length ?? 0) * 60_000) / WORDS_PER_MINUTE;
+}
+
+/** Silent reading is about twice as fast. A placeholder counts as one word. */
+export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhrase): number {
+  const [, shared] = key.split(`${NARRATION_NAMESPACE}:`);
+  const texts = shared === undefined ? run.algorithm.presentation.texts.en : narrationTexts;
+  const template = texts[shared ?? key] ?? texts[`${shared ?? key}_other`];
+  const words = template?.replaceAll(PLACEHOLDER, 'value');
+  // The whole sentence of a violation, a highlight or a command is a value.
+  const sentence = values?.['why'] ?? values?.['say'] ?? values?.['detail'] ?? '';
+  return getReadingTimeMs(`${words} ${sentence}`) / 2;
+}
+
+/**
+ * Returns true if playback should pause so that this event's caption can be read. `previous` is the
+ * last event that it paused for. Only the first of consecutive election attempts causes a pause,
+ * because a node may retry forever.
+ */
+export function shouldWaitForCaption(keyEvent: KeyEvent, previous: KeyEvent | null): boolean {
+  const { kind, event, priority } = keyEvent;
+  if (kind === 'ended' || priority < KEY_EVENT_KINDS.electionOpened.priority) return false;
+  if (previous === null) return true;
+  if (previous.event === event && previous.kind === kind) return false;
+  return !(KEY_EVENT_KINDS[kind].isFrequent && KEY_EVENT_KINDS[previous.kind].isFrequent);
+}

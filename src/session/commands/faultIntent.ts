@@ -1,0 +1,101 @@
+/**
+ * Records what a user's action means, so that it applies to runs with other leaders. Nodes are named
+ * by role, and the engine resolves the roles in each run.
+ */
+import { getNodeRole } from '../../engine/nodes/nodeRoles';
+import type {
+  Algorithm,
+  Command,
+  CommandAction,
+  CommandTarget,
+  NodeId,
+} from '../../engine/protocol';
+import { swapNodesInCommands } from '../../scenario/editing/swapNodes';
+import type { Scenario } from '../../scenario/types';
+import { validateScenario } from '../../scenario/validation/validateScenario';
+import { withFixedKey } from '../../scenario/commandKey';
+import { createSession } from '../createSession';
+import type { RunView, Session } from '../types';
+
+/** The ID lets later actions refer to this one's targets. */
+export type Intent = CommandAction & { readonly id: string };
+
+/** If the sides list every node, the largest becomes `rest`, which also covers another cluster's servers. */
+function withRest(sides: readonly (readonly CommandTarget[])[], ids: readonly NodeId[]) {
+  if (!ids.every((id) => sides.flat().includes(id))) return sides;
+  const largest = sides.reduce((best, side) => (side.length >= best.length ? side : best));
+  return [...sides.filter((side) => side !== largest), ['rest']];
+}
+
+/** Names the action's nodes by their roles at the playhead. */
+export function recordIntent(action: CommandAction, run: RunView): Intent {
+  const { world, scenario, commands, playhead } = run;
+  // Acting in the past drops the user's later commands.
+  const kept = commands.filter(
+    ({ origin, outcome }) =>
+      origin !== 'hand' || (outcome !== null && outcome.event < playhead.event),
+  );
+  let number = kept.length + 1;
+  while (kept.some(({ command }) => command.id === `action-${number}`)) number++;
+  const whole =
+    action.do === 'partition' ? { ...action, groups: withRest(action.groups, world.ids) } : action;
+  const getRole = (name: string): string =>
+    world.ids.includes(name)
+      ? getNodeRole(world, name, scenario.initial?.leader, action.do === 'join')
+      : name;
+  const [byRole] = swapNodesInCommands([whole as Command], getRole) as [Command];
+  // These hold plain IDs, not targets.
+  const literal = Object.entries(action).filter(([key]) =>
+    ['args', 'key', 'message'].includes(key),
+  );
+  return { id: `action-${number}`, ...byRole, ...Object.fromEntries(literal) };
+}
+
+/** A message or a held event exists in one run only. */
+export const isTiedToRun = (action: CommandAction): boolean =>
+  'message' in action || ['hold', 'choose', 'unhold'].includes(action.do);
+
+/**
+ * False if the cluster has no such node, timer, message type, parameter or service. The scenario
+ * must include the user's earlier commands, which an intent can refer to.
+ */
+export function canApplyIntent(
+  intent: CommandAction,
+  scenario: Scenario,
+  algorithm: Algorithm,
+): boolean {
+  if (isTiedToRun(intent)) return false;
+  if (algorithm.storeLeader === undefined && JSON.stringify(intent).includes('"store-leader"'))
+    return false;
+  const { id: _, ...action } = intent as Intent;
+  const commands = [...(scenario.commands ?? []), { ...action, atMs: 0 }];
+  return validateScenario({ ...scenario, commands }, algorithm, 'link').ok;
+}
+
+/**
+ * Returns the run's scenario with the intent of each of the user's commands, by repeating them where
+ * they happened. This also converts links whose commands name node IDs.
+ */
+export function withRecordedIntents(run: Session): Scenario {
+  const scenario = run.toScenario();
+  const manual = run.commands.filter(({ origin }) => origin === 'hand');
+  if (manual.length === 0) return scenario;
+  // The page's own run must not be computed ahead.
+  const open = (document: Scenario): Session => createSession(document, run.algorithm, 0, () => []);
+  const original = open(scenario);
+  original.computeTo(Math.max(...manual.map(({ us }) => us)), Infinity);
+  const copy = open({
+    ...scenario,
+    commands: scenario.commands!.filter(({ origin }) => origin !== 'hand'),
+  });
+  for (const [index, { origin, command, outcome }] of original.commands.entries()) {
+    if (origin !== 'hand' || outcome === null) continue;
+    const isRandom = /"(any|follower)"/.test(JSON.stringify(command));
+    const keyed = isRandom ? withFixedKey(command, index) : command;
+    const { atMs: _at, after: _after, origin: _origin, ...action } = keyed;
+    copy.seekEvent(outcome.event);
+    copy.advanceTo(outcome.us, 0);
+    copy.act(recordIntent(action, copy));
+  }
+  return copy.toScenario();
+}

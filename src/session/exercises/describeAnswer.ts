@@ -1,0 +1,84 @@
+/** The sentences about an exercise's answer that the Overview, Compare, the worked solution and the CLI share. */
+import type { Scenario } from '../../scenario/types';
+import { formatNodes, formatNodesInSentence } from './describeExercise';
+import type { ElectionCounts, ExerciseAnswer } from './exerciseAnswer';
+import { findQuestionEnd, formatDuration, formatInstant } from './exerciseTime';
+import type { RunView } from '../types';
+
+/** Formats the cost of an election, as in "15 messages in 4 message delays". */
+export function formatElectionCost(
+  scenario: Scenario,
+  { total, duration }: ElectionCounts,
+): string {
+  return `${total} message${total === 1 ? '' : 's'} in ${formatDuration(scenario, duration)}`;
+}
+
+/** Returns a sentence about the nodes that disagree with the winner about who leads, or ''. */
+export function describeDisagreement(
+  run: Pick<RunView, 'scenario'>,
+  { otherLeaders, otherFollowers }: ExerciseAnswer,
+): string {
+  if (otherLeaders.length === 0)
+    return otherFollowers.length === 0
+      ? ''
+      : `${formatNodes(run, otherFollowers)} follow${otherFollowers.length === 1 ? 's' : ''} another leader at the end, so the nodes do not agree.`;
+  const verb = otherLeaders.length === 1 ? 'considers itself' : 'consider themselves';
+  return `${formatNodes(run, otherLeaders)} also ${verb} the leader at the end, so the nodes do not agree.`;
+}
+
+/** True if the elections' winners do not tell who leads at the end, as when a challenger fails or the winner crashes. */
+export function differsFromElections({ winner, elections }: ExerciseAnswer): boolean {
+  if (winner === null) return elections.some((one) => one.winner !== null);
+  return elections.every((one) => one.winner !== winner);
+}
+
+/** Returns the answer's heading, such as "Winner: n3". */
+export function formatOutcome(answer: ExerciseAnswer): string {
+  const differs = differsFromElections(answer);
+  if (answer.winner === null) return differs ? 'No leader at the end' : 'No winner';
+  return `${differs ? 'Leader at the end' : 'Winner'}: ${answer.winner}`;
+}
+
+/** Returns one sentence per election, or none if the run has only one. */
+export function describeElections(
+  run: Pick<RunView, 'scenario'>,
+  { elections }: ExerciseAnswer,
+): readonly string[] {
+  if (elections.length < 2) return [];
+  return elections.map((election, at) => {
+    const { startsAt, winner } = election;
+    const result =
+      winner === null
+        ? 'It has no winner'
+        : `The winner is ${formatNodesInSentence(run, [winner])}`;
+    return `Election ${at + 1} starts at ${formatInstant(run.scenario, startsAt)} and takes ${formatElectionCost(run.scenario, election)}. ${result}.`;
+  });
+}
+
+/** Returns a sentence if the run stopped at the time that the question names, or else ''. */
+export function describeAnswerEnd(
+  { scenario }: Pick<RunView, 'scenario'>,
+  { isFinal }: ExerciseAnswer,
+): string {
+  const end = isFinal ? null : findQuestionEnd(scenario);
+  return end === null ? '' : `The answer covers the run up to ${formatInstant(scenario, end)}.`;
+}
+
+/** Says what the answer's time measures. */
+export function describeAnswerTime(
+  { scenario }: Pick<RunView, 'scenario'>,
+  { delays, duration, elections }: ExerciseAnswer,
+): string {
+  const pauses = elections.length > 1 ? ', including the time between the elections' : '';
+  const untimed =
+    scenario.timing !== 'textbook' && scenario.initial?.down?.length
+      ? ' A message to a crashed node adds time only if its delay is given.'
+      : '';
+  if (duration === delays)
+    return `Time runs from the first election message until the last one arrives or is lost${pauses}.${untimed}`;
+  const lastArrival =
+    elections.length === 0
+      ? ''
+      : ` The last message arrives after ${formatDuration(scenario, delays)}.`;
+  return `Time runs until the nodes have decided on the winner${pauses}.${lastArrival}${untimed}`;
+}

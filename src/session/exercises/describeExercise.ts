@@ -1,0 +1,389 @@
+/** States an exercise in words, from its scenario. Nothing here gives away the answer. */
+import type { Command, Micros, NodeId, SentMessageRecord } from '../../engine/protocol';
+import { formatFullList } from '../../lib/formatNameList';
+import { groupBy } from '../../lib/collections/groupBy';
+import { findDefinition, getNamedVariant } from '../../scenario/exercise/definitions';
+import { describeArrivalOrder } from '../../scenario/exercise/describeArrivalOrder';
+import { listTimeoutParams } from '../../scenario/exercise/timeouts';
+import {
+  TEXTBOOK_DELAY_US,
+  getDependentTimeouts,
+  getTextbookTiming,
+} from '../../scenario/textbookTiming';
+import type { Scenario } from '../../scenario/types';
+import {
+  capitalizeCommand,
+  describeCommand,
+  describeCommandOutcome,
+} from '../commands/describeCommand';
+import type { CommandContext } from '../commands/describeCommand';
+import {
+  describeLinkDelays,
+  describeTimeRules,
+  describeTimeout,
+  listOtherNetworkSettings,
+} from './describeTwists';
+import { hasGivenDelays } from '../displayUnit';
+import { getNodeCapacity } from '../getNodeCapacity';
+import { countStartupEvents } from '../../lib/countStartupEvents';
+import { readAtEvent } from '../replay/readAtEvent';
+import type { CommandRecord, RunView, Session } from '../types';
+
+/** Returns the words for a node and for the leader that the algorithm's source uses. */
+export function getExerciseNouns({ scenario }: Pick<RunView, 'scenario'>): {
+  readonly node: string;
+  readonly leader: string;
+} {
+  const definition = findDefinition(scenario);
+  return { node: definition?.nodeNoun ?? 'node', leader: definition?.leaderNoun ?? 'leader' };
+}
+
+/** Returns null unless the order of simultaneous messages can change this run's answer. */
+export function describeRunArrivalOrder({ scenario, world, facts, trace }: RunView): string | null {
+  const starters = facts.flatMap((one) =>
+    one.fact === 'attempt' && trace.timeUs(one.event) === 0 ? one.node : [],
+  );
+  return describeArrivalOrder(findDefinition(scenario), world.ids, [...new Set(starters)]);
+}
+
+/** Names nodes with their noun, such as "servers S1 and S2", because an ID may be a bare number. */
+export function formatNodesInSentence(
+  run: Pick<RunView, 'scenario'>,
+  names: readonly string[],
+): string {
+  return `${getExerciseNouns(run).node}${names.length > 1 ? 's' : ''} ${formatFullList(names)}`;
+}
+
+/** Formats the subject of a sentence, such as "Servers S1 and S2". */
+export function formatNodes(run: Pick<RunView, 'scenario'>, names: readonly string[]): string {
+  return formatNodesInSentence(run, names).replace(/^./, (letter) => letter.toUpperCase());
+}
+
+const isInitialTimeout = ({ us, command }: CommandRecord): boolean =>
+  us === 0 && command.do === 'timeout';
+
+function listStartupMessages({ trace }: Pick<RunView, 'trace'>): readonly SentMessageRecord[] {
+  const messages: SentMessageRecord[] = [];
+  for (let index = 0; index < trace.sends && trace.sent(index).sentUs === 0; index++)
+    messages.push(trace.sent(index));
+  return messages.filter(({ sentBy }) => trace.kind(sentBy) === 'start');
+}
+
+/** Lists the nodes that are told to start, or that start by themselves, at time 0. */
+export function listStarters({
+  world,
+  trace,
+  commands,
+}: Pick<RunView, 'world' | 'trace' | 'commands'>): readonly NodeId[] {
+  const starters = new Set(
+    commands.filter(isInitialTimeout).flatMap(({ outcome }) => outcome?.targets ?? []),
+  );
+  for (const { from, index } of listStartupMessages({ trace }))
+    if (trace.isElectionMessage(index)) starters.add(from);
+  return world.ids.filter((id) => starters.has(id));
+}
+
+const hasInitiators = ({ scenario }: RunView): boolean =>
+  findDefinition(scenario)?.startSentence === undefined;
+
+/** Lists the starters, unless their first messages do not start an election. */
+export const listInitiators = (run: RunView): readonly NodeId[] =>
+  hasInitiators(run) ? listStarters(run) : [];
+
+function formatValues(label: string, values: object | undefined): readonly string[] {
+  const pairs = Object.entries(values ?? {}).map(
+    ([name, value]) => `${name} = ${typeof value === 'string' ? value : JSON.stringify(value)}`,
+  );
+  return pairs.length === 0 ? [] : [`${label}: ${pairs.join(', ')}.`];
+}
+
+/** Pairs each value with the nodes that have it. */
+function groupNodes<T>(values: Readonly<Record<NodeId, T>> = {}): (readonly [T, NodeId[]])[] {
+  return [...groupBy(Object.keys(values), (id) => values[id] as T)];
+}
+
+const describeTerms = (run: RunView): readonly string[] =>
+  groupNodes(run.scenario.initial?.terms).map(
+    ([term, ids]) =>
+      `${formatNodes(run, ids)} ${ids.length > 1 ? 'are' : 'is'} in ${run.algorithm.presentation.logs?.unit ?? 'term'} ${term}.`,
+  );
+
+const describeVotes = (run: RunView): readonly string[] =>
+  groupNodes(run.scenario.initial?.votedFor).map(
+    ([candidate, ids]) =>
+      `${formatNodes(run, ids)} ${ids.length > 1 ? 'have' : 'has'} ${candidate === null ? 'not voted' : `voted for ${formatNodesInSentence(run, [candidate])}`}.`,
+  );
+
+/** States the term that the servers start in, if the scenario leaves it to be derived from the logs. */
+function describeCommonTerm(run: Session): readonly string[] {
+  const { logs, badge } = run.algorithm.presentation;
+  if (logs?.unit !== 'term') return [];
+  // In a coordination service, the logs belong to its servers and not to the candidates.
+  if (logs.kind !== run.algorithm.candidates) return [];
+  const given = run.scenario.initial?.terms;
+  const terms = readAtEvent(run, countStartupEvents(run), () =>
+    run.world.candidates
+      .filter((id) => given?.[id] === undefined)
+      .map((id) => badge(run.world.part(id, logs.part))?.value),
+  );
+  if (new Set(terms).size !== 1 || !terms[0]) return [];
+  return [
+    given === undefined
+      ? `The current term is ${terms[0]}.`
+      : `Every other server is in term ${terms[0]}.`,
+  ];
+}
+
+/** A ring is already described by the order of its nodes. A generated graph is clear from its figure. */
+function describeEdges(
+  { world: { topology }, scenario }: RunView,
+  isRing: boolean,
+  hasFigure: boolean,
+): readonly string[] {
+  if (!topology || topology.edges.length === 0 || (isRing && topology.kind === 'ring')) return [];
+  if (hasFigure && !(scenario.topology && 'edges' in scenario.topology))
+    return ['A node can send only to its neighbors in the figure.'];
+  const edges = formatFullList(topology.edges.map((edge) => edge.join('–')));
+  return [`The edges are ${edges}. A node can send only to its neighbors.`];
+}
+
+const listCapacities = (run: RunView): readonly (readonly [NodeId, number])[] =>
+  run.world.candidates.flatMap((id) => {
+    const capacity = getNodeCapacity(run, id);
+    return capacity === undefined ? [] : [[id, capacity]];
+  });
+
+function describeCapacities(run: RunView, hasFigure: boolean): readonly string[] {
+  const pairs = listCapacities(run).map(
+    ([id, capacity]) => `${formatNodesInSentence(run, [id])} has ${capacity}`,
+  );
+  if (pairs.length === 0) return [];
+  return [hasFigure ? 'The figure shows their capacities.' : `Capacities: ${pairs.join(', ')}.`];
+}
+
+/** IDs play no part if different capacities decide a single election. */
+function canIdsDecide(run: RunView): boolean {
+  const capacities = new Set(listCapacities(run).map(([, capacity]) => capacity));
+  const isSingle = listStarters(run).length === 1 && run.commands.every(isInitialTimeout);
+  return (
+    run.algorithm.ranksNodes === true &&
+    !(isSingle && capacities.size === run.world.candidates.length)
+  );
+}
+
+/** States the numbers that a randomized algorithm's nodes draw, phase by phase. */
+function describeDraws(run: RunView): readonly string[] {
+  const { nodes } = run.scenario;
+  const phases: string[][] = [];
+  for (const { id, params } of typeof nodes === 'number' ? [] : nodes)
+    for (const [phase, number] of [params?.['draws'] ?? []].flat().entries())
+      (phases[phase] ??= []).push(
+        `${formatNodesInSentence(run, [id])} draws ${JSON.stringify(number)}`,
+      );
+  return phases.map(
+    (draws, at) =>
+      `In phase ${at + 1}, ${at > 0 ? 'if still active, ' : ''}${formatFullList(draws)}.`,
+  );
+}
+
+/** An initial leader may send a first heartbeat although no timer runs. */
+function describeLiveLeader(run: RunView, leader: NodeId): string {
+  const types = new Set(
+    listStartupMessages(run).flatMap(({ from, type, index }) =>
+      from === leader && !run.trace.isElectionMessage(index) ? type : [],
+    ),
+  );
+  const sends = types.size > 0 ? `, and sends ${formatFullList([...types])} at time 0` : '';
+  return `${formatNodes(run, [leader])} is the ${getExerciseNouns(run).leader}${sends}.`;
+}
+
+function describeCrashes(run: RunView): readonly string[] {
+  const { leader, down = [] } = run.scenario.initial ?? {};
+  const nouns = getExerciseNouns(run);
+  const hasCrashed = leader !== undefined && down.includes(leader);
+  const others = down.filter((id) => id !== leader);
+  return [
+    leader !== undefined &&
+      (hasCrashed
+        ? `The ${nouns.leader}, ${nouns.node} ${leader}, has crashed.`
+        : describeLiveLeader(run, leader)),
+    others.length > 0 &&
+      `${formatNodes(run, others)} ${others.length > 1 ? 'are' : 'is'} ${hasCrashed ? 'also ' : ''}down.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+function describeStarters(run: RunView, startSentence?: string): readonly string[] {
+  if (startSentence !== undefined) return [startSentence];
+  const starters = listStarters(run);
+  if (starters.length === 0) return [];
+  const { leader, down = [] } = run.scenario.initial ?? {};
+  const isEveryone = starters.length > 2 && starters.length === run.world.ids.length - down.length;
+  const subject = isEveryone
+    ? `All ${down.length > 0 ? 'live ' : ''}${getExerciseNouns(run).node}s`
+    : formatNodes(run, starters);
+  const hasCrashed = leader !== undefined && down.includes(leader);
+  return [
+    starters.length === 1
+      ? `${subject} ${hasCrashed ? 'notices the crash and ' : ''}starts an election.`
+      : `${subject} ${hasCrashed ? 'notice the crash and ' : ''}start an election at the same time.`,
+  ];
+}
+
+export const formatMessageDelays = (count: number): string =>
+  `${count} message delay${count === 1 ? '' : 's'}`;
+
+/** An action between two rounds takes place one microsecond before the next messages arrive. */
+function formatCommandTime(us: Micros): string {
+  return (us + 1) % TEXTBOOK_DELAY_US === 0
+    ? `Just before time ${(us + 1) / TEXTBOOK_DELAY_US}`
+    : `At time ${us / TEXTBOOK_DELAY_US}`;
+}
+
+function getCommandContext(scenario: Scenario): CommandContext {
+  return {
+    scenario,
+    isExercise: true,
+    formatNodes: (ids) => formatNodesInSentence({ scenario }, ids),
+    timeoutAction: findDefinition(scenario)?.timeoutAction ?? [
+      'starts an election',
+      'start an election',
+    ],
+  };
+}
+
+/** Describes a command of an exercise that may not have run yet. */
+export function describePlannedCommand(scenario: Scenario, command: Command): string {
+  const { atMs, after } = command;
+  const time =
+    typeof atMs === 'number' && after === undefined
+      ? formatCommandTime(Math.round(atMs * TEXTBOOK_DELAY_US))
+      : 'During the run';
+  return `${time}, ${describeCommand(command, getCommandContext(scenario))}.`;
+}
+
+function describeExecutedCommand(run: Session, record: CommandRecord): readonly string[] {
+  if (isInitialTimeout(record) && hasInitiators(run)) return [];
+  const clause = describeCommandOutcome(run, record, getCommandContext(run.scenario));
+  if (clause === '') return [];
+  const isInitialPartition = record.us === 0 && record.command.do === 'partition';
+  return [
+    isInitialPartition
+      ? `${capitalizeCommand(clause)}.`
+      : `${formatCommandTime(record.us)}, ${clause}.`,
+  ];
+}
+
+/** States the parameters that the scenario gives, except for those that are `described` elsewhere. */
+function describeParams(run: RunView, described: readonly string[]): readonly string[] {
+  const { scenario, algorithm } = run;
+  const nodes = typeof scenario.nodes === 'number' ? [] : scenario.nodes;
+  const textbook = getTextbookTiming(scenario, algorithm);
+  const shared = { ...scenario.params, ...(textbook && getDependentTimeouts(scenario, textbook)) };
+  const timeouts = listTimeoutParams(algorithm, getNamedVariant(scenario), scenario.params ?? {});
+  const omit = (values: object, keys: readonly string[]): object =>
+    Object.fromEntries(
+      Object.entries(values).filter(
+        ([key]) => !keys.includes(key) && !timeouts.some(({ name }) => name === key),
+      ),
+    );
+  return [
+    ...timeouts.flatMap((timeout) => {
+      const { name } = timeout;
+      // A default matters once a node differs from it, or a slow link can make it expire.
+      const needsDefault =
+        nodes.some(({ params }) => params?.[name] !== undefined) ||
+        (hasGivenDelays(scenario) && textbook?.timerParams?.[name] === undefined);
+      const values = { ...(needsDefault && textbook?.params), ...shared };
+      const value = described.includes(name) ? undefined : values[name];
+      return describeTimeout(scenario, timeout, value, (ids) => formatNodesInSentence(run, ids));
+    }),
+    ...formatValues(
+      'Parameters',
+      omit(shared, ['variant', 'initiators', 'capacity', ...described]),
+    ),
+    ...nodes.flatMap(({ id, params = {} }) =>
+      formatValues(
+        `Parameters of ${formatNodesInSentence(run, [id])}`,
+        omit(params, ['draws', 'capacity']),
+      ),
+    ),
+  ];
+}
+
+export interface ExerciseTextOptions {
+  /** True if the sentences go with the bare figure. */
+  readonly hasFigure?: boolean;
+  /** True if the question is only about the state before the election. */
+  readonly omitsStarters?: boolean;
+  /** True if the caller states the timing and the time range in its own words. */
+  readonly omitsTimeRules?: boolean;
+  /** The parameters that the caller states in its own words. */
+  readonly describedParams?: readonly string[];
+}
+
+/** Returns the paragraphs that set the exercise: the system, what happens, and any other settings. */
+export function describeExercise(
+  run: Session,
+  algorithmName: string,
+  {
+    hasFigure = false,
+    omitsStarters = false,
+    omitsTimeRules = false,
+    describedParams = [],
+  }: ExerciseTextOptions = {},
+): readonly string[] {
+  const { world, algorithm, scenario } = run;
+  const { params = {} } = scenario;
+  const definition = findDefinition(scenario);
+  const isRing = algorithm.presentation.layout === 'ring';
+  const areIdsNeeded = canIdsDecide(run);
+  const names = world.ids.map((id) => {
+    const { priority, candidate } = world.node(id);
+    const hasOtherId = areIdsNeeded && candidate && String(priority) !== id;
+    return hasOtherId ? `${id} (ID ${priority})` : id;
+  });
+  const name = definition?.nameInSentence ?? algorithmName;
+  const verb = isRing ? 'form a ring, in this order clockwise, and run' : 'run';
+  const [atStart, later] = [true, false].map((isAtStart) =>
+    run.commands
+      .filter(({ us }) => (us === 0) === isAtStart)
+      .toSorted((a, b) => a.us - b.us)
+      .flatMap((record) => describeExecutedCommand(run, record)),
+  );
+  const conventions = (definition?.conventions ?? []).flatMap(({ id, label, options }) => {
+    const chosen = options.find(({ value }) => value === params[id]);
+    return chosen && !describedParams.includes(id)
+      ? { id, text: `${label}: ${chosen.label}.` }
+      : [];
+  });
+  const described = [
+    ...describedParams,
+    ...Object.keys(definition?.params ?? {}),
+    ...conventions.map(({ id }) => id),
+  ];
+  const paragraphs = [
+    [
+      `${formatNodes(run, names)} ${names.length > 1 ? verb : 'runs'} ${name}.`,
+      ...describeCapacities(run, hasFigure),
+      ...describeEdges(run, isRing, hasFigure),
+      ...describeTerms(run),
+      ...describeCommonTerm(run),
+      ...describeVotes(run),
+    ],
+    [
+      ...describeCrashes(run),
+      ...(atStart ?? []),
+      ...(omitsStarters ? [] : describeStarters(run, definition?.startSentence)),
+      ...(later ?? []),
+    ],
+    describeDraws(run),
+    [
+      ...conventions.map(({ text }) => text),
+      ...describeParams(run, described),
+      ...describeLinkDelays(scenario),
+      ...formatValues('Network', listOtherNetworkSettings(scenario)),
+      ...(omitsTimeRules ? [] : describeTimeRules(run)),
+    ],
+  ];
+  return paragraphs.map((sentences) => sentences.join(' ')).filter(Boolean);
+}
