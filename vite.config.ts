@@ -96,7 +96,7 @@ const CHUNK_GROUPS = [
   },
   {
     name: 'syllabus',
-    test: /catalog[\\/]syllabus|library[\\/]Thumbnail|classifyScenario|algorithmCatalog/,
+    test: /catalog[\\/]syllabus|thumbnails[\\/]Thumbnail|classifyScenario|algorithmCatalog/,
   },
   { name: 'links', test: /runLinkAndFileCodec/ },
   // The helpers that most algorithms use.

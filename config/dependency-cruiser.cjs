@@ -380,7 +380,8 @@ const UI_LAYERS = {
   components: ['lib'],
   state: ['lib'],
   features: ['lib', 'components', 'state'],
-  app: ['lib', 'components', 'state', 'features'],
+  pages: ['lib', 'components', 'state', 'features'],
+  app: ['lib', 'components', 'state', 'features', 'pages'],
 };
 
 const uiLayer = (name) => `^src/ui/${name}/`;
@@ -393,6 +394,13 @@ const uiRules = [
     from: { path: uiLayer(name) },
     to: { path: '^src/ui/', pathNot: [name, ...allowed].map(uiLayer) },
   })),
+  {
+    name: 'ui-pages-are-independent',
+    comment: 'A page does not import another page. Move what they share into features.',
+    severity: 'error',
+    from: { path: '^src/ui/pages/([^/]+)/' },
+    to: { path: uiLayer('pages'), pathNot: '^src/ui/pages/$1/' },
+  },
   {
     name: 'ui-no-folder-cycle',
     comment: 'Folders in ui form no cycle. Type imports, dynamic imports and tests count.',

@@ -249,7 +249,7 @@ export default defineConfig({
     },
     {
       files: ['src/ui/**/*.{ts,tsx}', 'src/main.tsx'],
-      excludeFiles: ['src/ui/app/browserHistory.ts'],
+      excludeFiles: ['src/ui/app/router/browserHistory.ts'],
       rules: {
         'no-restricted-globals': ['error', { name: 'history', message: 'Use app.router.' }],
         'no-restricted-properties': [

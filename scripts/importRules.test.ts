@@ -134,6 +134,7 @@ const otherCases: Case[] = [
   ['session/test.ts', createImport('session/x.ts', 'engine/testing/driver'), 'no-test-in-product'],
   ['ui/root.ts', createImport('ui/x.ts', 'main'), 'no-entry-point-import'],
   ['ui/features/stage/parent.ts', `import { a } from './child/a';`, 'ui-no-subfolder-import'],
+  ['ui/pages/teach/other.ts', `import { a } from '../learn/a';`, 'ui-pages-are-independent'],
   ['ui/state/stores/hook.ts', `import { a } from 'react';`, 'ui-stores-without-react'],
   ['ui/app/sheet.css', '', null],
   ['export/styled.ts', `import css from '../ui/app/sheet.css?raw';`, 'imports-export'],
@@ -159,14 +160,15 @@ const otherCases: Case[] = [
   ],
 ];
 
-const UI_FOLDERS = ['lib', 'components', 'state/player', 'features/stage', 'app'];
+const UI_FOLDERS = ['lib', 'components', 'state/player', 'features/stage', 'pages/learn', 'app'];
 
 /** For each layer of the UI, the folders above that it must not import. */
 const UI_FORBIDDEN: Readonly<Record<string, readonly string[]>> = {
-  lib: ['components', 'state/player', 'features/stage', 'app'],
-  components: ['state/player', 'features/stage', 'app'],
-  'state/player': ['components', 'features/stage', 'app'],
-  'features/stage': ['app'],
+  lib: ['components', 'state/player', 'features/stage', 'pages/learn', 'app'],
+  components: ['state/player', 'features/stage', 'pages/learn', 'app'],
+  'state/player': ['components', 'features/stage', 'pages/learn', 'app'],
+  'features/stage': ['pages/learn', 'app'],
+  'pages/learn': ['app'],
 };
 
 /** An import from every layer of the UI into every layer. */

@@ -5,27 +5,27 @@
 import '@fontsource-variable/atkinson-hyperlegible-next/wght.css';
 import '@fontsource-variable/atkinson-hyperlegible-mono/wght.css';
 import './styles/theme.css';
-import './ui/app/topBar.css';
-import './ui/app/layout.css';
-import './ui/app/playbackBar.css';
-import './ui/app/faultPalette.css';
+import './ui/app/layout/topBar.css';
+import './ui/app/layout/layout.css';
+import './ui/app/layout/playbackBar.css';
+import './ui/app/layout/faultPalette.css';
 import './ui/features/notices/notices.css';
 import './ui/components/errors.css';
 import './styles/leaderBar.css';
-import './ui/app/narrow.css';
-import './ui/app/phone.css';
-import './ui/app/landscape.css';
+import './ui/app/layout/narrow.css';
+import './ui/app/layout/phone.css';
+import './ui/app/layout/landscape.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { narrationTexts } from './narration/narrationTexts';
 import { setProgramPolicy } from './scenario/programPolicy';
 import { createSession } from './session/createSession';
-import { showStartupError } from './ui/app/startupErrorScreen';
-import { bindShortcuts } from './ui/features/shortcuts/bindShortcuts';
-import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/lazyComponents';
-import { addDigitFont } from './ui/app/digitFont';
-import { initDefaultPanel } from './ui/app/openOverviewByDefault';
-import { MainPage } from './ui/app/MainPage';
+import { showStartupError } from './ui/app/startup/startupErrorScreen';
+import { bindShortcuts } from './ui/app/startup/bindShortcuts';
+import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/layout/lazyComponents';
+import { addDigitFont } from './ui/app/startup/digitFont';
+import { initDefaultPanel } from './ui/app/layout/openOverviewByDefault';
+import { MainPage } from './ui/app/layout/MainPage';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
 import { isMoodleFile, isScormPackage } from './ui/lib/detectHosting';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
@@ -33,19 +33,19 @@ import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
 import { followLessonProgress } from './ui/state/stores/lessonProgress';
 import { passSpaceToPageAfterClick } from './ui/lib/spaceAfterClick';
 import { initTheme } from './ui/state/persistence/theme';
-import { composeApp } from './ui/app/composeApp';
+import { composeApp } from './ui/app/startup/composeApp';
 import { loadAlgorithmWithProperties } from './ui/state/persistence/loadAlgorithm';
-import { initPageTranslations } from './ui/app/i18nSetup';
+import { initPageTranslations } from './ui/app/startup/i18nSetup';
 import { initPreferences } from './ui/state/persistence/preferences';
 import { warnOnInputTruncation } from './ui/features/notices/inputTruncationWarning';
-import { bindFileDropAndPaste } from './ui/features/share/openScenarioOrLessonFile';
+import { bindFileDropAndPaste } from './ui/app/router/openScenarioOrLessonFile';
 import { DEFAULT_SCENARIO } from './ui/state/persistence/defaultScenario';
-import './ui/app/enableScenarioHighlights';
+import './ui/app/startup/enableScenarioHighlights';
 
 async function boot(): Promise<void> {
   reloadOnStaleChunk();
   if (isMoodleFile() && !isScormPackage)
-    await (await import('./ui/app/keepStorageInMoodle')).keepStorageInMoodle();
+    await (await import('./ui/app/startup/keepStorageInMoodle')).keepStorageInMoodle();
   initTheme();
   addDigitFont();
   initPreferences();
@@ -63,13 +63,10 @@ async function boot(): Promise<void> {
   const algorithm = await loadAlgorithmWithProperties(DEFAULT_SCENARIO.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${DEFAULT_SCENARIO.algorithm}`);
   const session = createSession(DEFAULT_SCENARIO, algorithm);
-  const scorm = isScormPackage ? await import('./ui/app/startScormPlayer') : null;
+  const scorm = isScormPackage ? await import('./ui/app/startup/startScormPlayer') : null;
   const { app, start } = composeApp(session, scorm?.SCORM_MODES);
   setProgramPolicy(async (...program) =>
-    (await import('./ui/features/program-consent/pageProgramPolicy')).pageProgramPolicy(
-      app,
-      ...program,
-    ),
+    (await import('./ui/app/startup/pageProgramPolicy')).pageProgramPolicy(app, ...program),
   );
   if (scorm !== null) return scorm.startScormPlayer(app, root);
   await start();

@@ -1,6 +1,6 @@
 /** A test page with two cluster views, each with its own run, leader bar and playback controls. */
 import '../../src/styles/theme.css';
-import '../../src/ui/app/layout.css';
+import '../../src/ui/app/layout/layout.css';
 import '../../src/styles/leaderBar.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -10,9 +10,9 @@ import { createSession } from '../../src/session/createSession';
 import type { App } from '../../src/ui/state/context/appContext';
 import { AppContext } from '../../src/ui/state/context/appContext';
 import { PlaybackBar } from '../../src/ui/features/playback/PlaybackBar';
-import { composeApp } from '../../src/ui/app/composeApp';
+import { composeApp } from '../../src/ui/app/startup/composeApp';
 import { loadAlgorithmWithProperties } from '../../src/ui/state/persistence/loadAlgorithm';
-import { initPageTranslations } from '../../src/ui/app/i18nSetup';
+import { initPageTranslations } from '../../src/ui/app/startup/i18nSetup';
 import { seekToEndOfFirstElection } from '../../src/ui/state/persistence/openRuns';
 import { ClusterStage } from '../../src/ui/features/stage/Stage';
 import { LeaderBar } from '../../src/ui/features/leader-bar/LeaderBar';

@@ -5,8 +5,9 @@
 /** The lazily loaded modules that a package offers no way to open. */
 const NEVER = [
   /\/(lesson[^/]*|practice[^/]*|course\/[^/]+)\.json$/,
-  /\/features\/(learn|teach|manual|grading|lesson-editor|worksheet|library|palette|share|settings|exercise|present|scorm-export)\//,
-  /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog|PublishDialog)\./,
+  /\/pages\/(teach|learn\/overview|simulate\/(library|new-exercise))\//,
+  /\/features\/(help|lesson-editor|thumbnails|share|settings|present)\//,
+  /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog)\./,
   /\/(openExampleScenario|printingAndOfflineSetup|keepStorageInMoodle)\./,
 ];
 

@@ -20,7 +20,7 @@ async function buildServiceWorker() {
       write: false,
       copyPublicDir: false,
       modulePreload: false,
-      rolldownOptions: { input: 'src/ui/features/offline/worker.ts', output: { format: 'iife' } },
+      rolldownOptions: { input: 'src/ui/app/offline/worker.ts', output: { format: 'iife' } },
     },
   });
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);

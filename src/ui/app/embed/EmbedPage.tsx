@@ -19,7 +19,7 @@ import { StageTextAlternative } from '../../features/stage/StageTextAlternative'
 import { useStage } from '../../features/stage/useStageRendering';
 import { StageLegend } from '../../features/stage/StageLegend';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
-import { BugBanner } from '../../features/what-if/BugBanner';
+import { BugBanner } from '../../features/stage/BugBanner';
 import type { EmbeddedApp } from './embeddedApp';
 import { savedPage } from '../../lib/detectHosting';
 import { useTimeFormatter } from '../../../i18n/initTranslations';

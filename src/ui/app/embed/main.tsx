@@ -31,7 +31,7 @@ import { embedTexts } from '../../../i18n/en/embed';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
 import { stageTexts } from '../../../i18n/en/clusterView';
 import { initTranslations } from '../../../i18n/initTranslations';
-import '../enableScenarioHighlights';
+import '../startup/enableScenarioHighlights';
 import { EmbedPage, EmbedErrorPage } from './EmbedPage';
 import { createEmbeddedApp, getPlaybackEndUs } from './embeddedApp';
 import { bindEmbedShortcuts } from './embedShortcuts';

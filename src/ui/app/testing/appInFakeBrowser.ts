@@ -3,7 +3,7 @@ import { afterEach, beforeEach, vi } from 'vitest';
 import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import '../../features/lesson/LessonPlayerPanel';
+import '../../features/lesson/player/LessonPlayerPanel';
 import { FakeStorage } from '../../lib/testing/fakeBrowser';
 import type { App } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
@@ -17,7 +17,7 @@ import {
 import { pageStore } from '../../state/stores/globalUiStore';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { noticeStore } from '../../state/stores/noticeStore';
-import { composeApp } from '../composeApp';
+import { composeApp } from '../startup/composeApp';
 import { getShownApp } from '../../state/context/currentMode';
 
 const SITE = 'https://example.org/conclave/';

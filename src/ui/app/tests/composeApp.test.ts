@@ -5,8 +5,8 @@ import { decodeShareLink, encodeShareLink } from '../../../scenario/links/shareL
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import * as comparisonLauncher from '../../features/compare/comparisonLauncher';
-import { openLesson } from '../../features/lesson/lessonController';
-import { openScenarioOrLessonFile } from '../../features/share/openScenarioOrLessonFile';
+import { openLesson } from '../../features/lesson/control/lessonController';
+import { openScenarioOrLessonFile } from '../router/openScenarioOrLessonFile';
 import { openProgramEditor } from '../../state/actions/editorActions';
 import type { App } from '../../state/context/appContext';
 import { getComparison, getCurrentPage, getShownApp } from '../../state/context/currentMode';
@@ -16,7 +16,7 @@ import { addBreakpoint } from '../../state/stores/breakpointStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { requestTimelineWindow, setLoopMarker } from '../../state/stores/timeNavigationStore';
-import { getPageTitles } from '../pageTitles';
+import { getPageTitles } from '../router/pageTitles';
 import {
   createRunLink,
   installFakeSite,

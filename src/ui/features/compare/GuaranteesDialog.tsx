@@ -12,7 +12,7 @@ import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import type { RunView } from '../../../session/types';
 import type { ComparedCluster } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
-import { groupPropertyResultsByCategory } from '../inspector/groupPropertyResults';
+import { groupPropertyResultsByCategory } from '../inspector/panels/groupPropertyResults';
 import { Button } from '../../components/Button';
 import '../../components/table.css';
 import './compareDialogs.css';

@@ -8,10 +8,10 @@ import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTran
 import { readLogGrid } from '../../../session/logs/logGrid';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { LogGridTable } from '../inspector/LogGridTable';
-import { RuleChange } from '../inspector/RuleChange';
+import { LogGridTable } from '../inspector/overview/LogGridTable';
+import { RuleChange } from '../inspector/why/RuleChange';
 import type { RunExplanation } from './useExplanation';
-import '../inspector/logGrid.css';
+import '../inspector/overview/logGrid.css';
 import './explanation.css';
 
 registerUiTranslations({ ...detailsPanelTexts, ...logGridTexts });

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
-import { BugBannerWithActions } from '../what-if/BugBannerWithActions';
+import { BugBannerWithActions } from './BugBannerWithActions';
 
 export function ExploreBanner(): ReactNode {
   const { t } = useTranslation();

@@ -6,7 +6,7 @@ import { switchBugOn } from '../../../scenario/bugSettings';
 import { Segmented } from '../../components/forms/Segmented';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useApp } from '../../state/context/appContext';
-import { compareWithCorrectAlgorithm, getCorrectScenario } from '../what-if/bugActions';
+import { compareWithCorrectAlgorithm, getCorrectScenario } from './bugActions';
 import { openVersion } from './correctedRun';
 import { toMicros } from './story';
 import type { RunExplanation } from './useExplanation';

@@ -28,7 +28,7 @@ import { useApp } from '../../state/context/appContext';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
-import { PrintPreview } from '../print/PrintPreview';
+import { PrintPreview } from './PrintPreview';
 import { svgToPng } from './rasterizeSvg';
 import '../../../styles/workedSolution.css';
 import './export.css';

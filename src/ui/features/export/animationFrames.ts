@@ -25,7 +25,7 @@ import { createSession } from '../../../session/createSession';
 import type { RunView, Session } from '../../../session/types';
 import type { PlaybackSpeed } from '../../state/stores/playerStore';
 import { runInTimeSlices } from '../../lib/timeSlicing';
-import { mergeLegendEntries } from '../stage/legendEntries';
+import { mergeLegendEntries } from '../legend/legendEntries';
 import { StageRenderer } from '../stage/stageRenderer';
 
 export interface AnimationRange {

@@ -12,7 +12,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getExerciseProgress } from '../../../session/exercises/exerciseAnswer';
 import { formatDuration } from '../../../session/exercises/exerciseTime';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { describeQuestion } from '../inspector/describeQuestion';
+import { describeQuestion } from '../inspector/overview/describeQuestion';
 import { isAtQuestion, isPlainExercise } from './exerciseRounds';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 

@@ -4,7 +4,7 @@ import { computeCorrectResponse } from '../../../lessons';
 import type { App } from '../../state/context/appContext';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
-import { isStudentHomework } from '../lesson/sceneDisplayRules';
+import { isStudentHomework } from '../lesson/control/sceneDisplayRules';
 import { isPlainExercise } from './exerciseRounds';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
 import { getPendingPresentationStep } from './presentationNavigation';

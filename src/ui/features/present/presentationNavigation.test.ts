@@ -9,7 +9,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { createFrameLoop } from '../../lib/frameLoop';
-import { openLesson } from '../lesson/lessonController';
+import { openLesson } from '../lesson/control/lessonController';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
 import { createRunControls } from '../../state/player/runControls';

@@ -14,8 +14,12 @@ import {
   playSceneWithoutAnswering,
   goToLessonScene,
   goToLessonSceneEnd,
-} from '../lesson/lessonController';
-import { getLessonTaskState, seekAndPause, updateLessonProgress } from '../lesson/sceneProgress';
+} from '../lesson/control/lessonController';
+import {
+  getLessonTaskState,
+  seekAndPause,
+  updateLessonProgress,
+} from '../lesson/control/sceneProgress';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';

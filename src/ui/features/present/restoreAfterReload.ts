@@ -2,18 +2,18 @@
 import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { openLesson } from '../lesson/lessonController';
-import { openLessonInstance } from '../lesson/openLessonInstance';
+import { openLesson } from '../lesson/control/lessonController';
+import { openLessonInstance } from '../lesson/control/openLessonInstance';
 import type { LessonInstance } from '../../state/stores/lessonStore';
 import { getLessonAsWritten } from '../../state/stores/lessonStore';
-import { isPractice, isStudentHomework } from '../lesson/sceneDisplayRules';
+import { isPractice, isStudentHomework } from '../lesson/control/sceneDisplayRules';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
 import type { PresenterConnection } from './presenterWindowConnection';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
 import { enterFullscreenOnNextInput } from './fullscreen';
 import { isLessonMode } from '../../state/modes/modeTransitions';
-import { setLessonLocation } from '../lesson/lessonMode';
+import { setLessonLocation } from '../lesson/control/lessonMode';
 
 interface SavedPresentation {
   readonly present: boolean;

@@ -21,8 +21,8 @@ import { CopyField, useCopyField } from '../../components/forms/CopyField';
 import { ProblemList } from '../../components/ProblemList';
 import { EmbedSection } from './EmbedSection';
 import { useIsEditorOpen } from '../../state/context/currentMode';
-import { LinkReach } from '../course-site/LinkReach';
-import { QrCodeSection } from '../course-site/QrCodeSection';
+import { LinkReach } from './LinkReach';
+import { QrCodeSection } from './QrCodeSection';
 import { SavePageButton } from './SavePageButton';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 

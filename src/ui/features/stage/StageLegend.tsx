@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { SectionBoundary } from '../../components/ErrorBoundary';
-import { Legend } from './Legend';
+import { Legend } from '../legend/Legend';
 import type { StageHandles } from './useStageRendering';
 
 /** The legend for the current cluster drawing. It rerenders at most a few times per second. */

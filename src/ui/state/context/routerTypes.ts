@@ -1,4 +1,4 @@
-/** The interface through which features change what is shown. `app/createRouter.ts` implements it. */
+/** The interface through which features change what is shown. `app/router/createRouter.ts` implements it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { OpenCause } from '../modes/modeTransitions';
 import type { ActiveLesson, LessonInstance } from '../stores/lessonStore';

@@ -1,0 +1,112 @@
+/**
+ * The edge tab that opens the details panel, and the panel's container: a sidebar on wide screens
+ * and a bottom sheet on narrow ones. The content loads on first use.
+ */
+import { PanelRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/appContext';
+import { isLessonPanelOpen, isEditingLesson } from '../../state/stores/lessonStore';
+import { Button } from '../../components/Button';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { LazyBoundary } from '../../components/LazyBoundary';
+import { LessonLoading } from '../../features/lesson/player/LessonLoading';
+import { setInspectorOpen } from './openOverviewByDefault';
+import {
+  LazyLessonDock,
+  LazyInspectorPanels,
+  LazyLessonEditorDock,
+  LazyViolationPanel,
+} from './lazyComponents';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
+
+export function DetailsPanelTab(): ReactNode {
+  const app = useApp();
+  const { stores } = app;
+  const { t } = useTranslation();
+  const open = useStore(stores.view, ({ panel }) => panel !== null);
+  if (open) return null;
+  return (
+    <Button
+      className="edge-tab"
+      icon={PanelRight}
+      expanded={false}
+      onPress={() => setInspectorOpen(app, true)}
+    >
+      {t('app.panels')}
+    </Button>
+  );
+}
+
+/**
+ * Playback starts moving in the second frame, so waiting for the third ensures that this movement
+ * is on screen first.
+ */
+const FRAMES_BEFORE_LOADING = 3;
+
+/** False for the page's first frames, so that loading the inspector does not delay them. */
+function useHasPainted(): boolean {
+  const [frames, setFrames] = useState(0);
+  const hasPainted = frames >= FRAMES_BEFORE_LOADING;
+  useEffect(() => {
+    if (hasPainted) return undefined;
+    const request = requestAnimationFrame(() => setFrames(frames + 1));
+    return () => cancelAnimationFrame(request);
+  }, [frames, hasPainted]);
+  return hasPainted;
+}
+
+export function DetailsPanelDock(): ReactNode {
+  const app = useApp();
+  const { stores } = app;
+  const { t } = useTranslation();
+  const panel = useStore(stores.view, (state) => state.panel);
+  const hasPainted = useHasPainted();
+  const close = (): void => setInspectorOpen(app, false);
+  useLayoutFlag('inspector', panel !== null);
+  if (panel === null) return null;
+  return (
+    <aside className="panel" aria-label={t('app.panels')}>
+      <SectionBoundary name="panel" onClose={close}>
+        <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+          {hasPainted && (
+            <LazyInspectorPanels open={panel} onClose={close} Violation={LazyViolationPanel} />
+          )}
+        </LazyBoundary>
+      </SectionBoundary>
+    </aside>
+  );
+}
+
+/**
+ * Renders the lesson panel. The details panel uses the same place on the page, so the lesson is
+ * hidden while that panel is open.
+ */
+export function LessonPanelSlot(): ReactNode {
+  const app = useApp();
+  const { stores } = app;
+  const { t } = useTranslation();
+  const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
+  const isShown = useStore(stores.lesson, isLessonPanelOpen);
+  const isEditing = useStore(stores.lesson, isEditingLesson);
+  useLayoutFlag('lesson-panel', isShown && !isCovered && !isEditing);
+  useLayoutFlag('lesson-editor', isShown && !isCovered && isEditing);
+  if (!isShown) return null;
+  const close = (): void =>
+    isEditing ? stores.lesson.setState({ writing: false }) : app.router.returnToSimulate();
+  return (
+    <aside
+      className={isEditing ? 'panel panel--writing' : 'panel panel--lesson'}
+      hidden={isCovered}
+      aria-label={t(isEditing ? 'writing.frame' : 'lesson.frame')}
+    >
+      <SectionBoundary key={String(isEditing)} name="lesson" onClose={close}>
+        <LazyBoundary fallback={<LessonLoading />}>
+          {isEditing ? <LazyLessonEditorDock /> : <LazyLessonDock />}
+        </LazyBoundary>
+      </SectionBoundary>
+    </aside>
+  );
+}

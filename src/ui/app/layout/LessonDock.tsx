@@ -1,0 +1,17 @@
+/** Chooses the player for the open lesson. */
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { HomeworkPlayer } from '../../pages/learn/homework/HomeworkPlayer';
+import { LessonPlayerPanel } from '../../features/lesson/player/LessonPlayerPanel';
+import { isHomework, isStudentHomework } from '../../features/lesson/control/sceneDisplayRules';
+import { useApp } from '../../state/context/appContext';
+import { pageStore } from '../../state/stores/globalUiStore';
+
+export function LessonDock(): ReactNode {
+  const active = useStore(useApp().stores.lesson, (state) => state.active);
+  const present = useStore(pageStore, (state) => state.present);
+  // An author can present homework like any other lesson, with its answers.
+  if (active !== null && (present ? isStudentHomework(active) : isHomework(active)))
+    return <HomeworkPlayer activeLesson={active} />;
+  return <LessonPlayerPanel />;
+}

@@ -1,0 +1,78 @@
+/** The toolbar of Simulate. What a narrow page hides is in the top bar's More options menu. */
+import { ArrowLeft, ChevronDown } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { Button } from '../../components/Button';
+import { ActionButton } from '../../features/actions/ActionButton';
+import { MenuButton } from '../../features/menus/MenuButton';
+import { AlgorithmPicker, NodeCountPicker } from '../../features/settings/RunSetupPickers';
+import { isScormPackage } from '../../lib/detectHosting';
+import { useApp } from '../../state/context/appContext';
+import { useLessonLayout } from '../../state/context/lessonLayout';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
+
+export function RunToolbar(): ReactNode {
+  const { t } = useTranslation();
+  const dialog = useStore(pageStore, (state) => state.dialog);
+  useLayoutFlag('toolbar');
+  const renderButton = (action: 'scenarios' | 'setup' | 'whatIf' | 'present'): ReactNode => (
+    <ActionButton
+      action={action}
+      showLabel
+      className="button--text"
+      {...(action !== 'present' && { expanded: dialog === action })}
+      {...(dialog === action && { onPress: () => pageStore.setState({ dialog: null }) })}
+    />
+  );
+  if (isScormPackage)
+    return (
+      <div className="title-row">
+        <BackToLessonButton />
+      </div>
+    );
+  return (
+    <section className="title-row" aria-label={t('title.toolbar')}>
+      <AlgorithmPicker />
+      <div className="title-row__setup">
+        <NodeCountPicker />
+        {renderButton('scenarios')}
+      </div>
+      <div className="title-row__wide">{renderButton('setup')}</div>
+      <span className="title-row__gap" />
+      <BackToLessonButton />
+      <div className="title-row__wide">
+        {renderButton('whatIf')}
+        <MenuButton menu="analyze" label={t('title.analyze')}>
+          {t('title.analyze')}
+          <ChevronDown size={16} aria-hidden />
+        </MenuButton>
+        <hr aria-hidden />
+        {renderButton('present')}
+        <ActionButton action="share" variant="outlined" showLabel expanded={dialog === 'share'} />
+      </div>
+    </section>
+  );
+}
+
+/** Shown while the learner explores a lesson's run with all controls. */
+function BackToLessonButton(): ReactNode {
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  if (useLessonLayout() !== 'exploring') return null;
+  const returnToLesson = (): void => {
+    stores.lesson.setState({ isExploring: false });
+    stores.view.setState({ panel: null, timeline: false });
+  };
+  return (
+    <Button
+      variant="primary"
+      className="title-row__lesson"
+      icon={ArrowLeft}
+      onPress={returnToLesson}
+    >
+      {t('title.backToLesson')}
+    </Button>
+  );
+}

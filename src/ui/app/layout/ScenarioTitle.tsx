@@ -1,0 +1,64 @@
+/**
+ * Shows the scenario's name in the top bar and the browser tab. Clicking the name opens the
+ * scenario's description.
+ */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/appContext';
+import { openDialog } from '../../features/settings/RunSetupPickers';
+import { getAlgorithmName } from '../../state/context/algorithmName';
+import { useDocumentTitle } from '../../lib/useDocumentTitle';
+import {
+  isRunHidden,
+  useComparison,
+  useIsEditorOpen,
+  useIsStoryShown,
+} from '../../state/context/currentMode';
+import { getPageTitles } from '../router/pageTitles';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
+
+export function ScenarioTitle(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { session, stores } = app;
+  useStore(stores.player, (state) => state.opened);
+  const lesson = useStore(stores.lesson, ({ active }) => active);
+  const { heading: name, tab } = getPageTitles(session.scenario, lesson);
+  const algorithmName = getAlgorithmName(session.scenario);
+  const isCode = useIsEditorOpen();
+  const comparison = useComparison();
+  const compared = useStore(stores.player, () =>
+    lesson === null ? comparison?.getTitle() : undefined,
+  );
+  useDocumentTitle(isCode ? t('page.code') : (tab ?? compared ?? algorithmName));
+  // These pages have a title in their toolbar.
+  const hasOwnTitle = useIsStoryShown() || isCode;
+  useLayoutFlag('scenario-name', !hasOwnTitle && name !== undefined);
+  if (hasOwnTitle)
+    return (
+      <h1 className="visually-hidden">
+        {isRunHidden(app) ? t('page.code') : (name ?? algorithmName)}
+      </h1>
+    );
+  if (name === undefined && compared !== undefined)
+    return (
+      <h1 className="top-bar__name">
+        <span>{compared}</span>
+      </h1>
+    );
+  if (name === undefined) {
+    return (
+      <h1 className="visually-hidden">
+        {t('app.name')}: {t('app.subject')}
+      </h1>
+    );
+  }
+  return (
+    <h1 className="top-bar__name">
+      <button dir="auto" type="button" data-tip={name} onClick={() => openDialog('about')}>
+        {name}
+      </button>
+    </h1>
+  );
+}

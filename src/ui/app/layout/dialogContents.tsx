@@ -1,0 +1,87 @@
+/** What each dialog shows. Each loads on first use, and is prefetched once the page is idle. */
+import type { ComponentType } from 'react';
+import type { BugDescription } from '../../../engine/protocol';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { loadComparisonPage } from '../../features/compare/comparisonLauncher';
+import { loadProgramEditor } from '../../pages/code/layout/programEditorLauncher';
+import { openScenarioOrLessonFile } from '../router/openScenarioOrLessonFile';
+import type { App } from '../../state/context/appContext';
+import type { DialogId } from '../../state/stores/globalUiStore';
+import { pageStore } from '../../state/stores/globalUiStore';
+
+export const loaders = {
+  scenarios: () => import('../../pages/simulate/library/ScenarioLibrary'),
+  search: () => import('../../features/help/CommandPalette'),
+  settings: () => import('../../features/settings/SettingsDialog'),
+  share: () => import('../../features/share/ShareDialog'),
+  otherDialogs: () => import('./otherDialogs'),
+  exercise: () => import('../../pages/simulate/new-exercise/ExerciseDialog'),
+  export: () => import('../../features/export/ExportDialog'),
+  solution: () => import('../../features/export/SolutionDialog'),
+  exams: () => import('../../pages/teach/worksheets/ExamDialogs'),
+  charts: () => import('../../features/export/exportCharts'),
+  breakIt: () => import('../../pages/simulate/find-bugs/BreakItDialog'),
+  compare: loadComparisonPage,
+};
+
+/** If the search fails to load, its dialog still opens, and reports the failure. */
+function loadAndSearchWithBug(app: App, bug: BugDescription): void {
+  loaders.breakIt().then(
+    ({ searchWithBug }) => searchWithBug(app, bug),
+    () => pageStore.setState({ dialog: 'breakIt' }),
+  );
+}
+
+function createLazyDialog<Name extends string>(
+  load: () => Promise<Record<NoInfer<Name>, ComponentType>>,
+  name: Name,
+): ComponentType {
+  return createLazyComponent(async () => (await load())[name]);
+}
+
+const { otherDialogs } = loaders;
+const ExerciseDialog = createLazyDialog(loaders.exercise, 'ExerciseDialog');
+const WhatIfDialog = createLazyComponent(async () => (await otherDialogs()).WhatIfDialog);
+const ShareDialog = createLazyComponent(async () => (await loaders.share()).ShareDialog);
+const UnappliedCodeWarning = createLazyDialog(loadProgramEditor, 'UnappliedCodeWarning');
+
+export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
+  about: createLazyDialog(otherDialogs, 'AboutScenarioDialog'),
+  scenarios: createLazyDialog(loaders.scenarios, 'ScenarioLibrary'),
+  receipt: createLazyDialog(
+    () => import('../../pages/learn/homework/ReceiptDialog'),
+    'ReceiptDialog',
+  ),
+  scorm: createLazyDialog(
+    () => import('../../pages/teach/publishing/ScormExportDialog'),
+    'ScormExportDialog',
+  ),
+  publish: createLazyDialog(
+    () => import('../../pages/teach/publishing/PublishDialog'),
+    'PublishDialog',
+  ),
+  manual: createLazyDialog(() => import('../../features/help/ManualDialog'), 'ManualDialog'),
+  submit: createLazyDialog(() => import('../scorm-player/SubmitDialog'), 'SubmitDialog'),
+  exercise: ExerciseDialog,
+  editExercise: ExerciseDialog,
+  share: () => (
+    <ShareDialog programWarning={<UnappliedCodeWarning />} onOpenFile={openScenarioOrLessonFile} />
+  ),
+  compare: createLazyDialog(otherDialogs, 'CompareDialog'),
+  whatIf: () => <WhatIfDialog onFindCounterexample={loadAndSearchWithBug} />,
+  breakIt: createLazyDialog(loaders.breakIt, 'BreakItDialog'),
+  promises: createLazyDialog(loaders.compare, 'GuaranteesDialog'),
+  keys: createLazyDialog(otherDialogs, 'ShortcutsDialog'),
+  setup: createLazyDialog(loaders.settings, 'SettingsDialog'),
+  conclave: createLazyDialog(otherDialogs, 'AboutConclaveDialog'),
+  palette: createLazyDialog(loaders.search, 'CommandPalette'),
+  rules: createLazyDialog(otherDialogs, 'NetworkLinkSettingsDialog'),
+  glossary: createLazyDialog(otherDialogs, 'GlossaryDialog'),
+  legend: createLazyDialog(otherDialogs, 'LegendDialog'),
+  batch: createLazyDialog(otherDialogs, 'BatchRunDialog'),
+  complexity: createLazyDialog(otherDialogs, 'MessageComplexityDialog'),
+  export: createLazyDialog(loaders.export, 'ExportDialog'),
+  solution: createLazyDialog(loaders.solution, 'SolutionDialog'),
+  worksheet: createLazyDialog(loaders.exams, 'WorksheetDialog'),
+  quiz: createLazyDialog(loaders.exams, 'QuizExportDialog'),
+};

@@ -1,0 +1,91 @@
+/**
+ * Components that load on first use and are prefetched once the page is idle. A failed load is
+ * retried on the next use and does not affect the run.
+ */
+import type { App } from '../../state/context/appContext';
+import { loadLinkCodec } from '../../state/persistence/openRuns';
+import { loadLessonEditor } from '../../features/lesson-editor/panel/lazyLessonEditorLauncher';
+import { loadComparisonPage } from '../../features/compare/comparisonLauncher';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { loadPresentationMode } from '../../features/present/presentationLauncher';
+import { loadProgramEditor } from '../../pages/code/layout/programEditorLauncher';
+import { prefetchChunks } from '../../lib/reloadOnStaleChunk';
+import { loadPlaybackDialog } from '../../features/playback/PlaybackBar';
+import { loadPageMenu } from '../../features/menus/MenuButton';
+import { loadActionMenu, loadMessageCard, loadNodeToolbar } from '../../features/stage/Stage';
+import { loadTooltipBubble } from '../../components/Tooltips';
+import { loadGlossaryCard } from '../../features/glossary/GlossaryCardHost';
+
+const loaders = {
+  tooltip: loadTooltipBubble,
+  glossaryCard: loadGlossaryCard,
+  nodeToolbar: loadNodeToolbar,
+  menu: loadActionMenu,
+  messageCard: loadMessageCard,
+  pageMenu: loadPageMenu,
+  panels: () => import('../../features/inspector/panels/InspectorPanels'),
+  timeline: () => import('../../features/timeline/Timeline'),
+  learn: () => import('../../pages/learn/overview/LearnPage'),
+  teach: () => import('../../pages/teach/overview/TeachPage'),
+  dialogs: () => import('./DialogHost'),
+  time: loadPlaybackDialog,
+  link: loadLinkCodec,
+  present: loadPresentationMode,
+  lesson: () => import('./LessonDock'),
+  writing: loadLessonEditor,
+  compare: loadComparisonPage,
+  atRest: () => import('./printingAndOfflineSetup'),
+  bugBanner: () => import('../../features/counterexample/BugBannerWithActions'),
+  violation: () => import('../../features/counterexample/explanationViews'),
+};
+
+/** The speaker notes window is a separate page. */
+export const loadSpeakerNotesPage = () => import('../../features/present/PresenterNotesPage');
+
+export const LazyCodePage = createLazyComponent(async () => (await loadProgramEditor()).CodePage);
+export const LazyLearnPage = createLazyComponent(async () => (await loaders.learn()).LearnPage);
+export const LazyTeachPage = createLazyComponent(async () => (await loaders.teach()).TeachPage);
+export const LazyGradingPage = createLazyComponent(
+  async () => (await import('../../pages/teach/grading/GradingPage')).GradingPage,
+);
+export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
+export const LazyInspectorPanels = createLazyComponent(
+  async () => (await loaders.panels()).InspectorPanels,
+);
+export const LazyDialogHost = createLazyComponent(async () => (await loaders.dialogs()).DialogHost);
+export const LazyLessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonDock);
+export const LazyLessonEditorDock = createLazyComponent(
+  async () => (await loaders.writing()).LessonEditorDock,
+);
+export const LazyComparisonPage = createLazyComponent(
+  async () => (await loaders.compare()).ComparisonPage,
+);
+export const LazyBugBanner = createLazyComponent(
+  async () => (await loaders.bugBanner()).BugBannerWithActions,
+);
+export const LazyViolationPanel = createLazyComponent(
+  async () => (await loaders.violation()).ViolationPanel,
+);
+export const LazyStoryPage = createLazyComponent(async () => (await loaders.violation()).StoryPage);
+export const LazyExploreBanner = createLazyComponent(
+  async () => (await loaders.violation()).ExploreBanner,
+);
+
+/** Prefetches all lazy modules when the browser is idle. */
+export function prefetchLazyModulesWhenIdle(app: App): void {
+  const fetchAll = async (): Promise<void> => {
+    await prefetchChunks(Object.values(loaders));
+    const dialogs = await loaders.dialogs().catch(() => null);
+    await prefetchChunks(Object.values(dialogs?.dialogLoaders ?? {}));
+    // If this fails, the next page load tries again.
+    const idleSetup = await loaders.atRest().catch(() => null);
+    await idleSetup?.setUpPrintingAndOffline(app);
+  };
+  const startPrefetch = (): void => void fetchAll();
+  const waitForIdle = (): void => {
+    if ('requestIdleCallback' in window)
+      window.requestIdleCallback(startPrefetch, { timeout: 5000 });
+    else setTimeout(startPrefetch, 2000);
+  };
+  setTimeout(waitForIdle, 1500);
+}

@@ -1,0 +1,26 @@
+/** The dialogs that are too small for a chunk each. */
+import type { ReactNode } from 'react';
+import { compareTexts } from '../../../i18n/en/compare';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { LeaderBarLegend } from '../../features/playback/LeaderBarLegend';
+import { FullLegendDialog } from '../../features/legend/FullLegendDialog';
+
+export { NetworkLinkSettingsDialog } from '../../features/actions/NetworkLinkSettingsDialog';
+export { CompareDialog } from '../../features/compare/CompareDialog';
+export { BatchRunDialog } from '../../features/experiments/BatchRunDialog';
+export { GlossaryDialog } from '../../features/glossary/GlossaryDialog';
+export { AboutScenarioDialog } from '../../pages/simulate/library/AboutScenarioDialog';
+export { MessageComplexityDialog } from '../../pages/simulate/message-complexity/MessageComplexityDialog';
+export { ShortcutsDialog } from '../../features/help/ShortcutsDialog';
+export { WhatIfDialog } from '../../pages/simulate/find-bugs/WhatIfDialog';
+export { AboutConclaveDialog } from './AboutConclaveDialog';
+
+registerUiTranslations(compareTexts);
+
+export function LegendDialog(): ReactNode {
+  return (
+    <FullLegendDialog>
+      <LeaderBarLegend />
+    </FullLegendDialog>
+  );
+}

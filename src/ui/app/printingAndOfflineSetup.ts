@@ -1,9 +1,0 @@
-/** Enables printing and offline use once the page is idle and all lazy modules have loaded. */
-import type { App } from '../state/context/appContext';
-import { enableOfflineCaching } from '../features/offline/registerServiceWorker';
-import { addPrintEventListeners } from '../features/print/preparePageForPrinting';
-
-export async function setUpPrintingAndOffline(app: App): Promise<void> {
-  addPrintEventListeners(app);
-  await enableOfflineCaching();
-}

@@ -1,0 +1,195 @@
+/** Decides which page is shown, and keeps it and the browser's history in agreement. */
+import { createStore } from 'zustand/vanilla';
+import {
+  readLocalStorage,
+  readSessionStorage,
+  takeUrlFragmentForReload,
+} from '../../lib/browserStorage';
+import { savedPage } from '../../lib/detectHosting';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
+import type { IndexView, Route } from '../../lib/route';
+import { getIndexPage, getRouteUrl, namesPageOrMaterial, parseRunRoute } from '../../lib/route';
+import type { App, AppModeHandlers } from '../../state/context/appContext';
+import { getActiveApp, getCurrentPage } from '../../state/context/currentMode';
+import type { AppId, Commit, HistoryEntry, Router } from '../../state/context/routerTypes';
+import type { OpenCause, PageId } from '../../state/modes/modeTransitions';
+import { loadRunLink } from '../../state/persistence/openRuns';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { clearModeNotices } from '../../state/stores/noticeStore';
+import {
+  listenForNavigation,
+  readEntry,
+  readPageUrl,
+  readRoute,
+  writePageUrl,
+} from './browserHistory';
+import { loadRoute } from './loadRoute';
+import type { RunAutosave } from './runAutosave';
+import { createRunAutosave } from './runAutosave';
+
+export interface PageRouter extends Router<App>, Pick<AppModeHandlers, 'showPage' | 'navigate'> {
+  readonly autosave: RunAutosave;
+  /** Opens what the URL names, or plays the default run, and follows later changes of the URL. */
+  readonly start: () => Promise<void>;
+}
+
+/** How the user left Simulate. */
+interface Departure {
+  /** Going back to this URL keeps the run with its undo history. */
+  readonly url?: string | null;
+  readonly wasPlaying?: boolean;
+  /** The link of the run, if another page has been reloaded since. */
+  readonly savedRun?: string | null;
+}
+
+const hasError = (): boolean => pageStore.getState().loadError !== null;
+
+/** `apps` is first read after this function has returned, because each `App` needs the router. */
+export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear']): PageRouter {
+  const shown = createStore<AppId>(() => 'simulate');
+  let loading = new AbortController();
+  /** The URL of what is shown, or null until something has opened. The browser may be ahead of it. */
+  let shownUrl: string | null = null;
+  let departure: Departure = {};
+
+  const getApp = (): App => apps[shown.getState()];
+  const showsSimulate = (): boolean =>
+    shown.getState() === 'simulate' && pageStore.getState().index === null;
+  const acceptUrl = (): void => void (shownUrl = readPageUrl().href);
+  const isAtShownUrl = (): boolean => shownUrl === readPageUrl().href;
+  const autosave = createRunAutosave(getApp, isAtShownUrl);
+
+  const open: PageRouter['open'] = async (load) => {
+    loading.abort();
+    loading = new AbortController();
+    const { signal } = loading;
+    const commit = await load(signal);
+    if (signal.aborted) return null;
+    const result = commit();
+    if (!hasError()) acceptUrl();
+    return result;
+  };
+  const show = (id: AppId, cause?: OpenCause, index: IndexView | null = null): void => {
+    const [before, next] = [getApp(), apps[id]];
+    loading.abort();
+    if (next !== before || index !== pageStore.getState().index) {
+      if (showsSimulate())
+        departure = { url: shownUrl, wasPlaying: before.stores.player.getState().playing };
+      getActiveApp(before).controls.pause();
+      autosave.leave();
+      // A revision has already shown notices about its own effects.
+      if (cause !== 'revise') {
+        clearModeNotices();
+        pageStore.setState({ dialog: null });
+      }
+    }
+    if (next !== before) before.mode.send({ type: 'hide', cause });
+    shown.setState(id);
+    pageStore.setState({ index, loadError: null });
+    acceptUrl();
+    next.controls.changed('moved');
+  };
+  const showIndex = (view: IndexView): void => {
+    const { modes, stores } = getApp();
+    if (pageStore.getState().present) modes.togglePresentation(stores);
+    show('simulate', undefined, view);
+    if (getIndexPage(view) === 'learn') apps.learn.stores.lesson.setState({ resume: null });
+  };
+  const resumeSimulate = (): void => {
+    const plays = pageStore.getState().index !== null && departure.wasPlaying === true;
+    show('simulate');
+    if (plays) apps.simulate.controls.play();
+  };
+
+  const loadUrl = async (): Promise<Commit> => {
+    const route = readRoute();
+    autosave.leave();
+    if (route.kind === 'index') return () => showIndex(route.view);
+    const isSimulateRun = !namesPageOrMaterial(route) && readEntry().showsCode !== true;
+    const isReturning = isSimulateRun && !showsSimulate() && departure.url === readPageUrl().href;
+    return isReturning ? resumeSimulate : loadRoute(getApp(), route);
+  };
+  /** First brings the current history entry up to date, so that Back will lead to the run as it is now. */
+  const leaveFor = async (load: () => Commit | Promise<Commit>): Promise<void> => {
+    await open(async (signal) => {
+      await autosave.flush();
+      return signal.aborted ? () => null : load();
+    });
+  };
+  const navigate = (route: Route, entry?: HistoryEntry): Promise<void> =>
+    leaveFor(() => {
+      const url = getRouteUrl(route);
+      if (url !== readPageUrl().href || entry !== undefined) writePageUrl('push', url, entry);
+      return loadUrl();
+    });
+  const returnTo = (showRun: () => void): Promise<void> =>
+    leaveFor(() => () => {
+      showRun();
+      autosave.returned('push');
+    });
+  const showPage = async (page: PageId): Promise<void> => {
+    const isShown = getCurrentPage(getApp()) === page && !hasError();
+    const { resume } = apps.learn.stores.lesson.getState();
+    if (page === 'learn' && !isShown && resume !== null) return leaveFor(() => resume);
+    if (page === 'learn' || page === 'teach') return navigate({ kind: 'index', view: page });
+    if (isShown) return;
+    if (page === 'code') {
+      const hasRun = apps.code.session.scenario.program !== undefined;
+      return hasRun ? returnTo(() => show('code')) : navigate({ kind: 'code' });
+    }
+    const { savedRun, ...rest } = departure;
+    // It is tried only once, so that a link that fails does not block the page.
+    departure = rest;
+    if (!savedRun || showsSimulate()) return returnTo(resumeSimulate);
+    return navigate(parseRunRoute(savedRun), { showsCode: false });
+  };
+
+  const start = async (): Promise<void> => {
+    const { simulate } = apps;
+    const plays = !prefersReducedMotion();
+    if (savedPage.run !== undefined && readRoute().kind === 'start')
+      writePageUrl('replace', savedPage.run);
+    listenForNavigation(() => void open(loadUrl));
+    autosave.start();
+    if (readRoute().kind === 'start') {
+      simulate.stores.player.setState({ playing: plays });
+      return show('simulate');
+    }
+    // A later version of the run in the URL, which was saved before a reload.
+    const saved = takeUrlFragmentForReload(readPageUrl().hash);
+    if (saved === null || namesPageOrMaterial(readRoute())) await open(loadUrl);
+    else await open(() => loadRunLink(simulate, parseRunRoute(saved), 'again'));
+    const wasPlaying = plays && pageStore.getState().index !== null;
+    departure = { wasPlaying, savedRun: readSessionStorage('simulate') };
+  };
+
+  return {
+    apps,
+    shown,
+    autosave,
+    start,
+    navigate,
+    showPage,
+    open,
+    show,
+    clear,
+    readEntry,
+    returnToSimulate: () => {
+      show('simulate');
+      autosave.returned('replace');
+    },
+    writeUrl: (...request) => {
+      if (!isAtShownUrl()) return;
+      writePageUrl(...request);
+      acceptUrl();
+    },
+    hasWork: () => shownUrl !== null || readLocalStorage('work') !== null,
+    keepWork: async () => {
+      const work = readLocalStorage('work');
+      if (shownUrl !== null) {
+        if (!isAtShownUrl()) writePageUrl('replace', shownUrl);
+        show(shown.getState(), undefined, pageStore.getState().index);
+      } else if (work !== null) await getApp().runAccess.openLink(work);
+    },
+  };
+}

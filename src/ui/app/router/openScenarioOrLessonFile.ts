@@ -1,0 +1,77 @@
+/** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
+import { PROGRAM_EXTENSION } from '../../../lib/programs/programLanguage';
+import type { LoadError } from '../../state/stores/globalUiStore';
+import type { App } from '../../state/context/appContext';
+import { loadLessonPlayer } from '../../features/lesson/player/lessonLauncher';
+import { openInProgramEditor } from '../../pages/code/layout/programEditorLauncher';
+import { loadLinkCodec, showLoadError } from '../../state/persistence/openRuns';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
+import { getShownApp } from '../../state/context/currentMode';
+import { parseRoute } from '../../lib/route';
+
+/** Returns false if the text contains no link. */
+async function openLinkInText(app: App, text: string): Promise<boolean> {
+  const fragment = (await loadLinkCodec()).findLinkInText(text);
+  if (fragment === null) return false;
+  const route = parseRoute({ hash: fragment });
+  if (route.kind === 'run') await app.runAccess.openFile(text);
+  else if (route.kind === 'submission')
+    await app.router.open(async () => {
+      const { openReceipt } = await loadLessonPlayer();
+      return () => openReceipt(app, text);
+    });
+  else await app.modes.navigate(route);
+  return true;
+}
+
+/** Opens a file that was picked or dropped onto the page. */
+export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
+  // On a slow machine, playback would delay the loading by many seconds.
+  if (app.stores.player.getState().playing) app.controls.pause();
+  if (PROGRAM_EXTENSION.test(file.name)) return openInProgramEditor(app, file);
+  let problems: LoadError['problems'];
+  try {
+    const { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } =
+      await loadLinkCodec();
+    const text = await readUploadedFile(file);
+    if (text.ok) {
+      if (looksLikeAssignment(text.value)) return openInProgramEditor(app, file);
+      if (looksLikeLessonDocument(text.value))
+        await (await loadLessonPlayer()).openLessonFromJsonText(app, text.value);
+      else if (!(await openLinkInText(app, text.value))) await app.runAccess.openFile(text.value);
+      return;
+    }
+    ({ problems } = text);
+  } catch (error) {
+    // Reading can fail if, for example, the path is a folder or the file was deleted.
+    const problem = error instanceof Error ? error.message : String(error);
+    problems = [{ path: '', problem, hint: '' }];
+  }
+  showLoadError(app, 'file', problems);
+}
+
+/**
+ * Opens files dropped anywhere on the page, and share links found in text pasted outside a field.
+ * Dragged text is left to the browser.
+ */
+export function bindFileDropAndPaste(app: App): void {
+  window.addEventListener('paste', (event) => {
+    // The code editor is in a shadow root.
+    const [target] = event.composedPath();
+    const isField =
+      target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null;
+    const text = event.clipboardData?.getData('text') ?? '';
+    if (!isField && !event.defaultPrevented) openLinkInText(app, text).catch(notifyLoadFailed);
+  });
+  const hasFile = ({ dataTransfer }: DragEvent): boolean =>
+    dataTransfer?.types.includes('Files') === true;
+  window.addEventListener('dragover', (event) => {
+    if (hasFile(event)) event.preventDefault();
+  });
+  window.addEventListener('drop', (event) => {
+    if (!hasFile(event)) return;
+    event.preventDefault();
+    const file = event.dataTransfer?.files[0];
+    if (file !== undefined) void openScenarioOrLessonFile(getShownApp(app), file);
+  });
+}

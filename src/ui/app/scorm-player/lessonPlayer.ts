@@ -1,0 +1,115 @@
+/** Plays a lesson or a practice topic in a SCORM package. Both show the correct answer, so first answers count. */
+import i18next from 'i18next';
+import type { Lesson } from '../../../lessons';
+import { instantiateLesson, readLessonText } from '../../../lessons';
+import { sumPoints } from '../../../lessons/sumPoints';
+import { downloadText, toFileName } from '../../lib/download';
+import { requireValue } from '../../lib/labels/formatProblems';
+import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
+import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
+import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';
+
+interface Progress
+  extends
+    Pick<ActiveLesson, 'at' | 'tried'>,
+    Required<Pick<LessonInstance, 'earlierResults' | 'responses'>> {
+  readonly key: string;
+  /** The indexes of the scenes whose task was solved. */
+  readonly solved: readonly number[];
+  readonly furthest: number;
+}
+
+function assessLesson({ scenes }: Lesson, { tried, solved, furthest }: Progress): Assessment {
+  const parts = scenes.flatMap(({ ask, task }, at) => [
+    ...(ask
+      ? [{ points: ask.points ?? 1, isEarned: tried[at] === true, isDone: at in tried }]
+      : []),
+    ...(task
+      ? [{ points: task.points ?? 1, isEarned: solved.includes(at), isDone: solved.includes(at) }]
+      : []),
+  ]);
+  const max = sumPoints(parts.map(({ points }) => points));
+  if (max === 0) {
+    const done = Math.min(furthest + 1, scenes.length);
+    return {
+      share: done / scenes.length,
+      summary: i18next.t('submit.reached', { done, all: scenes.length }),
+    };
+  }
+  const total = sumPoints(parts.map(({ points, isEarned }) => (isEarned ? points : 0)));
+  const open = parts.filter(({ isDone }) => !isDone).length;
+  return { share: total / max, summary: i18next.t('submit.lesson', { total, max, open }) };
+}
+
+function assessPractice({ scenes }: Lesson, { earlierResults, tried }: Progress): Assessment {
+  const results = [...earlierResults, ...Object.values(tried)];
+  const right = results.filter(Boolean).length;
+  const least = scenes.filter(({ ask }) => ask).length;
+  const all = Math.max(results.length, least);
+  return { share: right / all, summary: i18next.t('submit.practice', { right, all, least }) };
+}
+
+export async function createPlayer(context: PlayerContext): Promise<ActivityPlayer> {
+  const { app, kind, student, allowsResubmission } = context;
+  const template = requireValue(await readLessonText(context.text));
+  const { title } = template.lesson;
+  const purpose = kind === 'practice' ? kind : 'lesson';
+  const fresh = {
+    key: student.id,
+    at: 0,
+    tried: {},
+    earlierResults: [],
+    responses: {},
+    solved: [],
+    furthest: 0,
+  };
+  let progress = (context.saved ?? fresh) as Progress;
+  let { lesson } = requireValue(await instantiateLesson(template, progress.key));
+  app.stores.lesson.subscribe(({ active }) => {
+    if (!active?.instance) return;
+    const {
+      at,
+      phase,
+      instance: { key, earlierResults = [], responses = {} },
+    } = active;
+    ({ lesson } = active.loaded);
+    // Starting the lesson again must not give a second try that the lecturer has not allowed.
+    const kept = purpose === 'lesson' && !allowsResubmission ? progress.tried : {};
+    const tried = { ...active.tried, ...kept };
+    const isSolved = phase === 'seen' && lesson.scenes[at]?.task !== undefined;
+    const solved = isSolved ? [...new Set([...progress.solved, at])] : progress.solved;
+    progress = {
+      key: key ?? progress.key,
+      at,
+      tried,
+      earlierResults,
+      responses,
+      solved,
+      furthest: Math.max(progress.furthest, at),
+    };
+    if (JSON.stringify(tried) !== JSON.stringify(active.tried))
+      app.stores.lesson.setState({ active: { ...active, tried } });
+    context.onChange();
+  });
+  const assess = (): Assessment =>
+    (purpose === 'practice' ? assessPractice : assessLesson)(lesson, progress);
+  return {
+    title,
+    open: () => {
+      const { key, earlierResults, responses, at, tried } = progress;
+      return openLessonInstance(
+        app,
+        { template, purpose, key, earlierResults, responses },
+        { id: `file ${title}`, at, tried },
+      );
+    },
+    getWork: () => progress,
+    assess: async () => assess(),
+    download: () =>
+      downloadText(
+        `${toFileName(title)}.txt`,
+        `${title}\n${student.name} (${student.id})\n${assess().summary}\n`,
+        'text/plain',
+      ),
+  };
+}

@@ -1,0 +1,133 @@
+/** Creates the `App` of each page, and the router between them. Does not use React. */
+import type { Session } from '../../../session/types';
+import type { App, AppModeHandlers } from '../../state/context/appContext';
+import { launchLessonToContinue } from '../../features/lesson/player/lessonLauncher';
+import { runLessonEditorAction } from '../../features/lesson-editor/panel/lazyLessonEditorLauncher';
+import {
+  launchPresenterNotes,
+  loadAndTogglePresentationMode,
+} from '../../features/present/presentationLauncher';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
+import { launchFiveWays, loadComparison } from '../../features/compare/comparisonLauncher';
+import { watchModelDeviations } from '../../features/notices/modelDeviationNotices';
+import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoop';
+import { restoreScenarioEndTime } from '../../state/stores/lessonStore';
+import { generateSeed } from '../../lib/randomSeed';
+import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
+import type { RunControls } from '../../state/player/runControls';
+import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
+import { editScenarioAndTopology } from '../../state/player/editScenario';
+import { createRunControls } from '../../state/player/runControls';
+import { createPlaybackDriver } from '../../state/player/playbackDriver';
+import { createGestureState } from '../../state/context/gestureState';
+import { createRunStores } from '../../state/stores/createRunStores';
+import { createModeStore } from '../../state/modes/modeStore';
+import { createSession } from '../../../session/createSession';
+import { getShownApp } from '../../state/context/currentMode';
+import type { AppId } from '../../state/context/routerTypes';
+import type { SingleRunMode } from '../../state/modes/modeTransitions';
+import { seekToEndOfFirstElection } from '../../state/persistence/openRuns';
+import type { PageRouter } from '../router/createRouter';
+import { createRouter } from '../router/createRouter';
+import { replaceRun } from '../../state/actions/replaceRun';
+
+/** Wall-clock delay between the first animated frame and the first URL write. */
+const FIRST_URL_WRITE_DELAY_MS = 400;
+
+export interface ComposedApp extends Pick<PageRouter, 'start'> {
+  /** The `App` of Simulate. */
+  readonly app: App;
+}
+
+function createPageApp(
+  session: Session,
+  shared: Pick<App, 'frames' | 'modes'> & { readonly router: PageRouter },
+  initialMode?: SingleRunMode,
+): App {
+  const { frames, router } = shared;
+  const stores = createRunStores();
+  const mode: App['mode'] = createModeStore(session, stores, initialMode);
+  const runAccess = createRunOpenSaveApi(
+    () => app,
+    (runs) => loadComparison(app, runs),
+  );
+  const player = createPlaybackDriver({
+    session,
+    stores,
+    frames,
+    onSettled: () => controls.changed('moved'),
+  });
+  const controls: RunControls = createRunControls({
+    session,
+    stores,
+    frames,
+    player,
+    address: router.autosave,
+    edit: async (change) => {
+      const before = restoreScenarioEndTime(stores.lesson, session.toScenario());
+      const after = await editScenarioAndTopology(before, change);
+      const from = change.algorithm === undefined ? 'firstLeader' : 'start';
+      await runAccess.openScenario(after, from, { cause: 'revise' });
+      notifyOfScenarioEdit(before, after);
+    },
+    drawSeed: generateSeed,
+    onRunRestored: () =>
+      mode.send({ type: 'openRun', scenario: session.scenario, cause: 'revise' }),
+  });
+  watchModelDeviations(frames, session, stores);
+  const gestures = createGestureState();
+  const app: App = { ...shared, session, stores, gestures, controls, runAccess, mode };
+  return app;
+}
+
+/** `session` has the default run. A page that is only a part of the site passes its `ownModes`. */
+export function composeApp(session: Session, ownModes?: AppModeHandlers): ComposedApp {
+  const { scenario, algorithm } = session;
+  const frames = createFrameLoop(createBrowserFrameScheduler());
+  const apps = {} as Record<AppId, App>;
+  const router = createRouter(apps, (id) => {
+    replaceRun(apps[id], { scenario, algorithm }, 'revise');
+    seekToEndOfFirstElection(apps[id].session);
+    apps[id].controls.changed('entered');
+  });
+  const modes = ownModes ?? {
+    showPage: router.showPage,
+    navigate: router.navigate,
+    resumeLesson: launchLessonToContinue,
+    openLessonEditor: runLessonEditorAction,
+    togglePresentation: loadAndTogglePresentationMode,
+    compareAllFive: launchFiveWays,
+    openSpeakerNotes: launchPresenterNotes,
+  };
+  const shared = { frames, modes, router };
+  apps.simulate = createPageApp(session, shared);
+  apps.learn = createPageApp(createSession(scenario, algorithm), shared);
+  apps.code = createPageApp(createSession(scenario, algorithm), shared, { kind: 'program' });
+  // Writing the URL loads the code that encodes share links, so the first write is postponed to
+  // keep it from delaying the first animated frame.
+  markFirstMovingFrame(apps.simulate, () =>
+    window.setTimeout(router.autosave.fillEmptyUrl, FIRST_URL_WRITE_DELAY_MS),
+  );
+  const start = (): Promise<void> => {
+    seekToEndOfFirstElection(session);
+    return router.start();
+  };
+  return { app: apps.simulate, start };
+}
+
+/**
+ * Sets `data-moving` on the first frame in which playback advances. Everything downloaded before
+ * then counts toward the page's size budget.
+ */
+function markFirstMovingFrame(app: App, onMoved: () => void): void {
+  const root = document.documentElement;
+  let firstUs: number | null = null;
+  const unsubscribe = app.frames.on('after', () => {
+    const { session } = getShownApp(app);
+    firstUs ??= session.playhead.us;
+    if (session.playhead.us === firstUs && !prefersReducedMotion()) return;
+    root.dataset['moving'] = 'true';
+    unsubscribe();
+    onMoved();
+  });
+}

@@ -1,0 +1,214 @@
+/** Search: one field over the commands, the built-in material and the glossary. Enter or a click runs an item. */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useApp } from '../../state/context/appContext';
+import { searchMenuEntries } from '../../../scenario/library/algorithmCatalog';
+import { chooseAlgorithm } from '../../state/actions/chooseAlgorithm';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { glossaryTexts } from '../../../i18n/en/glossary';
+import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { openExampleScenario } from '../../state/catalog/openExampleScenario';
+import type { App } from '../../state/context/appContext';
+import { isRunHidden, getActiveApp } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { openGlossaryAt } from '../glossary/glossaryRequest';
+import type { LibraryItem } from '../../state/catalog/libraryItems';
+import { buildLibraryItems } from '../../state/catalog/libraryItems';
+import { createLibrarySearch } from '../../state/catalog/search';
+import { runMenuChoice } from '../../state/actions/runMenuChoice';
+import { createFuzzySearch } from '../../lib/fuzzySearch';
+import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
+import { pageActionList, formatShortcutSequence } from '../../state/actions/pageActions';
+import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
+import { useActionLabels } from '../actions/useActionLabels';
+import { Combobox } from '../../components/forms/Combobox';
+
+registerUiTranslations(glossaryTexts);
+
+const MAX_RESULTS = 60;
+/** If material matches too, only this many commands come before it. */
+const MAX_LEADING_COMMANDS = 6;
+/** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
+const TRANSITIVE_ACTIONS = new Set([
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'cutOff',
+  'drop',
+  'copy',
+]);
+
+interface PaletteItem {
+  readonly id: string;
+  readonly title: string;
+  readonly choice: string;
+  /** The keyboard shortcut, or empty if there is none. */
+  readonly keys: string;
+  /** Synonyms that find a command but are not shown. */
+  readonly keywords?: string | undefined;
+  readonly go: () => void;
+}
+
+function openMaterial(app: App, item: LibraryItem): void {
+  if (item.kind === 'term') openGlossaryAt(item.title);
+  else if (item.kind === 'scenario') void openExampleScenario(app, item.example);
+  else if (item.kind === 'link') void app.modes.navigate(item.material);
+  else void app.modes.navigate({ kind: 'lesson', id: item.lesson.id });
+}
+
+function describeMaterial(item: LibraryItem, t: TFunction): string {
+  if (item.kind === 'term') return t('glossary.title');
+  if (item.kind !== 'scenario') return item.subtitle;
+  const kind = item.example.citation === undefined ? 'scenario' : 'exercise';
+  return t(`library.kind.${kind}`, { subtitle: item.subtitle });
+}
+
+/** Returns the lessons, scenarios, exercises, assignments and terms that match, best first. */
+function useMatchingMaterial(query: string): readonly PaletteItem[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  const isSearching = query.trim() !== '';
+  // The index is built on the first keystroke, so that it does not delay opening the dialog.
+  const search = useMemo(() => {
+    const vocabulary = { stopWords: searchStopWords, synonyms: searchSynonyms };
+    return isSearching ? createLibrarySearch(buildLibraryItems(t), vocabulary) : null;
+  }, [isSearching, t]);
+  const { scenario } = app.session;
+  return (search?.(query, scenario.workload?.kind ?? getEntryOf(scenario).id) ?? []).map(
+    (item) => ({
+      id: item.id,
+      title: item.title,
+      choice: describeMaterial(item, t),
+      keys: '',
+      go: () => openMaterial(app, item),
+    }),
+  );
+}
+
+async function runOnSimulate(app: App, command: (shown: App) => void): Promise<void> {
+  await app.modes.showPage('simulate');
+  command(getActiveApp(app));
+}
+
+/** A command for a hidden run shows the run first. */
+function withRunShown(app: App, command: (shown: App) => void): void {
+  if (isRunHidden(app)) void runOnSimulate(app, command);
+  else command(app);
+}
+
+/** Returns the commands that match, best first. */
+function useMatchingCommands(query: string): readonly PaletteItem[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  const words = useActionLabels();
+  const { ids, events } = app.session.world;
+  const meant = JSON.stringify(parsePaletteQuery(query, ids));
+  const find = useMemo(() => {
+    const page = pageActionList
+      .filter(({ unlisted }) => unlisted !== true)
+      .map((action): PaletteItem => ({
+        id: `page ${action.id}`,
+        title: t(`key.${action.id}`),
+        choice: '',
+        keys: formatShortcut(action).shown,
+        keywords: PALETTE_SEARCH_KEYWORDS[action.id],
+        go: () => {
+          if (action.needsNoRun) action.go(app, '');
+          else withRunShown(app, (shown) => action.go(shown, ''));
+        },
+      }));
+    const { positions } = app.stores.view.getState();
+    const actions = buildPaletteActionEntries(app.session, positions, query).map(
+      ({ act: action, subject, choice }): PaletteItem => {
+        const only = choice.words === null ? '' : words.choice(choice.words);
+        const values = { act: words.action(action), subject: words.subject(subject) };
+        const title = TRANSITIVE_ACTIONS.has(action.id)
+          ? t('palette.do', values)
+          : t('palette.of', values);
+        return {
+          id: `${action.id} ${JSON.stringify(subject)} ${choice.id}`,
+          title: only === '' ? title : t('palette.choice', { line: title }),
+          choice: only,
+          keys: formatShortcutSequence(action),
+          keywords: PALETTE_SEARCH_KEYWORDS[action.id],
+          go: () =>
+            withRunShown(app, (shown) => {
+              // After a reload, Simulate may have opened a run with other nodes than those offered.
+              if (shown.session.world.ids.join() === ids.join()) runMenuChoice(shown, choice, true);
+              else pageStore.setState({ dialog: 'palette' });
+            }),
+        };
+      },
+    );
+    return createFuzzySearch([...actions, ...page], ({ title, choice, keywords = '' }) => ({
+      title: `${title} ${choice}`,
+      more: keywords,
+    }));
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- building the index is slow, and most keystrokes do not change its entries
+  }, [app, t, meant, events, words]);
+  return find(query);
+}
+
+function useMatchingAlgorithms(query: string): readonly PaletteItem[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  return searchMenuEntries(query).map((entry) => ({
+    id: `algorithm ${entry.id}`,
+    title: entry.name,
+    choice: t('library.kind.algorithm', { subtitle: entry.summary }),
+    keys: '',
+    go: () => void runOnSimulate(app, (shown) => chooseAlgorithm(shown, entry)),
+  }));
+}
+
+function useMatchingItems(query: string): readonly PaletteItem[] {
+  const [commands, material] = [useMatchingCommands(query), useMatchingMaterial(query)];
+  const algorithms = useMatchingAlgorithms(query);
+  const showsRun = !isRunHidden(useApp());
+  // The commands for a hidden run come last.
+  const leading = commands
+    .filter(({ id }) => showsRun || id.startsWith('page '))
+    .slice(0, MAX_LEADING_COMMANDS);
+  const shownMaterial = material.slice(0, MAX_RESULTS / 2);
+  return [...new Set([...algorithms, ...leading, ...shownMaterial, ...commands])].slice(
+    0,
+    MAX_RESULTS,
+  );
+}
+
+export function CommandPalette(): ReactNode {
+  const { t } = useTranslation();
+  const [query, setQuery] = useState('');
+  const options = useMatchingItems(query).map(({ id, title, choice, keys, go }) => ({
+    id,
+    label: title,
+    detail: choice,
+    shortcut: keys,
+    onAction: () => {
+      closeDialogAndFocusCaption();
+      go();
+    },
+  }));
+  return (
+    <div className="palette">
+      <Combobox
+        label={t('palette.field')}
+        placeholder={t('palette.hint')}
+        listLabel={t('palette.list')}
+        emptyText={t('palette.none')}
+        query={query}
+        onQueryChange={setQuery}
+        options={options}
+      />
+      <p className="visually-hidden" role="status">
+        {t('palette.count', { count: options.length })}
+      </p>
+    </div>
+  );
+}

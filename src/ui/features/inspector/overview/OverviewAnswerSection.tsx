@@ -1,0 +1,279 @@
+/**
+ * The Overview's section on an exercise. Until the run ends, it shows only the question and the counts
+ * so far, so that a lecturer can step through the election without revealing the answer.
+ */
+import { CircleDashed, Crown } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { ROUND_US } from '../../../../narration/rounds/rounds';
+import {
+  describeAnswerEnd,
+  describeAnswerTime,
+  describeElections,
+  describeDisagreement,
+  formatOutcome,
+} from '../../../../session/exercises/describeAnswer';
+import { formatAttemptSuffix } from '../../../../session/exercises/exerciseElections';
+import {
+  describeRunArrivalOrder,
+  formatNodes,
+  formatNodesInSentence,
+  listInitiators,
+} from '../../../../session/exercises/describeExercise';
+import type {
+  ConventionInForce,
+  ExerciseAnswer,
+  ExerciseProgress,
+} from '../../../../session/exercises/exerciseAnswer';
+import { getExerciseProgress } from '../../../../session/exercises/exerciseAnswer';
+import { findLeadership } from '../../../../session/exercises/exerciseElections';
+import { getTimeUnit } from '../../../../session/displayUnit';
+import { describeOverwrittenEntries } from '../../../../session/logs/overwrittenEntries';
+import { Button } from '../../../components/Button';
+import { Select } from '../../../components/forms/Select';
+import { seekToAnswer, switchConvention } from '../../../state/actions/exerciseActions';
+import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { useComparison } from '../../../state/context/currentMode';
+import { pageStore } from '../../../state/stores/globalUiStore';
+import { ActionButton } from '../../actions/ActionButton';
+import { describeQuestion } from './describeQuestion';
+import { hasInitialLogs, PossibleWinners } from './ExerciseVotes';
+import { useTimeFormatter } from '../../../../i18n/initTranslations';
+import './overviewAnswer.css';
+
+export function OverviewAnswer(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { session, controls } = app;
+  useSessionTick();
+  const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  const progress = getExerciseProgress(session);
+  if (progress === null) return null;
+  const { answer, counts } = progress;
+  const label = t(answer === null ? 'exerciseAnswer.show' : 'exerciseAnswer.restart');
+  return (
+    <section className="exercise-answer" aria-label={t('exerciseAnswer.region')}>
+      {answer === null ? <Question isInLesson={isInLesson} /> : <Outcome answer={answer} />}
+      {/* One button serves both states, so that it keeps the keyboard focus. */}
+      <div className="exercise-answer__actions">
+        <Button
+          variant="outlined"
+          onPress={() => (answer === null ? seekToAnswer(app) : controls.toStart())}
+        >
+          {label}
+        </Button>
+        {!isInLesson && (
+          <ActionButton
+            action="exercise"
+            label={t('exerciseAnswer.edit')}
+            showLabel
+            variant="outlined"
+            className="exercise-answer__edit"
+            onPress={() => pageStore.setState({ dialog: 'editExercise' })}
+          />
+        )}
+        {!isInLesson && answer !== null && (
+          <ActionButton action="solution" showLabel variant="outlined" />
+        )}
+      </div>
+      {answer !== null && <Elections answer={answer} />}
+      <Counts {...progress} />
+      {answer !== null && <TimeNote answer={answer} />}
+      <ArrivalOrderNote />
+      <Conventions conventions={counts.conventions} />
+    </section>
+  );
+}
+
+/** The messages are counted only while the section is open. */
+export function CollapsedAnswer(): ReactNode {
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="disclosure" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <h3>{t('exerciseAnswer.collapsed')}</h3>
+      </summary>
+      {isOpen && <OverviewAnswer />}
+    </details>
+  );
+}
+
+function Question({ isInLesson }: { readonly isInLesson: boolean }): ReactNode {
+  const { t } = useTranslation();
+  const { scenario, algorithm } = useApp().session;
+  // A lesson asks its own question.
+  const question = useMemo(
+    () => (isInLesson ? null : describeQuestion(scenario, algorithm)),
+    [isInLesson, scenario, algorithm],
+  );
+  return (
+    <div className="exercise-answer__question">
+      <h3 dir="auto">{scenario.name ?? t('exerciseAnswer.question')}</h3>
+      <p dir="auto">{question ?? t('exerciseAnswer.hint')}</p>
+    </div>
+  );
+}
+
+function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { winner, noWinnerReason, votes, isFinal } = answer;
+  const logOutcome = describeOverwrittenEntries(session).join(' ');
+  const disagreement = describeDisagreement(session, answer);
+  const Icon = winner === null ? CircleDashed : Crown;
+  // The reason already names the voters of a single losing candidate.
+  const shownVotes = winner === null && votes.length === 1 ? [] : votes;
+  return (
+    <div className="overview__leader" data-state={winner === null ? 'none' : 'one'}>
+      <Icon size={22} aria-hidden />
+      <div>
+        <h3>{formatOutcome(answer)}</h3>
+        <Initiators />
+        {winner === null && <p>{noWinnerReason}</p>}
+        {disagreement !== '' && <p>{disagreement}</p>}
+        {shownVotes.map(({ candidate, voters }) => (
+          <p key={candidate}>
+            {t(voters.length === 0 ? 'exerciseAnswer.noVotes' : 'exerciseAnswer.votes', {
+              candidate: formatNodesInSentence(session, [candidate]),
+              attempt: formatAttemptSuffix(session, candidate),
+              voters: formatNodes(session, voters),
+            })}
+          </p>
+        ))}
+        {hasInitialLogs(session) && <PossibleWinners />}
+        {logOutcome !== '' && <p>{logOutcome}</p>}
+        {!isFinal && <p>{describeAnswerEnd(session, answer) || t('exerciseAnswer.incomplete')}</p>}
+      </div>
+    </div>
+  );
+}
+
+function Initiators(): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const starters = listInitiators(session);
+  const count = starters.length;
+  if (count === 0) return null;
+  return (
+    <p>
+      {count > 2 && count === session.world.ids.length
+        ? t('exerciseAnswer.allInitiators')
+        : t('exerciseAnswer.initiators', { count, nodes: starters.join(', ') })}
+    </p>
+  );
+}
+
+function Elections({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
+  return describeElections(useApp().session, answer).map((text) => (
+    <p key={text} className="exercise-answer__election">
+      {text}
+    </p>
+  ));
+}
+
+function ArrivalOrderNote(): ReactNode {
+  const rule = describeRunArrivalOrder(useApp().session);
+  return rule && <p className="exercise-answer__note">{rule}</p>;
+}
+
+function Counts({ answer, counts, time }: ExerciseProgress): ReactNode {
+  const { messages, total, uncounted, otherMessages } = counts;
+  const isFinal = answer !== null;
+  const unit = getTimeUnit(useApp().session.scenario);
+  const { t, i18n } = useTranslation();
+  const format = (count: number): string => formatNumber(count, 0, i18n.language);
+  const title = t(isFinal ? 'exerciseAnswer.messages' : 'exerciseAnswer.messagesSoFar');
+  const leftOut = [
+    ...(uncounted > 0 ? [t('exerciseAnswer.toCrashed', { count: uncounted })] : []),
+    ...otherMessages.map(({ type, count }) => `${format(count)}\u00a0${type}`),
+  ];
+  return (
+    <>
+      <table className="overview__counts" aria-label={title}>
+        <tbody>
+          <tr className="overview__total">
+            <th scope="row">{title}</th>
+            <td>{format(total)}</td>
+          </tr>
+          {messages.map(({ type, count }) => (
+            <tr key={type}>
+              <th scope="row">{type}</th>
+              <td>{format(count)}</td>
+            </tr>
+          ))}
+          {leftOut.length > 0 && (
+            <tr>
+              <td colSpan={2} className="exercise-answer__note">
+                {t('exerciseAnswer.uncounted', { list: leftOut.join(', ') })}
+              </td>
+            </tr>
+          )}
+          <tr className="overview__total">
+            <th scope="row">
+              {t(isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar', {
+                unit,
+                context: unit,
+              })}
+            </th>
+            <td>{formatNumber(time, 3, i18n.language)}</td>
+          </tr>
+        </tbody>
+      </table>
+    </>
+  );
+}
+
+/** Says what the time measures, and explains a different time on the leader bar. */
+function TimeNote({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
+  const { t } = useTranslation();
+  const times = useTimeFormatter();
+  const { session } = useApp();
+  const period = findLeadership(session, session.trace.length);
+  const differs =
+    period !== undefined && period.fromUs > 0 && period.fromUs !== answer.duration * ROUND_US;
+  return (
+    <p className="exercise-answer__note">
+      {describeAnswerTime(session, answer)}{' '}
+      {differs &&
+        t('exerciseAnswer.electedAt', {
+          node: formatNodesInSentence(session, [period.leader]),
+          time: times.instant(period.fromUs),
+        })}
+    </p>
+  );
+}
+
+function Conventions(props: { readonly conventions: readonly ConventionInForce[] }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  // Switching reopens the run, which would leave a lesson's scene or end a comparison.
+  const isComparing = useComparison() !== null;
+  const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  if (props.conventions.length === 0) return null;
+  return (
+    <fieldset className="exercise-answer__conventions">
+      <legend>{t('exerciseAnswer.conventions')}</legend>
+      {props.conventions.map((convention) =>
+        convention.options.length === 1 ? (
+          <p key={convention.id}>
+            {convention.label}: {convention.valueLabel}
+          </p>
+        ) : (
+          <Select
+            key={convention.id}
+            label={convention.label}
+            layout="row"
+            isDisabled={isInLesson || isComparing}
+            value={convention.value}
+            options={convention.options}
+            onChange={(value) => void switchConvention(app, convention, value)}
+          />
+        ),
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,66 @@
+/**
+ * The Overview panel: the leader, the metrics, the nodes and their logs at the playhead, for any
+ * algorithm. In a question, the answer replaces the leader and the metrics. Any other run with an
+ * answer has it in a collapsed section.
+ */
+import type { ReactNode } from 'react';
+import { Fragment } from 'react';
+import { useStore } from 'zustand';
+import { exerciseAnswerTexts } from '../../../../i18n/en/exerciseAnswer';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import { hasRounds } from '../../../../narration/rounds/rounds';
+import {
+  hasAnswer,
+  isAnswerReached,
+  isQuestion,
+} from '../../../../session/exercises/exerciseAnswer';
+import { useApp } from '../../../state/context/appContext';
+import { DEFAULT_SCENARIO } from '../../../state/persistence/defaultScenario';
+import { CourseInvitation } from '../../syllabus/CourseInvitation';
+import { createLazyComponent } from '../../../components/createLazyComponent';
+import { LazyBoundary } from '../../../components/LazyBoundary';
+import { CollapsedAnswer, OverviewAnswer } from './OverviewAnswerSection';
+import { OverviewFormulas } from './OverviewFormulasSection';
+import { OverviewLeader } from './OverviewLeaderSection';
+import { OverviewLogs } from './OverviewLogsSection';
+import { OverviewNodes } from './OverviewNodeTables';
+import { OverviewSafetyChip } from './OverviewSafetyChip';
+import { OverviewTotals } from './OverviewTotalsSection';
+import './overview.css';
+
+registerUiTranslations(exerciseAnswerTexts);
+
+const TextbookExerciseEnd = createLazyComponent(
+  async () => (await import('../../syllabus/TextbookExerciseEnd')).TextbookExerciseEnd,
+);
+
+export function OverviewPanel(): ReactNode {
+  const { session, stores } = useApp();
+  const opened = useStore(stores.player, (state) => state.opened);
+  const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
+  const isExercise = hasRounds(session) || (!isInLesson && isQuestion(session.scenario));
+  const isAnswered = useStore(stores.player, () => isAnswerReached(session));
+  return (
+    <div className="overview">
+      {/* Switching a convention reopens the run. The answer has no key, so that the focus stays in it. */}
+      {isExercise && <OverviewAnswer />}
+      {isAnswered && session.scenario.about !== undefined && (
+        <LazyBoundary>
+          <TextbookExerciseEnd about={session.scenario.about} />
+        </LazyBoundary>
+      )}
+      <Fragment key={opened}>
+        <OverviewLeader onlyIfDisputed={isExercise} />
+        {!isExercise && <OverviewSafetyChip />}
+        <OverviewLogs>
+          {isExercise && <OverviewFormulas />}
+          <OverviewNodes />
+          {!isExercise && <OverviewTotals />}
+          {!isExercise && <OverviewFormulas />}
+        </OverviewLogs>
+      </Fragment>
+      {!isExercise && !isInLesson && hasAnswer(session.scenario) && <CollapsedAnswer />}
+      {session.scenario === DEFAULT_SCENARIO && <CourseInvitation />}
+    </div>
+  );
+}

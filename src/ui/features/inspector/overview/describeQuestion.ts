@@ -1,0 +1,29 @@
+/** The question that the Overview shows before an exercise's answer. */
+import type { Algorithm } from '../../../../engine/protocol';
+import { getEntryOf } from '../../../../scenario/library/algorithmEntries';
+import { readTwists } from '../../../../scenario/exercise/twists';
+import { hasLibraryDescription } from '../../../../scenario/library/scenarioLibrary';
+import type { Scenario } from '../../../../scenario/types';
+import { createSession } from '../../../../session/createSession';
+import { describeExercise } from '../../../../session/exercises/describeExercise';
+import { formatDefaultQuestion } from '../../../../session/exercises/exerciseTime';
+
+const MAX_EVENTS = 10_000;
+
+/**
+ * Returns the first paragraph of the scenario's description, or else the exercise's givens. A user's
+ * description may be older than the twists, so an exercise with twists gets both.
+ */
+export function describeQuestion(scenario: Scenario, algorithm: Algorithm): string {
+  const about = scenario.about?.split('\n', 1)[0];
+  if (
+    about !== undefined &&
+    (readTwists(scenario, algorithm).length === 0 || hasLibraryDescription(scenario, algorithm))
+  )
+    return about;
+  // A command is described by its outcome, and the page's run must not be computed ahead.
+  const run = createSession(scenario, algorithm, undefined, () => []);
+  run.computeTo(Math.max(0, ...run.commands.map(({ us }) => us)), MAX_EVENTS);
+  const givens = describeExercise(run, getEntryOf(run.scenario).name, { hasFigure: true });
+  return (about ? [about, ...givens] : [...givens, formatDefaultQuestion(scenario)]).join(' ');
+}

@@ -1,0 +1,127 @@
+/**
+ * The inspector beside the stage: five tabs, each with its own error boundary. On narrow screens it
+ * is a bottom sheet with three heights.
+ */
+import { ChevronDown, ChevronUp, X } from 'lucide-react';
+import type { ComponentType, ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PanelId } from '../../../state/stores/runViewSettingsStore';
+import { useApp } from '../../../state/context/appContext';
+import { ErrorBoundary } from '../../../components/ErrorBoundary';
+import { Button } from '../../../components/Button';
+import { TabList, TabPanel, Tabs } from '../../../components/Tabs';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import { detailsPanelTexts } from '../../../../i18n/en/detailsPanel';
+import { pendingEventTexts } from '../../../../i18n/en/pendingEvents';
+import { PropertyChecksPanel } from './PropertyChecksPanel';
+import { EventsPanel } from '../events/EventsPanel';
+import { NodeDetailsPanel } from '../node/NodeDetailsPanel';
+import { OverviewPanel } from '../overview/OverviewPanel';
+import { CommandHistoryPanel } from '../action-history/CommandHistoryPanel';
+import { ManualSchedulingPanel } from './ManualSchedulingPanel';
+import { RuleExplanationPanel } from '../why/RuleExplanationPanel';
+import './panels.css';
+
+registerUiTranslations(detailsPanelTexts);
+registerUiTranslations(pendingEventTexts);
+
+const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
+  { id: 'overview', Content: OverviewPanel },
+  { id: 'why', Content: RuleExplanationPanel },
+  { id: 'node', Content: NodeDetailsPanel },
+  { id: 'events', Content: EventsPanel },
+  { id: 'checks', Content: PropertyChecksPanel },
+];
+
+/** A panel that replaces the inspector's tabs with its title and a button back to one of them. */
+interface ModePanel {
+  readonly titleKey: string;
+  readonly back: PanelId;
+  readonly Content: ComponentType;
+}
+
+const MODES: { readonly [id: string]: ModePanel } = {
+  choosing: { titleKey: 'choosing.title', back: 'why', Content: ManualSchedulingPanel },
+  done: { titleKey: 'done.title', back: 'why', Content: CommandHistoryPanel },
+};
+
+/** Heights of the bottom sheet on narrow screens. One button cycles through them. */
+const HEIGHTS = ['peek', 'half', 'full'] as const;
+
+export function InspectorPanels(props: {
+  readonly open: PanelId;
+  readonly onClose: () => void;
+  /** The content of the panel that explains a violation. */
+  readonly Violation: ComponentType;
+}): ReactNode {
+  const { open, onClose, Violation } = props;
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  const [height, setHeight] = useState<number>(1);
+  useEffect(() => {
+    const page = document.documentElement;
+    page.dataset['sheet'] = HEIGHTS[height] ?? 'half';
+    return () => {
+      delete page.dataset['sheet'];
+    };
+  }, [height]);
+  const isTallest = height === HEIGHTS.length - 1;
+  const show = (panel: PanelId): void => stores.view.setState({ panel });
+  const mode: ModePanel | undefined =
+    open === 'violation'
+      ? { titleKey: 'checks.how', back: 'checks', Content: Violation }
+      : MODES[open];
+  const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? OverviewPanel;
+  const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
+  const head = (
+    <div className="panel__head">
+      <h2 className={mode ? 'done__title' : 'visually-hidden'}>
+        {t(mode?.titleKey ?? 'app.panels')}
+      </h2>
+      {mode && <Button onPress={() => show(mode.back)}>{t(`panel.${mode.back}`)}</Button>}
+      {!mode && <TabList label={t('app.panels')} tabs={tabs} />}
+      <span className="panel__sizes">
+        <Button
+          label={t(isTallest ? 'panel.shorter' : 'panel.taller')}
+          icon={isTallest ? ChevronDown : ChevronUp}
+          onPress={() => setHeight(isTallest ? 0 : height + 1)}
+        />
+      </span>
+      <Button label={t('panel.close')} icon={X} iconSize={18} onPress={onClose} />
+    </div>
+  );
+  const body = (
+    <ErrorBoundary
+      fallback={(retry) => (
+        <div className="panel__failed" role="alert">
+          <p>{t('panel.broken')}</p>
+          <Button variant="outlined" onPress={retry}>
+            {t('panel.again')}
+          </Button>
+        </div>
+      )}
+    >
+      <Content />
+    </ErrorBoundary>
+  );
+  const bodyClass = `panel__body panel__body--${open}`;
+  if (mode) {
+    return (
+      <>
+        {head}
+        <div key={open} className={bodyClass} data-scrolls>
+          {body}
+        </div>
+      </>
+    );
+  }
+  return (
+    <Tabs selected={open} onSelect={show}>
+      {head}
+      <TabPanel id={open} className={bodyClass}>
+        {body}
+      </TabPanel>
+    </Tabs>
+  );
+}

@@ -1,0 +1,26 @@
+/** Returns the details of the event that the caption describes. During playback, it may lag behind the playhead. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { Step } from '../../../../engine/protocol';
+import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { getCurrentCaption } from '../../../../narration/captions/currentCaption';
+import { isMainStepInRun } from '../../../../narration/pacing/mainSteps';
+
+export function useCaptionEventDetails(): Step | null {
+  const { session, stores } = useApp();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const pace = useStore(stores.player, (state) => state.pace);
+  const mainStep = useStore(stores.player, (state) => state.mainStep);
+  const keyEvent = playing ? (getCurrentCaption(session, playing, pace)?.keyEvent ?? null) : null;
+  const captioned =
+    playing && isMainStepInRun(session, mainStep) ? mainStep.event + 1 : keyEvent?.until;
+  const event = captioned ?? session.playhead.event;
+  const tick = useSessionTick();
+  const { revision } = session;
+  return useMemo(() => {
+    // The session is mutable, so these dependencies signal when it may have changed.
+    void tick;
+    void revision;
+    return event === 0 ? null : session.step(event - 1);
+  }, [session, event, revision, tick]);
+}

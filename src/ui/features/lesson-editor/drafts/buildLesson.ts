@@ -1,0 +1,51 @@
+/** Turns a draft into a lesson that can be played, saved and shared. */
+import i18next from 'i18next';
+import type { Lesson, LoadedLesson } from '../../../../lessons';
+import { readLesson, getAvailablePlaceholderNames } from '../../../../lessons';
+import type { Result } from '../../../../scenario/types';
+import { createLessonSceneSession } from './simulateScenePreview';
+import type { LessonDraft } from './lessonDraft';
+import { draftToLesson } from './lessonDraft';
+import { addStoredVariants, recordAndStoreVariants, waitForVariants } from './storedVariants';
+
+export const getDefaultLessonTitle = ({ mode }: Pick<LessonDraft, 'mode'>): string =>
+  i18next.t(mode === 'homework' ? 'writing.untitledHomework' : 'writing.noTitle');
+
+/** Has the variants that were recorded so far. A preview finds the same instances without the others. */
+export async function buildPreviewDocument(draft: LessonDraft): Promise<Lesson> {
+  const slots = new Map<string, readonly string[]>();
+  for (const { key, scenario, textOnly } of draft.scenes) {
+    if (textOnly) continue;
+    const run = await createLessonSceneSession(scenario);
+    if (run.ok) slots.set(key, getAvailablePlaceholderNames(run.value));
+  }
+  const lesson = draftToLesson(draft, slots, {
+    lesson: getDefaultLessonTitle(draft),
+    scene: (number) => i18next.t('writing.sceneNumber', { number, context: draft.mode ?? '' }),
+  });
+  return addStoredVariants(lesson);
+}
+
+export async function buildPreviewLesson(draft: LessonDraft): Promise<Result<LoadedLesson>> {
+  return readLesson(await buildPreviewDocument(draft), 'link');
+}
+
+/** Sheets and question banks do not contain the record, so they need not wait for it. A later answer key needs it. */
+export async function buildExamLesson(draft: LessonDraft): Promise<Result<LoadedLesson>> {
+  const built = await buildPreviewLesson(draft);
+  if (built.ok) void recordAndStoreVariants(built.value.lesson);
+  return built;
+}
+
+/** Builds the document to hand out. A draft with problems, which the editor lists, can still be saved. */
+export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
+  const lesson = await buildPreviewDocument(draft);
+  const recorded = await waitForVariants(lesson);
+  return recorded.ok ? recorded.value : lesson;
+}
+
+/** Builds the document to hand out, validates it and loads its scenarios. */
+export async function buildPlayableLesson(draft: LessonDraft): Promise<Result<LoadedLesson>> {
+  const recorded = await waitForVariants(await buildPreviewDocument(draft));
+  return recorded.ok ? readLesson(recorded.value, 'link') : recorded;
+}

@@ -1,0 +1,80 @@
+/**
+ * Captures the open run as a lesson scene, including the user's commands, the current time and the
+ * view settings.
+ */
+import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../../lessons';
+import { convertUserCommandsToScript } from '../../../../lessons';
+import { findEquivalentLibraryEntry } from '../../../../scenario/library/scenarioLibrary';
+import type { RunInShareLink, Scenario } from '../../../../scenario/types';
+import { addVersionsToScenario } from '../../../../scenario/versions/simulatorVersions';
+import type { Playhead } from '../../../../session/types';
+import type { App } from '../../../state/context/appContext';
+import { getComparison } from '../../../state/context/currentMode';
+
+/** Strips the scenario's descriptive fields and folds the user's commands into its script. */
+function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
+  const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
+  const { view: _view, point: _point, ...run } = rest;
+  return addVersionsToScenario(convertUserCommandsToScript(run), made);
+}
+
+/**
+ * Returns the library ID if the open run is an unmodified library scenario, otherwise the full
+ * scenario.
+ */
+export async function captureSceneScenario({ runAccess }: App): Promise<LessonScene['scenario']> {
+  const content = runAccess.content(false);
+  return (await findEquivalentLibraryEntry(content.scenario))?.id ?? toSceneScenario(content);
+}
+
+export const captureComparedScenarios = (app: App): readonly Scenario[] | undefined =>
+  getComparison(app)?.runs(false).map(toSceneScenario);
+
+/**
+ * Returns the current selection, message filter and playback speed, for storing in a lesson scene.
+ */
+export function captureSceneViewSettings({ runAccess }: App): SceneViewSettings | null {
+  const { select, messages, pace } = runAccess.content(false).scenario.view ?? {};
+  const view: SceneViewSettings = {
+    ...(select !== undefined && { select }),
+    ...(messages !== undefined && { messages }),
+    ...(typeof pace === 'number' && { pace }),
+  };
+  return Object.keys(view).length === 0 ? null : view;
+}
+
+/**
+ * Converts the playhead position to a start or end time for a lesson scene. Returns null before the
+ * run's first event.
+ */
+export function playheadToSceneBoundary({ event, us }: Playhead): SceneBoundary | null {
+  return event === 0 && us === 0 ? null : { atMs: us / 1000 };
+}
+
+/**
+ * True if nothing has happened yet in a run that started playing automatically. The user has then
+ * not picked a time, so the whole run should be added to the lesson.
+ */
+export function shouldCaptureEntireRun({ session, stores }: App): boolean {
+  const { playhead, facts } = session;
+  // An initial leader at time 0 is part of the initial state, so it does not count as progress.
+  const hasProgressed = facts.some(
+    ({ fact, event, us }) =>
+      event < playhead.event && us > 0 && (fact === 'command' || fact === 'seated'),
+  );
+  return !hasProgressed && stores.player.getState().playing;
+}
+
+/**
+ * Returns the lesson scene being shown if the user has not changed it since it opened, so that it
+ * can be copied as is.
+ */
+export function getUnmodifiedLessonScene({ session, stores }: App): LessonScene | null {
+  const { run = null, phase } = stores.lesson.getState().active ?? {};
+  const from = run?.from;
+  if (run === null || !from || phase !== 'stands') return null;
+  const { playhead, commands } = session;
+  const isUntouched = !commands.some(({ origin }) => origin === 'hand');
+  const isAtStart = playhead.event === from.event && playhead.us === from.us;
+  return isAtStart && isUntouched ? run.scene.scene : null;
+}

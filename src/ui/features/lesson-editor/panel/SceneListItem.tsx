@@ -1,0 +1,154 @@
+/** One scene in the editor's list: its number and title, and its form when expanded. */
+import { ChevronDown, ChevronRight, CornerDownRight, GripVertical, Shuffle } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
+import { Button } from '../../../components/Button';
+import type { DraftCheck } from '../drafts/checkDraft';
+import { ProblemList } from '../../../components/ProblemList';
+import { getQuestionNumber, listPool, retitleScene, sumPoints } from '../drafts/sceneGroupEdits';
+import { draftStore } from '../drafts/draftStoreInstance';
+import type { DraftScene } from '../drafts/lessonDraft';
+import { isQuestionComplete, sanitizeSingleLineText } from '../drafts/lessonDraft';
+import { AddAlternativeButton } from './AddAlternativeButton';
+import { TextOnlyQuestionForm } from '../scene-form/TextOnlyQuestionForm';
+import { LessonSceneForm } from '../scene-form/LessonSceneForm';
+import type { SceneReorder } from './useSceneReorder';
+import { useEditorTexts } from '../scene-form/useEditorTexts';
+import { LessonTextField } from '../scene-form/LessonTextField';
+
+interface Props {
+  readonly scene: DraftScene;
+  readonly number: number;
+  readonly isOpen: boolean;
+  readonly check: DraftCheck | null;
+  readonly reorder: SceneReorder;
+  /**
+   * Whether the dragged list item would be dropped before or after this item. Null if it would be
+   * dropped elsewhere.
+   */
+  readonly drop: 'before' | 'after' | null;
+}
+
+export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: Props): ReactNode {
+  const { t } = useEditorTexts();
+  const { key, title } = scene;
+  const name = title || t('writing.sceneNumber', { number });
+  return (
+    <li
+      className="scene"
+      // This element receives focus after a lesson scene is added. Unlike a text field, it leaves
+      // global shortcuts active.
+      tabIndex={-1}
+      aria-label={`${number}: ${name}`}
+      data-key={key}
+      data-moving={reorder.dragged?.key === key}
+      data-drop={drop}
+    >
+      <div className="scene__head">
+        <span className="scene__grip" {...reorder.grip(key)}>
+          <Button label={t('writing.move', { title: name })} icon={GripVertical} iconSize={16} />
+        </span>
+        <span className="note scene__number" aria-hidden>
+          {number}
+        </span>
+        {isOpen ? (
+          <>
+            <LessonTextField
+              singleLine
+              hideLabel
+              className="strong"
+              label={t('writing.title')}
+              placeholder={name}
+              maxLength={MAX_LABEL_CODE_POINTS}
+
+              value={title}
+              onType={(text) =>
+                draftStore.change(
+                  retitleScene(key, sanitizeSingleLineText(text, MAX_LABEL_CODE_POINTS)),
+                  `${key} title`,
+                )
+              }
+            />
+            <Button
+              label={t('writing.fold')}
+              icon={ChevronDown}
+              iconSize={16}
+              expanded
+              onPress={() => draftStore.openScene(null)}
+            />
+          </>
+        ) : (
+          <CollapsedScene scene={scene} name={name} />
+        )}
+      </div>
+      <SceneRelations scene={scene} />
+      {/* An open template shows its problems next to what it varies. */}
+      {!(isOpen && (scene.vary ?? scene.textOnly)) && (
+        <ProblemList problems={check?.problems.filter((one) => one.key === key) ?? []} />
+      )}
+      {isOpen && <AddAlternativeButton scene={scene} />}
+      {isOpen &&
+        (scene.textOnly ? (
+          <TextOnlyQuestionForm scene={scene} />
+        ) : (
+          <LessonSceneForm scene={scene} check={check} />
+        ))}
+    </li>
+  );
+}
+
+function SceneRelations({ scene }: Pick<Props, 'scene'>): ReactNode {
+  const { t } = useEditorTexts();
+  const draft = useStore(draftStore.store, (state) => state.draft);
+  const source = draft.scenes.find(({ key }) => key === scene.sourceKey);
+  const pool = listPool(draft, scene);
+  return (
+    <>
+      {source !== undefined && (
+        <p className="row row--nowrap row--tight scene__relation">
+          <CornerDownRight size={14} aria-hidden />{' '}
+          {t('writing.sameRun', { number: getQuestionNumber(draft, source) })}
+        </p>
+      )}
+      {pool.length > 1 && (
+        <p className="row row--nowrap row--tight scene__relation">
+          <Shuffle size={14} aria-hidden />{' '}
+          {t('writing.inPool', { number: pool.indexOf(scene) + 1, all: pool.length })}
+        </p>
+      )}
+    </>
+  );
+}
+
+function CollapsedScene({
+  scene,
+  name,
+}: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
+  const { t } = useEditorTexts();
+  const { key, ask, task } = scene;
+  const isHomework = useStore(draftStore.store, ({ draft }) => draft.mode === 'homework');
+  const exercise =
+    ask && isQuestionComplete(ask) ? t('writing.hasQuestion') : task ? t('writing.hasTask') : '';
+  const points =
+    exercise === ''
+      ? t('writing.notGraded')
+      : t('writing.pointCount', { count: sumPoints([scene]) });
+  const kind = [isHomework ? points : exercise, scene.vary && t('writing.varies')]
+    .filter(Boolean)
+    .join(' · ');
+  return (
+    <button
+      type="button"
+      className="bare-button scene__name"
+      aria-expanded={false}
+      onClick={() => draftStore.openScene(key)}
+    >
+      <span dir="auto" className="scene__title">
+        {name}
+      </span>
+      {kind !== '' && <span className="note scene__kind">{kind}</span>}
+      <ChevronRight size={16} aria-hidden />
+    </button>
+  );
+}

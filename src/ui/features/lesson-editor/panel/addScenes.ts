@@ -1,0 +1,154 @@
+/** Adds scenes to the draft lesson from the open run, the scenario library or another lesson. */
+import type { LessonScene } from '../../../../lessons';
+import { loadBuiltInLesson } from '../../../../lessons';
+import type { Scenario } from '../../../../scenario/types';
+import { showNotice } from '../../../state/stores/noticeStore';
+import type { App } from '../../../state/context/appContext';
+import { getComparison, getActiveApp } from '../../../state/context/currentMode';
+import { createLessonSceneSession } from '../drafts/simulateScenePreview';
+import {
+  captureComparedScenarios,
+  shouldCaptureEntireRun,
+  playheadToSceneBoundary,
+  captureSceneScenario,
+  getUnmodifiedLessonScene,
+  captureSceneViewSettings,
+} from '../drafts/captureRunAsScene';
+import type { DraftScene } from '../drafts/lessonDraft';
+import { generateRandomId } from '../../../lib/randomId';
+import { associateScenarioWithDraftScene } from '../scene-form/openSceneOnStage';
+import { draftStore, getLessonDisplayTitle } from '../drafts/draftStoreInstance';
+import {
+  chooseSceneTimeRange,
+  chooseSceneTimeRangeFromStart,
+} from '../drafts/chooseSceneTimeRange';
+import { exportPanelStore } from '../drafts/pickerStore';
+import { suggestSceneTitle } from '../drafts/suggestSceneTitle';
+import { openLessonEditorPanel, closeProgramEditor } from '../../../state/actions/editorActions';
+
+async function captureCurrentScene(app: App): Promise<LessonScene> {
+  const other = getUnmodifiedLessonScene(app);
+  if (other !== null) return detachScene(other);
+  const taken = draftStore.store.getState().draft.scenes.map(({ title }) => title);
+  const [title, show, isEntireRun] = [
+    suggestSceneTitle(app, taken),
+    captureSceneViewSettings(app),
+    isHomework() || shouldCaptureEntireRun(app),
+  ];
+  const { scenario: given, playhead, commands } = app.session;
+  const from = playheadToSceneBoundary(playhead);
+  const beside = captureComparedScenarios(app);
+  const scenario = await captureSceneScenario(app);
+  const range = isWholeExercise(given)
+    ? {}
+    : isEntireRun
+      ? await chooseSceneTimeRange(scenario, { scenario: given, commands })
+      : await chooseSceneTimeRangeFromStart({ scenario, ...(from && { from }) });
+  const { about } = given;
+  return {
+    title,
+    scenario,
+    ...range,
+    ...(about !== undefined && { notes: about }),
+    ...(beside && { beside }),
+    ...(show && { show }),
+  };
+}
+
+let queue: Promise<unknown> = Promise.resolve();
+
+/**
+ * Queues the addition of a lesson scene, so that additions run one at a time in order. A failure
+ * does not block later additions.
+ */
+function enqueue(next: () => Promise<void>): Promise<void> {
+  const result = queue.then(next, next);
+  queue = result;
+  return result;
+}
+
+export interface LibraryScenarioRef {
+  readonly id: string;
+  readonly title: string;
+  /** Description of what happens in the scenario. */
+  readonly watch: string;
+}
+
+/**
+ * Adds a library scenario to the draft lesson without opening it. The new scene lasts from just
+ * before the first fault to the scenario's most important moment.
+ */
+export function addLibraryScenarioToLesson({
+  id,
+  title,
+  watch,
+}: LibraryScenarioRef): Promise<void> {
+  return enqueue(async () => {
+    const run = await createLessonSceneSession(id);
+    if (!run.ok) throw new Error(run.problems[0]?.problem);
+    const range = isWholeExercise(run.value.scenario)
+      ? {}
+      : await chooseSceneTimeRange(id, run.value);
+    appendScene({ title, scenario: id, notes: watch, ...range, key: generateRandomId() });
+  });
+}
+
+/** Adds scene `at` of a built-in lesson, including its text and exercise. */
+export function addSceneToLesson(lessonId: string, at: number): Promise<void> {
+  return enqueue(async () => {
+    const { lesson } = await loadBuiltInLesson(lessonId);
+    appendScene({ ...detachScene(lesson.scenes[at]!), key: generateRandomId() });
+  });
+}
+
+/**
+ * Removes what ties a copied scene to the other scenes of its lesson. Its section title (`part`) would
+ * otherwise apply to all following scenes of the draft.
+ */
+function detachScene({
+  part: _part,
+  pool: _pool,
+  sameRunAs: _source,
+  ...scene
+}: LessonScene): LessonScene {
+  return scene;
+}
+
+const isHomework = (): boolean => draftStore.store.getState().draft.mode === 'homework';
+
+/** Homework asks about a whole exercise, wherever the playhead is. */
+const isWholeExercise = ({ timing }: Scenario): boolean => isHomework() && timing === 'textbook';
+
+function appendScene(scene: DraftScene): void {
+  draftStore.change((draft) => ({ ...draft, scenes: [...draft.scenes, scene] }));
+}
+
+async function captureAndAppend(app: App): Promise<void> {
+  const { session, stores, controls } = app;
+  const { scenario } = session;
+  const taken = captureCurrentScene(app);
+  // Pause only after capturing the run, because the captured time range depends on whether the run
+  // was playing.
+  controls.pause();
+  const scene: DraftScene = { ...(await taken), key: generateRandomId() };
+  associateScenarioWithDraftScene(scenario, scene.key);
+  appendScene(scene);
+  draftStore.openScene(scene.key);
+  exportPanelStore.setState({ isOpen: false });
+  openLessonEditorPanel(app);
+  // While a lesson is playing, the editor is hidden, so show a notification to confirm that the
+  // scene was added.
+  if (stores.lesson.getState().active === null) return;
+  const { draft } = draftStore.store.getState();
+  const values = { title: getLessonDisplayTitle(draft), count: draft.scenes.length };
+  const way = { key: 'writing.show', go: app.router.returnToSimulate };
+  showNotice({ key: 'writing.added', values, tone: 'info', way });
+}
+
+/** Adds the open run to the draft lesson as a new scene. */
+export const addCurrentRunToLesson = (app: App): Promise<void> =>
+  enqueue(() => {
+    // The editor is on Simulate, and recognizes the scene by the run that is open there.
+    if (getComparison(app) === null) closeProgramEditor(app);
+    return captureAndAppend(getActiveApp(app));
+  });

@@ -1,0 +1,54 @@
+/** Opens and closes the lesson editor panel. */
+import { markSuggestionDone } from '../../../state/stores/completedSuggestionsStore';
+import { showNotice } from '../../../state/stores/noticeStore';
+import type { App } from '../../../state/context/appContext';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { isEditingLesson } from '../../../state/stores/lessonStore';
+import { isKeyWithheld } from '../../../state/stores/ownHomework';
+import { getDefaultLessonTitle } from '../drafts/buildLesson';
+import { createHomeworkDraft, lessonToDraft } from '../drafts/lessonDraft';
+import { draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
+import { exportPanelStore } from '../drafts/pickerStore';
+import { openLessonEditorPanel } from '../../../state/actions/editorActions';
+
+const isEditorShown = ({ stores: { lesson, view } }: App): boolean =>
+  isEditingLesson(lesson.getState()) && view.getState().panel === null;
+
+/** Opens or closes the lesson editor. Also closes any lesson that is playing. */
+export function toggleLessonEditor(app: App): void {
+  const { lesson, view } = app.router.apps.simulate.stores;
+  const isOpen = isEditorShown(app);
+  markSuggestionDone('lesson');
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) {
+    app.router.returnToSimulate();
+    if (!isKeyWithheld(active)) offerCopy(active);
+  }
+  view.setState({ panel: null });
+  exportPanelStore.setState({ isOpen: false });
+  if (isOpen) lesson.setState({ writing: false });
+  else openLessonEditorPanel(app);
+}
+
+/** Opens the editor with the homework that the author was working on, or else with a new one. */
+export function openHomeworkEditor(app: App): void {
+  if (!isEditorShown(app)) toggleLessonEditor(app);
+  const { draft } = draftStore.store.getState();
+  const { mode, title, scenes } = draft;
+  const startNew = (): void => draftStore.begin(createHomeworkDraft());
+  if (mode !== 'homework') startNew();
+  else if (scenes.length > 0) {
+    const values = { title: title || getDefaultLessonTitle(draft) };
+    const way = { key: 'writing.newHomework', go: startNew };
+    showNotice({ key: 'writing.resumed', values, tone: 'info', way });
+  }
+}
+
+/** A user who opens the editor from a lesson may want to edit a copy of that lesson. */
+function offerCopy({ id, loaded, instance }: ActiveLesson): void {
+  if (id === getDraftProgressId()) return;
+  const { lesson } = instance?.template ?? loaded;
+  const { title } = lesson;
+  const way = { key: 'writing.copyIt', go: () => draftStore.begin(lessonToDraft(lesson)) };
+  showNotice({ key: 'writing.left', values: { title }, tone: 'info', way });
+}

@@ -1,0 +1,28 @@
+/** Deletes a scene from the draft. */
+import { Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Button } from '../../../components/Button';
+import { draftStore } from '../drafts/draftStoreInstance';
+import { deleteDraftScene } from '../drafts/sceneGroupEdits';
+import { useEditorTexts } from './useEditorTexts';
+
+/**
+ * Removes a scene from the draft lesson and focuses an adjacent scene, so that the undo shortcut
+ * still applies to the editor.
+ */
+function removeScene(key: string): void {
+  const item = document.querySelector(`[data-key="${key}"]`);
+  const next =
+    item?.nextElementSibling ?? item?.previousElementSibling ?? item?.closest('.writing');
+  draftStore.change(deleteDraftScene(key));
+  if (next instanceof HTMLElement) requestAnimationFrame(() => next.focus());
+}
+
+export function DeleteSceneButton({ sceneKey }: { readonly sceneKey: string }): ReactNode {
+  const { t } = useEditorTexts();
+  return (
+    <Button icon={Trash2} onPress={() => removeScene(sceneKey)}>
+      {t('writing.delete')}
+    </Button>
+  );
+}

@@ -1,0 +1,148 @@
+/** The form with all editable fields of one lesson scene. */
+import { Plus } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { listAnswerSpecs } from '../../../../lessons';
+import { MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../../scenario/limits';
+import { Button } from '../../../components/Button';
+import { generateRandomId } from '../../../lib/randomId';
+import type { DraftCheck } from '../drafts/checkDraft';
+import { usePreviewInstance } from '../drafts/previewInstance';
+import { addPart, listRunGroup } from '../drafts/sceneGroupEdits';
+import { VariantsSection } from './VariantsSection';
+import { DeleteSceneButton } from './DeleteSceneButton';
+import { QuestionForm } from './QuestionForm';
+import { ExerciseSuggestions } from './ExerciseSuggestions';
+import { updateDraftScene, draftStore, getSceneDisplayTitle } from '../drafts/draftStoreInstance';
+import type { DraftScene } from '../drafts/lessonDraft';
+import { sanitizeSingleLineText } from '../drafts/lessonDraft';
+import { GivensPreview } from './GivensPreview';
+import { LessonTextField } from './LessonTextField';
+import { PlaceholderPreview } from './PlaceholderPreview';
+import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
+import { buildLessonDocument } from '../drafts/buildLesson';
+import { LessonLinkSection } from './LessonLinkSection';
+import { SceneRangeSection } from './SceneTimeRangeSection';
+import { LessonTaskForm } from './TaskForm';
+import { ShowSceneButton } from './OpenSceneRunButton';
+import { isPreviewReady, useScenePreview } from './useScenePreview';
+import { useEditorTexts } from './useEditorTexts';
+
+interface Props {
+  readonly scene: DraftScene;
+  readonly check: DraftCheck | null;
+}
+
+export function LessonSceneForm({ scene, check }: Props): ReactNode {
+  const { t } = useEditorTexts();
+  const draft = useStore(draftStore.store, (state) => state.draft);
+  const { key, say = '', notes = '', ask, task, scenario, from, until } = scene;
+  const [source = scene] = listRunGroup(draft, scene);
+  const isHomework = draft.mode === 'homework';
+  const varies = source.vary !== undefined;
+  const preview = useScenePreview(scene);
+  const instance = usePreviewInstance(check, key);
+  const played = instance?.ok === true ? instance.value : null;
+  const specs = useMemo(() => {
+    if (!isPreviewReady(preview)) return [];
+    const range = { title: '', scenario, ...(from && { from }), ...(until && { until }) };
+    return listAnswerSpecs({
+      scene: range,
+      scenario: preview.scenario,
+      algorithm: preview.run.algorithm,
+    });
+  }, [preview, scenario, from, until]);
+  const addQuestion = (): void => {
+    const partKey = generateRandomId();
+    const formatTitle = (one: DraftScene, number: number): string =>
+      sanitizeSingleLineText(
+        t('writing.partTitle', { title: getSceneDisplayTitle(one), number }),
+        MAX_LABEL_CODE_POINTS,
+      );
+    draftStore.change(addPart(key, partKey, formatTitle));
+    draftStore.openScene(partKey);
+  };
+  const texts = (
+    <>
+      <ShowSceneButton scene={key} label={t(varies ? 'writing.loadBase' : 'writing.toStage')} />
+      <LessonTextField
+        label={t('writing.say')}
+        value={say}
+        onType={(text) => updateDraftScene(key, { say: text }, 'say')}
+      />
+      <PlaceholderPreview text={say} preview={preview} instance={played} />
+      {isPreviewReady(preview) && preview.scenario.timing === 'textbook' && !varies && (
+        <GivensPreview scene={scene} preview={preview} />
+      )}
+      <LessonTextField
+        label={t('writing.notes')}
+        value={notes}
+        maxLength={MAX_NOTES_CODE_POINTS}
+        onType={(text) => updateDraftScene(key, { notes: text }, 'notes')}
+      />
+    </>
+  );
+  const range = <SceneRangeSection scene={scene} preview={preview} />;
+  return (
+    <div className="stack stack--loose scene__form">
+      {!isHomework && texts}
+      {ask !== undefined && (
+        <QuestionForm
+          scene={key}
+          ask={ask}
+          specs={specs}
+          preview={preview}
+          varies={varies}
+          instance={played}
+        />
+      )}
+      {task !== undefined && <LessonTaskForm scene={key} task={task} preview={preview} />}
+      {ask === undefined && task === undefined ? (
+        <ExerciseSuggestions
+          scene={key}
+          preview={preview}
+          specs={specs}
+          prefersComputed={isHomework || varies}
+        />
+      ) : (
+        <Button className="writing__wrapping" icon={Plus} onPress={addQuestion}>
+          {t('writing.addPart')}
+        </Button>
+      )}
+      {isPreviewReady(preview) && (
+        <VariantsSection
+          scene={scene}
+          source={source}
+          preview={preview}
+          check={check}
+          instance={instance}
+        />
+      )}
+      {isHomework ? (
+        <details className="disclosure writing__topic">
+          <summary>{t('writing.textAndRange')}</summary>
+          <div className="stack stack--loose scene__form">
+            {texts}
+            {range}
+          </div>
+        </details>
+      ) : (
+        <>
+          {range}
+          <LessonLinkSection
+            label={t('writing.linkOne')}
+            reason={null}
+            lesson={async () => {
+              const { pool: _, ...alone } = { ...scene, ...(source.vary && { vary: source.vary }) };
+              return omitTeacherNotes(
+                await buildLessonDocument({ title: scene.title, scenes: [alone] }),
+              );
+            }}
+          />
+        </>
+      )}
+      <DeleteSceneButton sceneKey={key} />
+    </div>
+  );
+}

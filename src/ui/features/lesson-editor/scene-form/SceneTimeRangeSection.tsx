@@ -1,0 +1,72 @@
+/** Shows when a lesson scene starts and ends, with buttons that set either time to the playhead. */
+import type { ReactNode } from 'react';
+import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { Button } from '../../../components/Button';
+import { isDraftSceneOnStage, moveSceneBoundaryToPlayhead } from './openSceneOnStage';
+import type { DraftScene } from '../drafts/lessonDraft';
+import type { ScenePreviewResult } from './useScenePreview';
+import { isPreviewReady } from './useScenePreview';
+import { useEditorTexts } from './useEditorTexts';
+import { getTimeFormatter } from '../../../../i18n/timeFormatter';
+
+interface Props {
+  readonly scene: DraftScene;
+  readonly preview: ScenePreviewResult | null;
+}
+
+export function SceneRangeSection({ scene, preview }: Props): ReactNode {
+  const app = useApp();
+  const { t } = useEditorTexts();
+  useSessionTick();
+  if (preview === null) return null;
+  if (!isPreviewReady(preview)) {
+    return (
+      <p role="alert">
+        {t('writing.noRun')} {preview[0]?.problem}
+      </p>
+    );
+  }
+  const { from, until, missing } = preview;
+  const isSceneOnStage = isDraftSceneOnStage(app, scene.key);
+  const { us } = app.session.playhead;
+  const notOnStageReason = isSceneOnStage ? null : t('writing.notOnStage');
+  const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
+  const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
+  const formatPosition = (place: { readonly us: number }): string =>
+    getTimeFormatter(preview.scenario).instant(place.us);
+  return (
+    <div className="writing__stretch">
+      <p>{t('writing.opens', { time: formatPosition(from) })}</p>
+      <Button
+        variant="outlined"
+        disabledReason={notOnStageReason ?? tooLateReason}
+        onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'from')}
+      >
+        {t('writing.opensHere')}
+      </Button>
+      {until === null ? (
+        <p role="alert">
+          {t('writing.endsNever')} {missing?.why}
+        </p>
+      ) : (
+        <p>
+          {t(
+            scene.previousEnd === undefined
+              ? 'writing.ends'
+              : scene.ask
+                ? 'writing.endsForQuestion'
+                : 'writing.endsForTask',
+            { time: formatPosition(until) },
+          )}
+        </p>
+      )}
+      <Button
+        variant="outlined"
+        disabledReason={notOnStageReason ?? tooEarlyReason}
+        onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'until')}
+      >
+        {t('writing.endsHere')}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,151 @@
+/**
+ * Tests the lesson player's pure logic: bold text, sections, saved progress and lesson file
+ * detection.
+ */
+import { describe, expect, it } from 'vitest';
+import { looksLikeLessonDocument } from '../../../../scenario/parsing/detectDocument';
+import { buildLessonSceneScenario } from './lessonController';
+import { getTaskEndMessageKey } from './sceneProgress';
+import { createLessonStore, shouldPlayAfterCommand } from '../../../state/stores/lessonStore';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { getSectionTitleAt } from './lessonSections';
+import {
+  saveLessonProgress,
+  lessonProgressStore,
+  parseLessonProgress,
+  findUnfinishedLesson,
+} from '../../../state/stores/lessonProgress';
+import { splitBoldText } from '../../../../lessons/splitBoldText';
+
+const strong = (text: string): readonly string[] =>
+  splitBoldText(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
+
+describe('lesson text', () => {
+  it('is bold between pairs of double asterisks and otherwise unchanged', () => {
+    expect(strong('Half is **not** a **majority**.')).toEqual([
+      'Half is ',
+      '<not>',
+      ' a ',
+      '<majority>',
+      '.',
+    ]);
+    expect(strong('2 ** 3 and **open')).toEqual(['2 ** 3 and **open']);
+    expect(strong('<b>no</b>')).toEqual(['<b>no</b>']);
+  });
+});
+
+describe('lesson sections', () => {
+  const scenes = [{}, { part: 'One' }, {}, { part: 'Two' }];
+
+  it('start at each scene that names one', () => {
+    expect([0, 1, 2, 3].map((at) => getSectionTitleAt(scenes, at))).toEqual([
+      '',
+      'One',
+      'One',
+      'Two',
+    ]);
+  });
+});
+
+describe('saved lesson progress', () => {
+  it('ignores invalid stored entries', () => {
+    const good = { id: 'a', at: 1, of: 3 };
+    const tried = { ...good, tried: { 0: true } };
+    const bad = [{ id: 'b', at: 4, of: 3 }, { id: 1 }, { ...good, tried: { 0: 1 } }, null, 'x'];
+    expect(parseLessonProgress(JSON.stringify([good, tried, ...bad]))).toEqual([good, tried]);
+    for (const text of [null, '', '{"a"', '{}', '7']) expect(parseLessonProgress(text)).toEqual([]);
+  });
+
+  it('resumes the latest lesson, skipping finished lessons and files', () => {
+    expect(findUnfinishedLesson([])).toBeNull();
+    const file = { id: 'file Mine', at: 1, of: 3 };
+    const finished = { id: 'b', at: 3, of: 3 };
+    const left = { id: 'a', at: 1, of: 3 };
+    expect(findUnfinishedLesson([left, finished, file])).toBe(left);
+    expect(findUnfinishedLesson([finished, file])).toBeNull();
+  });
+
+  it('stays in memory when storage is unavailable', () => {
+    const before = lessonProgressStore.getState();
+    lessonProgressStore.setState({ places: [] });
+    saveLessonProgress({ id: 'a', at: 1, of: 3 });
+    saveLessonProgress({ id: 'b', at: 0, of: 2 });
+    saveLessonProgress({ id: 'a', at: 2, of: 3 });
+    expect(lessonProgressStore.getState().places).toEqual([
+      { id: 'b', at: 0, of: 2, tried: {} },
+      { id: 'a', at: 2, of: 3, tried: {} },
+    ]);
+    lessonProgressStore.setState(before);
+  });
+});
+
+describe("a scene's scenario", () => {
+  it("ends with the scene, drops descriptive fields and uses the scene's view", () => {
+    const plain = { v: 2, algorithm: 'raft', nodes: 3 } as const;
+    const scenario = { ...plain, name: 'Told elsewhere', about: 'So is this.', untilMs: 9000 };
+    expect(buildLessonSceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual(
+      {
+        ...plain,
+        untilMs: 350.5,
+        view: { select: 'n3' },
+      },
+    );
+    expect(buildLessonSceneScenario(scenario, {}, null).untilMs).toBe(9000);
+  });
+});
+
+it('does not fail a task while the run is only waiting for the user', () => {
+  const end = (reason: 'quiet' | 'held' | 'until') => ({ reason, us: 1, detail: '' });
+  expect(getTaskEndMessageKey(end('quiet'), true)).toBe('lesson.still');
+  expect(getTaskEndMessageKey(end('held'), true)).toBe('lesson.still');
+  expect(getTaskEndMessageKey(end('quiet'), false)).toBe('lesson.over');
+  expect(getTaskEndMessageKey(end('until'), true)).toBe('lesson.over');
+});
+
+describe('after a command', () => {
+  const scenario = 'raft/old-leader';
+  const task = { text: 'Crash the leader.', goal: { when: 'crashes' } } as const;
+  const scenes = [
+    { title: 'One', scenario },
+    { title: 'Two', scenario, task },
+  ];
+  const createActiveLesson = (at: number, phase: ActiveLesson['phase']): ActiveLesson => ({
+    id: 'a',
+    at,
+    phase,
+    run: null,
+    onStage: null,
+    instance: null,
+    response: null,
+    questionIndex: null,
+
+    end: null,
+    solved: null,
+    revealed: false,
+    tried: {},
+    loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
+  });
+  const plays = (one: ActiveLesson | null, command: 'crash' | 'hold'): boolean =>
+    shouldPlayAfterCommand(
+      { ...createLessonStore().getState(), active: one },
+      command === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
+    );
+
+  it('playback continues in an unsolved task, unless the command is a hold', () => {
+    expect(plays(createActiveLesson(1, 'stands'), 'crash')).toBe(true);
+    expect(plays(createActiveLesson(1, 'plays'), 'crash')).toBe(true);
+    expect(plays(createActiveLesson(1, 'stands'), 'hold')).toBe(false);
+    expect(plays(createActiveLesson(1, 'seen'), 'crash')).toBe(false);
+    expect(plays(createActiveLesson(0, 'stands'), 'crash')).toBe(false);
+    expect(plays(null, 'crash')).toBe(false);
+  });
+});
+
+describe('lesson file detection', () => {
+  it('treats any JSON object with scenes as a lesson, even if it is invalid', () => {
+    expect(looksLikeLessonDocument('{ "v": 1, "scenes": 3 }')).toBe(true);
+    expect(looksLikeLessonDocument('\ufeff{ "scenes": [] }')).toBe(true);
+    expect(looksLikeLessonDocument('{ "v": 2, "algorithm": "raft" }')).toBe(false);
+    expect(looksLikeLessonDocument('{ "scenes": [')).toBe(false);
+  });
+});

@@ -1,0 +1,104 @@
+/** Opens lessons from saved progress, the built-in catalog or a file. */
+import type { LoadedLesson } from '../../../../lessons';
+import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../../lessons';
+import type { Lecture } from '../../../../lessons/syllabus';
+import { formatShortLink } from '../../../../scenario/links/shortLinks';
+import type { Result } from '../../../../scenario/types';
+import { getRouteUrl } from '../../../lib/route';
+import { isCompleted, markCompleted } from '../../../state/stores/completedActivities';
+import type { LoadError } from '../../../state/stores/globalUiStore';
+import type { App } from '../../../state/context/appContext';
+import { showDocumentWarnings } from '../../../state/persistence/runOpenedNotices';
+import { setLessonLocation } from './lessonMode';
+import { loadForLearner } from './openLessonInstance';
+import { lessonProgressStore } from '../../../state/stores/lessonProgress';
+import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
+import type { Commit } from '../../../state/context/routerTypes';
+import { showLoadError } from '../../../state/persistence/openRuns';
+
+/** Loads a lesson at its saved position, or at its start if it is new, or is finished and chosen again. */
+function loadAtSavedPosition(app: App, loaded: LoadedLesson, id: string): Promise<Commit> {
+  const isReturning = app.router.readEntry().lesson === loaded.lesson.title;
+  const progress = lessonProgressStore.getState().places.find((place) => place.id === id);
+  // An instance has fewer scenes than its template if the template has pools.
+  const sceneCount = progress?.key === undefined ? loaded.scenes.length : progress.of;
+  if (progress === undefined || (progress.at >= sceneCount && !isReturning))
+    return loadForLearner(app, loaded, { id, at: 0 });
+  return loadForLearner(app, loaded, progress, progress.key);
+}
+
+/** Loads a built-in lesson at scene `at`, or else at its saved position. Rejects if it fails to load. */
+export async function loadCatalogLesson(
+  app: App,
+  id: string,
+  url: string,
+  at?: number,
+): Promise<Commit> {
+  const loaded = await loadBuiltInLesson(id);
+  const commit = await (at === undefined
+    ? loadAtSavedPosition(app, loaded, id)
+    : loadForLearner(app, loaded, { id, at }));
+  return () => {
+    // Starting a lesson again replaces its progress.
+    if (isCompleted({ kind: 'lesson', id })) markCompleted({ kind: 'lesson', id });
+    setLessonLocation(loaded, { url });
+    commit();
+  };
+}
+
+/** Loads the scenes of a lecture's lessons as one lesson, with a section for each. */
+export async function loadLecture(
+  app: App,
+  { id, title, lessons }: Lecture,
+  url: string,
+): Promise<Commit> {
+  const parts = await Promise.all(lessons.map(loadBuiltInLesson));
+  const scenes = parts.flatMap(({ lesson, scenes: own }) =>
+    own.map((one, at) =>
+      at > 0 || one.scene.part ? one : { ...one, scene: { part: lesson.title, ...one.scene } },
+    ),
+  );
+  const loaded: LoadedLesson = {
+    lesson: { v: 1, title, scenes: scenes.map(({ scene }) => scene) },
+    scenes,
+  };
+  setLessonLocation(loaded, { page: 'teach', url });
+  return loadAtSavedPosition(app, loaded, `file ${formatShortLink('lecture', id)}`);
+}
+
+/** Parses and opens the contents of a lesson file. */
+export async function openLessonFromJsonText(app: App, text: string): Promise<void> {
+  await app.router.open(async () => {
+    const read = await readLessonText(text);
+    if (read.ok && read.value.lesson.mode === 'homework') keepLessonInUrl(read.value);
+    return loadParsedLesson(app, read, 'file');
+  });
+}
+
+/**
+ * Lets a reload return to the lesson. Otherwise the URL would hold the scene's run, and a reload
+ * would play it. A lesson that is too long for a link leaves the URL as it is.
+ */
+function keepLessonInUrl(loaded: LoadedLesson): void {
+  // An author may hand out what the address bar shows.
+  const link = encodeLessonLink(omitTeacherNotes(loaded.lesson));
+  setLessonLocation(loaded, {
+    url: link.ok ? getRouteUrl({ kind: 'lessonLink', fragment: link.value }) : window.location.href,
+  });
+}
+
+/** If parsing failed, the commit shows the error page. */
+export async function loadParsedLesson(
+  app: App,
+  result: Result<LoadedLesson>,
+  from: LoadError['from'],
+): Promise<Commit> {
+  if (!result.ok) return () => showLoadError(app, from, result.problems);
+  const commit = await loadAtSavedPosition(app, result.value, `file ${result.value.lesson.title}`);
+  return () => {
+    commit();
+    // Show the warnings as alerts, because the lesson's first run is about to open, and opening a
+    // run clears ordinary notifications.
+    showDocumentWarnings(result.notes ?? [], 'alert');
+  };
+}

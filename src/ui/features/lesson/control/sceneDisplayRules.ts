@@ -1,0 +1,81 @@
+/** Decides how the open lesson scene is shown: as homework, as an exercise sheet, or with its run. */
+import type { LessonScene, LoadedLessonScene } from '../../../../lessons';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+
+type Position = Pick<ActiveLesson, 'loaded' | 'instance' | 'at'>;
+
+export const isStudentHomework = ({ instance }: Position): boolean =>
+  instance?.purpose === 'homework';
+
+export const isHomework = (active: Position): boolean =>
+  isStudentHomework(active) || active.instance?.purpose === 'preview';
+
+export const isPractice = ({ instance }: Position): boolean => instance?.purpose === 'practice';
+
+/** Returns the template's scene that the open scene's run comes from, which is the first of its parts. */
+export function findSourceScene({ loaded, instance, at }: Position): LessonScene | undefined {
+  const title = loaded.lesson.scenes[at]?.title;
+  const own = instance?.template.scenes.find(({ scene }) => scene.title === title);
+  return own?.sharedBy?.[0] ?? own?.scene;
+}
+
+/** True if the scene differs between instances. */
+export function isVaryingScene(active: Position): boolean {
+  const source = findSourceScene(active);
+  return (source?.vary ?? source?.pool) !== undefined;
+}
+
+/** True if the learner goes on to another instance instead of retrying the scene's question. */
+export const offersAnotherInstance = (active: Position): boolean =>
+  isPractice(active) || isVaryingScene(active);
+
+/** Compares the scene's cluster with the previous scene's. Null if nobody could confuse the two. */
+export function compareWithPreviousScene({ loaded, at }: Position): 'same' | 'new' | null {
+  const [previous, current] = [loaded.scenes[at - 1], loaded.scenes[at]];
+  if (!previous || !current || previous.scene.textOnly) return null;
+  if (previous.algorithm.id !== current.algorithm.id) return null;
+  return JSON.stringify(previous.scenario) === JSON.stringify(current.scenario) ? 'same' : 'new';
+}
+
+export const isTextOnly = ({ loaded, at }: Position): boolean =>
+  loaded.lesson.scenes[at]?.textOnly === true;
+
+const isExercise = ({ loaded, at }: Position): boolean =>
+  loaded.scenes[at]?.scenario.timing === 'textbook';
+
+/** True if the scene is meant to be solved on paper, before its run plays. */
+function isPaperExercise(active: Position): boolean {
+  const isDrawn = findSourceScene(active)?.vary !== undefined;
+  return isDrawn || (isExercise(active) && (isHomework(active) || isPractice(active)));
+}
+
+/** True if the author's text cannot be relied on to state the setup. */
+export const needsGivens = (active: Position): boolean =>
+  !isTextOnly(active) && (isExercise(active) || isPaperExercise(active));
+
+/** True if the homework scene's run must not be played, because it would answer a question. */
+export function isRunWithheld(active: Position): boolean {
+  const { scenes } = active.loaded.lesson;
+  const scene = scenes[active.at];
+  if (!isHomework(active) || scene === undefined || scene.task !== undefined) return false;
+  return scene.ask !== undefined || scenes.some((one) => one.ask && one.sameRunAs === scene.title);
+}
+
+function opensOnInitialState({
+  scene: { from = { atMs: 0 } },
+  beside,
+}: LoadedLessonScene): boolean {
+  return beside === undefined && 'atMs' in from && from.atMs === 0;
+}
+
+/** True if a figure and the givens replace the cluster view until the run plays. */
+export function usesExerciseSheet(active: Position): boolean {
+  const scene = active.loaded.scenes[active.at];
+  if (scene === undefined || scene.scene.task !== undefined) return false;
+  const isAsked = scene.scene.ask !== undefined || isRunWithheld(active);
+  return isTextOnly(active) || (isAsked && isPaperExercise(active) && opensOnInitialState(scene));
+}
+
+export const isSheetShown = (active: ActiveLesson): boolean =>
+  isTextOnly(active) ||
+  (usesExerciseSheet(active) && active.phase !== 'plays' && active.phase !== 'seen');

@@ -1,0 +1,105 @@
+/** Follows the run of the open lesson scene, and finishes the scene at its end or when its task is solved. */
+import type { LessonTaskProgress, SceneDryRun } from '../../../../lessons';
+import {
+  evaluateLessonTask,
+  fillPlaceholders,
+  findSceneEnd,
+  seekSessionToPosition,
+} from '../../../../lessons';
+import type { Playhead, RunEndInfo } from '../../../../session/types';
+import type { App } from '../../../state/context/appContext';
+import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
+
+/** Evaluates the scene's task at the playhead. Returns null if the scene has no task. */
+export function getLessonTaskState({ session, stores }: App): LessonTaskProgress | null {
+  const { active } = stores.lesson.getState();
+  const { run = null } = active ?? {};
+  const task = run?.scene.scene.task;
+  if (run === null || run.from === null || task === undefined) return null;
+  return evaluateLessonTask(session, task, run.from, isAtRunEnd(session));
+}
+
+/**
+ * Returns the i18n key of the message shown when a run ends without solving the task. The message
+ * reports failure only if the learner can do nothing more. `mayAct` is true if the task allows
+ * another change.
+ */
+export function getTaskEndMessageKey(ended: RunEndInfo | null, mayAct: boolean): string {
+  const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
+  return isIdle && mayAct ? 'lesson.still' : 'lesson.over';
+}
+
+/** True if the computed run solves the task, regardless of the playhead position. */
+export function isTaskSolvedByRun({ session, stores }: App): boolean {
+  const { run = null } = stores.lesson.getState().active ?? {};
+  const task = run?.scene.scene.task;
+  if (run === null || run.from === null || task === undefined) return false;
+  return evaluateLessonTask(session, task, run.from, session.ended !== null, session.frontier)
+    .solved;
+}
+
+/**
+ * Marks the current lesson scene as finished when the run reaches the scene's end or the task is
+ * solved.
+ */
+export function updateLessonProgress(app: App): void {
+  const { session, stores } = app;
+  const { active } = stores.lesson.getState();
+  const { run = null } = active ?? {};
+  if (active === null || run === null || run.from === null) return;
+  if (active.phase === 'opens' || active.phase === 'failed') return;
+  if (session.scenario !== active.onStage) return;
+  if (run.scene.scene.task !== undefined) updateTaskProgress(app, active, run, run.from);
+  else updateSceneProgress(app, active, run, run.from);
+}
+
+function updateSceneProgress(
+  app: App,
+  activeLesson: ActiveLesson,
+  { scene: { scene } }: SceneDryRun,
+  from: Playhead,
+): void {
+  const { session, stores } = app;
+  const { phase } = activeLesson;
+  // Until the question is answered, the run ends at the question.
+  if (isAwaitingAnswer(activeLesson)) return;
+  if (phase === 'seen' || isAtRunEnd(session)) {
+    // A lesson scene ends at one specific event. Later events are not shown, even if they have the
+    // same timestamp.
+    const end = findSceneEnd(session, scene, from);
+    if (phase !== 'seen' || end?.event !== activeLesson.end?.event)
+      stores.lesson.setState({ active: { ...activeLesson, phase: 'seen', end } });
+    if (end !== null && end.event < session.playhead.event) seekAndPause(app, end);
+  } else if (phase === 'stands' && stores.player.getState().playing) {
+    stores.lesson.setState({ active: { ...activeLesson, phase: 'plays' } });
+  }
+}
+
+/** Pauses at the point where the task was solved and shows the explanation. */
+function updateTaskProgress(
+  app: App,
+  activeLesson: ActiveLesson,
+  run: SceneDryRun,
+  from: Playhead,
+): void {
+  const { session, stores } = app;
+  const { phase } = activeLesson;
+  if (phase !== 'stands' && phase !== 'plays') return;
+  const state = getLessonTaskState(app);
+  if (state?.solved === true) {
+    const place = state.at ?? session.playhead;
+    const { done } = run.scene.scene.task ?? {};
+    const solved = done === undefined ? null : fillPlaceholders(done, session, from, place);
+    stores.lesson.setState({ active: { ...activeLesson, phase: 'seen', solved } });
+    seekAndPause(app, place);
+  } else if (phase === 'stands' && stores.player.getState().playing) {
+    stores.lesson.setState({ active: { ...activeLesson, phase: 'plays' } });
+  }
+}
+
+export function seekAndPause({ session, controls }: App, place: Playhead): void {
+  seekSessionToPosition(session, place);
+  controls.pause();
+}

@@ -1,0 +1,216 @@
+/**
+ * The lesson player panel beside the cluster view. It shows the progress, the current scene's text
+ * and the navigation buttons.
+ */
+import { ArrowLeft, RotateCcw, SlidersHorizontal } from 'lucide-react';
+import type { KeyboardEvent, ReactNode } from 'react';
+import { useEffect } from 'react';
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { pageStore } from '../../../state/stores/globalUiStore';
+import { isScormPackage } from '../../../lib/detectHosting';
+import { useApp } from '../../../state/context/appContext';
+import { useLessonLayout } from '../../../state/context/lessonLayout';
+import { ActionButton } from '../../actions/ActionButton';
+import { Button } from '../../../components/Button';
+import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import { PresentedLesson } from './PresentationLessonView';
+import { answerQuestion, goToLessonScene } from '../control/lessonController';
+import { LessonEndScreen } from './LessonEndScreen';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { LessonLoading } from './LessonLoading';
+import { LessonHeader } from './LessonHeader';
+import { AnotherOneButton, PracticeStatus } from './PracticeControls';
+import { savePracticeProgress } from '../control/lessonMode';
+import { SceneBody } from './SceneBody';
+import {
+  isPractice,
+  isSheetShown,
+  offersAnotherInstance,
+  usesExerciseSheet,
+} from '../control/sceneDisplayRules';
+import { CheckAnswerButton, LessonSceneQuestion } from './SceneQuestion';
+import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
+import { NextActivities } from '../../syllabus/NextActivities';
+import './lesson.css';
+import './focusedLayout.css';
+import './exerciseSheet.css';
+
+export { loadLessonRoute, openReceipt } from '../control/openLessonFromUrl';
+export { loadCatalogLesson, openLessonFromJsonText } from '../control/openCatalogOrFileLesson';
+import { useLayoutFlag } from '../../../lib/useLayoutFlag';
+
+registerUiTranslations(lessonPlayerTexts);
+
+export function LessonPlayerPanel(): ReactNode {
+  const app = useApp();
+  const activeLesson = useStore(app.stores.lesson, (state) => state.active);
+  const present = useStore(pageStore, (state) => state.present);
+  useLessonProgress();
+  useEffect(() => {
+    if (activeLesson !== null && isPractice(activeLesson)) savePracticeProgress(app, activeLesson);
+  }, [app, activeLesson]);
+  if (activeLesson === null) return <LessonLoading />;
+  return present ? (
+    <PresentedLesson activeLesson={activeLesson} />
+  ) : (
+    <LessonView activeLesson={activeLesson} />
+  );
+}
+
+/** Practice has no end screen, so its last answer offers what comes next. */
+const isPracticeAnswered = (active: ActiveLesson): boolean =>
+  isPractice(active) && active.at === active.loaded.scenes.length - 1 && active.response !== null;
+
+function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const root = useFocusOnNext(activeLesson);
+  const { loaded, at } = activeLesson;
+  const scene = loaded.lesson.scenes[at];
+  const isFullPage = isSheetShown(activeLesson);
+  const hasQuestion = scene?.ask !== undefined;
+  useLayoutFlag('full-page-lesson', isFullPage);
+  useLayoutFlag('task', scene?.task !== undefined);
+  useLayoutFlag('question', hasQuestion);
+  useLayoutFlag('unanswered-question', hasQuestion && activeLesson.phase === 'stands');
+  useLayoutFlag('lesson-end', scene === undefined);
+  return (
+    <div
+      ref={root}
+      className="lesson"
+      role="group"
+      aria-labelledby="lesson-title"
+      tabIndex={-1}
+      data-terms
+      data-full-page={isFullPage}
+      onKeyDown={(event) => handleKeyDown(app, event)}
+    >
+      <LessonHeader activeLesson={activeLesson} endTitle={t('lesson.end')}>
+        {isPractice(activeLesson) ? (
+          <PracticeStatus activeLesson={activeLesson} />
+        ) : (
+          !scene?.textOnly && <ExploreButton />
+        )}
+        {!isScormPackage && (
+          <ActionButton action="present" className="lesson__present" iconSize={18} />
+        )}
+      </LessonHeader>
+      {scene === undefined ? (
+        <LessonEndScreen activeLesson={activeLesson} />
+      ) : (
+        <>
+          <div key={`${at} ${activeLesson.instance?.key}`} className="lesson__body" data-scrolls>
+            <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
+            {isPracticeAnswered(activeLesson) && (
+              <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
+            )}
+          </div>
+          <LessonNavigation activeLesson={activeLesson} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** While the lesson has focus, letter and digit keys choose an answer and arrow keys move between answers. */
+function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>): void {
+  const { active } = app.stores.lesson.getState();
+  if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  const options = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-option]')];
+  if (active?.phase !== 'stands' || options.length === 0) return;
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const chosen = options.findIndex((option) =>
+    option.getAttribute('aria-keyshortcuts')?.split(' ').includes(event.key.toUpperCase()),
+  );
+  if (step !== undefined) {
+    const now = options.findIndex((option) => option === document.activeElement);
+    options[(now + step + options.length) % options.length]?.focus();
+  } else if (options[chosen] !== undefined)
+    void answerQuestion(app, { type: 'choice', value: chosen });
+  else return;
+  event.preventDefault();
+}
+
+/**
+ * A button that switches from the lesson's simplified layout to the full page. A button in the page
+ * header switches back.
+ */
+export function ExploreButton(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  if (useLessonLayout() !== 'focused') return null;
+  const explore = (): void => {
+    flushSync(() => stores.lesson.setState({ isExploring: true }));
+    document.querySelector<HTMLElement>('.title-row__lesson')?.focus();
+  };
+  return (
+    <Button className="lesson__explore" icon={SlidersHorizontal} iconSize={16} onPress={explore}>
+      {t('lesson.explore')}
+    </Button>
+  );
+}
+
+/** The Back, Retry and Next buttons, which stay visible while the text scrolls. */
+function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const { at, phase, questionIndex, loaded } = activeLesson;
+  const isLast = at === loaded.scenes.length - 1;
+  const { ask, task } = loaded.lesson.scenes[at] ?? {};
+  const isWatched = phase === 'plays' && ask === undefined && task === undefined;
+  const isChecked = activeLesson.response !== null && usesExerciseSheet(activeLesson);
+  const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands') && !isChecked;
+  // On a phone, the end of a sheet's answer form can be out of view.
+  const offersCheck = isUnanswered && ask.options === undefined && isSheetShown(activeLesson);
+  const isDone = phase === 'seen' || isChecked;
+  const isFinished = isDone || isWatched;
+  // Practice has no end, so after its last question the way on is another instance.
+  const isLastPractice = isLast && isPractice(activeLesson);
+  const offersAnother = offersAnotherInstance(activeLesson);
+  const nextLabelKey = isFinished ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
+  // The Back button's label depends on whether the learner came from a question or from the recap
+  // after the last scene.
+  const backLabelKey =
+    questionIndex === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
+  return (
+    <footer className="lesson__ways" data-checks={offersCheck}>
+      {at > 0 && questionIndex === null && (
+        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
+          {t('lesson.back')}
+        </Button>
+      )}
+      {!isUnanswered && !(offersAnother && ask !== undefined) && (
+        <Button
+          label={t('lesson.again')}
+          icon={RotateCcw}
+          onPress={() => goToLessonScene(app, at, questionIndex)}
+        >
+          {t('lesson.againShort')}
+        </Button>
+      )}
+      <span className="lesson__on">
+        {offersAnother && questionIndex === null && (
+          <AnotherOneButton isMain={isLastPractice && isDone} />
+        )}
+        {questionIndex === null ? (
+          !isLastPractice && (
+            <Button
+              variant={isDone ? 'primary' : isFinished ? 'outlined' : 'quiet'}
+              onPress={() => goToLessonScene(app, at + 1)}
+            >
+              {t(nextLabelKey)}
+            </Button>
+          )
+        ) : (
+          <Button variant="primary" onPress={() => goToLessonScene(app, questionIndex)}>
+            {t(backLabelKey)}
+          </Button>
+        )}
+        {offersCheck && <CheckAnswerButton />}
+      </span>
+    </footer>
+  );
+}

@@ -1,0 +1,52 @@
+/** React hooks that every lesson player needs: following the run, and moving the keyboard focus. */
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { useLessonLayout } from '../../../state/context/lessonLayout';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { updateLessonProgress } from '../control/sceneProgress';
+
+/** Notifies the lesson controller of every change to the run. */
+export function useLessonProgress(): void {
+  const app = useApp();
+  const tick = useSessionTick();
+  const playing = useStore(app.stores.player, (state) => state.playing);
+  useEffect(() => updateLessonProgress(app), [app, tick, playing]);
+}
+
+/** Focuses the next control to use, unless the user is working outside the lesson. */
+export function useFocusOnNext({ at, phase, response }: ActiveLesson) {
+  const root = useRef<HTMLDivElement>(null);
+  const layout = useLessonLayout();
+  useEffect(() => {
+    if (phase === 'plays' || phase === 'seen' || response !== null) scrollToFeedback(root.current);
+    const { activeElement } = document;
+    const canTakeFocus =
+      activeElement === null ||
+      activeElement === document.body ||
+      activeElement.matches('.caption') ||
+      root.current?.contains(activeElement) === true;
+    if (!canTakeFocus || phase === 'opens') return;
+    // Focusing an answer field would open a phone's keyboard before the question has been read.
+    const next = root.current?.querySelector('.answer-field')
+      ? null
+      : root.current?.querySelector<HTMLElement>('[data-option], .button--primary:not([form])');
+    (next ?? root.current)?.focus({ preventScroll: true });
+  }, [at, phase, response, layout]);
+  return root;
+}
+
+const SCROLL_MARGIN_PX = 8;
+
+/**
+ * Scrolls to the feedback on an answer if the panel is too short to show it together with the
+ * question.
+ */
+function scrollToFeedback(root: HTMLElement | null): void {
+  const body = root?.querySelector('.lesson__body');
+  const feedback = body?.querySelector('[role=status]');
+  if (body === null || body === undefined || !feedback) return;
+  const [bodyRect, feedbackRect] = [body.getBoundingClientRect(), feedback.getBoundingClientRect()];
+  if (feedbackRect.bottom > bodyRect.bottom)
+    body.scrollTop += feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX;
+}

@@ -1,0 +1,150 @@
+/**
+ * The assignment that the editor works on. Each assignment has its own draft in each language, and opening that draft selects it. Other
+ * drafts, such as examples and files, leave it selected, so that they can be tested too.
+ */
+import { createStore } from 'zustand/vanilla';
+import { ASSIGNMENT_IDS, findAssignment } from '../../../../assignments/assignmentCatalog';
+import {
+  chooseLanguage,
+  findStarter,
+  listLanguages,
+} from '../../../../assignments/assignmentLanguages';
+import { readAssignmentText } from '../../../../assignments/readAssignment';
+import type { Assignment } from '../../../../assignments/types';
+import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
+import { EXAMPLES_BY_LANGUAGE } from '../../../../programs/examples';
+import type { Problem } from '../../../../scenario/types';
+import { readSessionStorage, writeSessionStorage } from '../../../lib/browserStorage';
+import type { Draft } from './draftStorage';
+import {
+  createDraft,
+  draftStore,
+  findExampleId,
+  getDraftLanguage,
+  listDrafts,
+  nameForLanguage,
+  selectDraft,
+  updateDraft,
+} from './draftStore';
+import { programLabs, selectedLabStore } from '../../../state/programs/assignmentLink';
+
+export interface AssignmentChoice {
+  /** A built-in ID, or a file's title with a prefix, so that a revised file keeps its draft. */
+  readonly key: string;
+  /** What is stored: a built-in ID, or the text of a file. */
+  readonly reference: string;
+  readonly assignment: Assignment;
+  /** Mistakes in the file that do not keep it from opening. */
+  readonly warnings?: readonly Problem[];
+}
+
+export function resolveAssignment(reference: unknown): AssignmentChoice | null {
+  if (typeof reference !== 'string' || reference === '') return null;
+  const builtIn = findAssignment(reference);
+  if (builtIn !== null) return { key: reference, reference, assignment: builtIn };
+  const read = readAssignmentText(reference);
+  if (!read.ok) return null;
+  const { value: assignment, notes: warnings = [] } = read;
+  return { key: `file:${assignment.title}`, reference, assignment, warnings };
+}
+
+/** The built-in assignments, and the files that have a draft in this browser. */
+export function listAssignments(): readonly AssignmentChoice[] {
+  const references = new Set([...ASSIGNMENT_IDS, ...listDrafts().map((draft) => draft.assignment)]);
+  return [...references]
+    .flatMap((reference) => resolveAssignment(reference) ?? [])
+    .filter(({ key }, index, all) => all.findIndex((other) => other.key === key) === index);
+}
+
+export const assignmentStore = createStore<{ readonly choice: AssignmentChoice | null }>(() => ({
+  choice: resolveAssignment(
+    readSessionStorage('assignment') ?? draftStore.getState().draft.assignment,
+  ),
+}));
+
+const getLab = (choice: AssignmentChoice | null): string | undefined =>
+  choice?.key.replace(/^file:.*/s, '');
+
+/** Call before the draft runs or is tested, so that a lab's code stays out of the address bar. */
+export function recordLabOfDraft(): void {
+  const { source, assignment } = draftStore.getState().draft;
+  programLabs.set(
+    source,
+    getLab(assignmentStore.getState().choice ?? resolveAssignment(assignment)),
+  );
+}
+
+export function selectAssignment(choice: AssignmentChoice | null): void {
+  writeSessionStorage('assignment', choice?.reference ?? '');
+  assignmentStore.setState({ choice });
+  selectedLabStore.setState({ lab: getLab(choice) });
+}
+
+draftStore.subscribe(({ draft }, previous) => {
+  if (draft.id === previous.draft.id) return;
+  const isBugHunt = findExampleId(draft.source) === 'raft-with-bug';
+  const choice = resolveAssignment(draft.assignment ?? (isBugHunt ? 'raft-election' : ''));
+  if (choice !== null) selectAssignment(choice);
+});
+
+/** The language of the code in the editor, if the assignment has a starter for it. */
+const getStartLanguage = ({ assignment }: AssignmentChoice): ProgramLanguage =>
+  chooseLanguage(assignment, getDraftLanguage(draftStore.getState().draft));
+
+/** Opens the starter as a new draft, or the template if it has none in this language. Earlier drafts stay in the File menu. */
+export function startFromStarter(
+  choice: AssignmentChoice,
+  language = getStartLanguage(choice),
+): void {
+  const { key, reference, assignment } = choice;
+  const name = key.replace(/^file:/, '').replaceAll(/[^\p{L}\p{N}]+/gu, '-');
+  const starter = findStarter(assignment, language) ?? EXAMPLES_BY_LANGUAGE[language].template;
+  selectDraft(
+    createDraft(nameForLanguage(name.toLowerCase(), language), starter.replaceAll('\r', '')),
+  );
+  updateDraft({ assignment: reference });
+  selectAssignment(choice);
+}
+
+/** True if the editor shows a user's code that was not started for an assignment, such as a file or a shared program. */
+export function hasUnassignedCode(): boolean {
+  const { assignment, source } = draftStore.getState().draft;
+  return assignment === undefined && findExampleId(source) === undefined;
+}
+
+export function isStarter({ assignment }: AssignmentChoice, draft: Draft): boolean {
+  return draft.source === findStarter(assignment, getDraftLanguage(draft));
+}
+
+/** Returns the latest draft in this language. Without one, a draft with the user's work comes first, in any language that is allowed. */
+export function findAssignmentDraft(
+  choice: AssignmentChoice,
+  language?: ProgramLanguage,
+): Draft | undefined {
+  const drafts = listDrafts().filter(
+    (draft) =>
+      resolveAssignment(draft.assignment)?.key === choice.key &&
+      listLanguages(choice.assignment).includes(getDraftLanguage(draft)),
+  );
+  const own = drafts.find(
+    (draft) => getDraftLanguage(draft) === (language ?? getStartLanguage(choice)),
+  );
+  if (language !== undefined || (own !== undefined && !isStarter(choice, own))) return own;
+  return (
+    drafts.find(
+      (draft) =>
+        draft !== own &&
+        !isStarter(choice, draft) &&
+        (own === undefined || draft.editedAt > own.editedAt),
+    ) ?? own
+  );
+}
+
+/** Continues the assignment's latest draft, if it has one. */
+export function openAssignment(choice: AssignmentChoice, language?: ProgramLanguage): void {
+  const draft = findAssignmentDraft(choice, language);
+  if (draft === undefined) return startFromStarter(choice, language);
+  selectDraft(draft);
+  if (draft.assignment !== choice.reference) updateDraft({ assignment: choice.reference });
+  selectAssignment(choice);
+}

@@ -1,0 +1,134 @@
+/**
+ * The draft in the editor. Every change is saved at once, and nothing overwrites a draft: an example, a file or a link
+ * opens as another draft, and so does a version that conflicts with another tab's.
+ */
+import { createStore } from 'zustand/vanilla';
+import {
+  LANGUAGE_EXTENSIONS,
+  PROGRAM_EXTENSION,
+  findLanguage,
+} from '../../../../lib/programs/programLanguage';
+import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
+import { EXAMPLES_BY_LANGUAGE, PROGRAM_EXAMPLES } from '../../../../programs/examples';
+import type { ExampleId } from '../../../../programs/examples';
+import {
+  readLocalStorage,
+  readSessionStorage,
+  writeSessionStorage,
+} from '../../../lib/browserStorage';
+import { generateRandomId } from '../../../lib/randomId';
+import { showNotice } from '../../../state/stores/noticeStore';
+import {
+  findOtherTabsVersion,
+  isDraftAtRisk,
+  isDraftUnsaved,
+  listDrafts,
+  migrateUnsavedDrafts,
+  removeDraft,
+  writeDraft,
+} from './draftStorage';
+import type { Draft, DraftChange } from './draftStorage';
+
+export { listDrafts };
+
+export const DEFAULT_NAME = 'my-algorithm.js';
+
+export const getDraftLanguage = ({ source, name }: Draft): ProgramLanguage =>
+  findLanguage(source, name);
+
+/** Gives a file name the language's extension, unless it has one already, as TypeScript's. */
+export function nameForLanguage(name: string, language: ProgramLanguage): string {
+  if (PROGRAM_EXTENSION.test(name) && findLanguage('', name) === language) return name;
+  return name.replace(PROGRAM_EXTENSION, '').replace(/\.txt$/i, '') + LANGUAGE_EXTENSIONS[language];
+}
+
+export function createDraft(givenName: string, source: string): Draft {
+  const wantedName = nameForLanguage(givenName, findLanguage(source, givenName));
+  const taken = new Set(listDrafts().map(({ name }) => name));
+  let name = wantedName;
+  for (let number = 2; taken.has(name); number++)
+    name = wantedName.replace(/(-\d+)?(\.\w+)?$/, `-${number}$2`);
+  return { id: generateRandomId(), name, source, editedAt: Date.now() };
+}
+
+function findInitialDraft(): Draft {
+  const drafts = listDrafts();
+  const id = readSessionStorage('draft');
+  const found = drafts.find((draft) => draft.id === id) ?? drafts[0];
+  const language = readLocalStorage('programLanguage') === 'python' ? 'python' : 'javascript';
+  return found ?? createDraft(DEFAULT_NAME, EXAMPLES_BY_LANGUAGE[language].template);
+}
+
+migrateUnsavedDrafts();
+const initial = findInitialDraft();
+
+export const draftStore = createStore<{ readonly draft: Draft; readonly isSaved: boolean }>(() => ({
+  draft: initial,
+  isSaved: !isDraftUnsaved(initial.id),
+}));
+
+export function selectDraft(draft: Draft): void {
+  writeSessionStorage('draft', draft.id);
+  draftStore.setState({ draft, isSaved: !isDraftUnsaved(draft.id) });
+}
+
+/** Saves this tab's version with a change. If another tab has changed the source, saves a copy instead. */
+function saveAndSelect(draft: Draft, change: DraftChange, isOnlyCopy: boolean): void {
+  if (findOtherTabsVersion(draft) === null)
+    return selectDraft(writeDraft(draft, change, isOnlyCopy));
+  removeDraft(draft);
+  const { name, source } = { ...draft, ...change };
+  const copy = writeDraft({ ...draft, ...change, ...createDraft(name, source) }, {}, isOnlyCopy);
+  selectDraft(copy);
+  showNotice({ key: 'editor.forked', values: { name: copy.name }, tone: 'info', way: null });
+}
+
+export function updateDraft(change: DraftChange): void {
+  const { draft } = draftStore.getState();
+  const theirs = findOtherTabsVersion(draft);
+  if (theirs === null || change.source !== undefined || draft.baseSource !== undefined)
+    return saveAndSelect(draft, change, change.source !== undefined || isDraftAtRisk(draft.id));
+  // A copy of the outdated source would become the latest draft, and hide the other tab's work.
+  writeDraft(theirs, change, false);
+  selectDraft({ ...draft, ...change });
+}
+
+/** Opens the draft that has this source, or else a new one, which is saved once the user changes or runs it. */
+export function openSource(name: string, text: string): void {
+  const source = text.replaceAll(/\r\n?/g, '\n');
+  const drafts = [draftStore.getState().draft, ...listDrafts()];
+  selectDraft(drafts.find((draft) => draft.source === source) ?? createDraft(name, source));
+}
+
+export function openExample(id: ExampleId, language: ProgramLanguage): void {
+  openSource(
+    id === 'template' ? DEFAULT_NAME : `example-${id}`,
+    EXAMPLES_BY_LANGUAGE[language][id],
+  );
+}
+
+/** Returns the ID of the example that has exactly this source, in either language. */
+export const findExampleId = (source: string): ExampleId | undefined =>
+  (Object.keys(PROGRAM_EXAMPLES) as ExampleId[]).find((id) =>
+    Object.values(EXAMPLES_BY_LANGUAGE).some((examples) => examples[id] === source),
+  );
+
+/** Saves what the user typed. Code in the other language, which is usually pasted, changes the draft's language. */
+export function editSource(source: string): void {
+  const { draft } = draftStore.getState();
+  const language = findLanguage(source, nameForLanguage(draft.name, getDraftLanguage(draft)));
+  if (language === getDraftLanguage(draft)) return updateDraft({ source });
+  const { name } = createDraft(nameForLanguage(draft.name, language), source);
+  updateDraft({ source, name });
+  showNotice({ key: `editor.recognized.${language}`, values: { name }, tone: 'info', way: null });
+}
+
+export function deleteDraft(): void {
+  const { draft } = draftStore.getState();
+  const theirs = findOtherTabsVersion(draft);
+  removeDraft(draft);
+  selectDraft(theirs ?? findInitialDraft());
+  const way = { key: 'notice.undo', go: () => saveAndSelect(draft, {}, true) };
+  const key = theirs === null ? 'editor.deleted' : 'editor.deletedOwnVersion';
+  showNotice({ key, values: { name: draft.name }, tone: 'watch', way });
+}

@@ -1,0 +1,108 @@
+/** One test with its result. Choosing it shows its details, and opens its run if it has failed. */
+import { Check, Circle, Hourglass, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { AssignmentTest, TestFailure } from '../../../../assignments/types';
+import { Button } from '../../../components/Button';
+import { Markdown } from '../../../components/Markdown';
+import { ProgressBar } from '../../../components/ProgressBar';
+import { TextWithCode } from '../../../components/TextWithCode';
+import { useApp } from '../../../state/context/appContext';
+import { Conclusions } from '../../../features/counterexample/ProgramSteps';
+import { showRunTab } from '../actions/codeLayoutStore';
+import { openFailure, replayFailure } from '../actions/openFailure';
+import { chooseTest, testRunStore } from '../actions/testRunStore';
+import type { TestRun, TestStatus } from '../actions/testRunStore';
+import { useTestRun } from '../actions/useTestRun';
+
+const ICONS = { passed: Check, failed: X, running: Hourglass, waiting: Circle } as const;
+
+function FailureDetails({ failure, run }: { failure: TestFailure; run: TestRun }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { isOutdated } = useTestRun();
+  const { cause } = failure;
+  const showCluster = (hasOpened: boolean): void => {
+    if (!hasOpened) return;
+    showRunTab('run');
+    // On a narrow page, the pressed button is about to be hidden.
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('.run-pane__run')?.focus());
+  };
+  const renderButton = (label: string, open: () => Promise<boolean>): ReactNode => (
+    <Button variant="outlined" onPress={() => void open().then(showCluster)}>
+      {label}
+    </Button>
+  );
+  return (
+    <>
+      <p>
+        <TextWithCode text={failure.actual} />
+      </p>
+      {failure.shrinking && <p className="tests__about">{failure.shrinking}</p>}
+      <details className="disclosure">
+        <summary>{t('assignment.why')}</summary>
+        <h4>{t('assignment.expected')}</h4>
+        <Markdown text={failure.expected} />
+        {cause !== undefined && cause.conclusions.length > 0 && (
+          <>
+            <h4>{t('violation.cause')}</h4>
+            <Conclusions cause={cause} />
+          </>
+        )}
+      </details>
+      {failure.scenario !== null && (
+        <>
+          {renderButton(t('assignment.showRun'), () => openFailure(app, failure, run))}
+          {isOutdated && renderButton(t('assignment.replay'), () => replayFailure(app, failure))}
+        </>
+      )}
+    </>
+  );
+}
+
+interface Props {
+  readonly test: AssignmentTest;
+  readonly index: number;
+  readonly status: TestStatus;
+  readonly run: TestRun | null;
+}
+
+export function TestRow({ test, index, status, run }: Props): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const isChosen = useStore(testRunStore).chosen === index;
+  const entry = run?.results[index];
+  const result = typeof entry === 'object' ? entry : null;
+  const failure = result?.passed === false ? result : null;
+  const notes = [result?.passed ? result.explored : undefined, ...(result?.notes ?? [])];
+  const toggle = (): void => {
+    chooseTest(isChosen ? null : index);
+    if (!isChosen && run !== null && failure !== null) void openFailure(app, failure, run);
+  };
+  const Icon = ICONS[status];
+  return (
+    <li className={isChosen ? 'card' : undefined} data-status={status}>
+      <Button label={test.name} className="tests__name" expanded={isChosen} onPress={toggle}>
+        <Icon size={16} aria-hidden />
+        <span className="visually-hidden">{t(`assignment.status.${status}`)}</span> {test.name}
+      </Button>
+      {status === 'running' && 'search' in test && (
+        <ProgressBar label={test.name} value={run?.progress[index] ?? 0} />
+      )}
+      {isChosen && (
+        <div className="tests__details">
+          {[test.about, ...notes].map(
+            (note) =>
+              note && (
+                <p key={note} className="tests__about">
+                  <TextWithCode text={note} />
+                </p>
+              ),
+          )}
+          {run !== null && failure !== null && <FailureDetails failure={failure} run={run} />}
+        </div>
+      )}
+    </li>
+  );
+}

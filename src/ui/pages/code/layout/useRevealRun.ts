@@ -1,0 +1,21 @@
+/** Makes a shortcut or Search visible on the Code page, where the cluster may be behind a tab. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { useApp } from '../../../state/context/appContext';
+import { showPane, showRunTab } from '../actions/codeLayoutStore';
+
+export function useRevealRun(): void {
+  const { session, stores } = useApp();
+  const { view, time, acts, tool } = stores;
+  const panel = useStore(view, (state) => state.panel);
+  const timeline = useStore(view, (state) => state.timeline);
+  const sheet = useStore(time, (state) => state.sheet);
+  const subject = useStore(acts, (state) => state.subject);
+  const isDrawing = useStore(tool, (state) => state.tool === 'knife');
+  useEffect(() => {
+    const needsCluster = panel !== null || sheet !== null || subject !== null || isDrawing;
+    if (session.scenario.program === undefined) return;
+    if (needsCluster) showRunTab('run');
+    else if (timeline) showPane('code');
+  }, [session, panel, timeline, sheet, subject, isDrawing]);
+}

@@ -1,0 +1,219 @@
+/** Plays homework: the student's ID, the scenes without feedback, and the submission. */
+import { ArrowLeft, RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { homeworkPlayerTexts } from '../../../../i18n/en/learn/homeworkPlayer';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import { Button } from '../../../components/Button';
+import { hasTemporaryStorage, isScormPackage } from '../../../lib/detectHosting';
+import { useApp } from '../../../state/context/appContext';
+import { findSavedWork, homeworkStore, saveWork } from '../../../state/stores/homeworkStore';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { AnswerField } from '../../../features/lesson/player/AnswerField';
+import { goToLessonScene } from '../../../features/lesson/control/lessonController';
+import { exitLesson } from '../../../features/lesson/control/lessonMode';
+import { LessonHeader } from '../../../features/lesson/player/LessonHeader';
+import { ExploreButton } from '../../../features/lesson/player/LessonPlayerPanel';
+import { LessonText } from '../../../features/lesson/player/LessonText';
+import type { QuestionProps } from '../../../features/lesson/player/SceneBody';
+import { SceneBody } from '../../../features/lesson/player/SceneBody';
+import {
+  isRunWithheld,
+  isSheetShown,
+  isStudentHomework,
+} from '../../../features/lesson/control/sceneDisplayRules';
+import {
+  useFocusOnNext,
+  useLessonProgress,
+} from '../../../features/lesson/player/useLessonEffects';
+import { StudentIdScreen } from './StudentIdScreen';
+import { InstructorTools } from './InstructorTools';
+import { SubmissionScreen } from './SubmissionScreen';
+import {
+  useIdOnReturn,
+  useNoPresentation,
+  useSavedPosition,
+  useSavedWork,
+  useWithheldRun,
+} from './useHomeworkEffects';
+import { useLayoutFlag } from '../../../lib/useLayoutFlag';
+import './homework.css';
+
+registerUiTranslations(homeworkPlayerTexts);
+
+interface Props {
+  readonly activeLesson: ActiveLesson;
+}
+
+export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
+  const { t } = useTranslation();
+  const [isChangingId, setChangingId] = useState(false);
+  const { loaded, at, instance } = activeLesson;
+  const needsId = instance?.key === null;
+  const scene = loaded.lesson.scenes[at];
+  const asksForId = needsId || isChangingId;
+  const isFullPage = asksForId || scene === undefined || isSheetShown(activeLesson);
+  const isWithheld = isFullPage || isRunWithheld(activeLesson);
+  const root = useFocusOnNext(activeLesson);
+  useLessonProgress();
+  useSavedWork(activeLesson);
+  useSavedPosition(activeLesson);
+  useIdOnReturn();
+  useWithheldRun(isWithheld);
+  useLayoutFlag('withheld-run', isWithheld);
+  useLayoutFlag('full-page-lesson', isFullPage);
+  useLayoutFlag('task', scene?.task !== undefined);
+  useNoPresentation(isStudentHomework(activeLesson));
+  return (
+    <div
+      ref={root}
+      className="lesson homework"
+      role="group"
+      aria-labelledby="lesson-title"
+      tabIndex={-1}
+      data-terms
+      data-full-page={isFullPage}
+    >
+      <InstructorTools activeLesson={activeLesson} asksForId={asksForId} />
+      {asksForId ? (
+        <StudentIdScreen
+          key={instance?.key}
+          activeLesson={activeLesson}
+          onDone={() => setChangingId(false)}
+        />
+      ) : (
+        <>
+          <LessonHeader activeLesson={activeLesson} endTitle={t('student.review')}>
+            <StudentStatus activeLesson={activeLesson} onChange={() => setChangingId(true)} />
+          </LessonHeader>
+          <div key={`${at} ${instance?.key}`} className="lesson__body" data-scrolls>
+            <StorageWarning />
+            {scene === undefined ? (
+              <SubmissionScreen activeLesson={activeLesson} />
+            ) : (
+              <SceneBody activeLesson={activeLesson} Question={HomeworkQuestion} />
+            )}
+            {!isWithheld && <ExploreButton />}
+          </div>
+          <Navigation activeLesson={activeLesson} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function StudentStatus({
+  activeLesson,
+  onChange,
+}: Props & { readonly onChange: () => void }): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  if (!isStudentHomework(activeLesson)) {
+    return (
+      <p className="lesson__status">
+        <span>{t('student.preview')}</span>
+        <Button variant="link" onPress={() => exitLesson(app)}>
+          {t('student.endPreview')}
+        </Button>
+      </p>
+    );
+  }
+  return (
+    <p className="lesson__status">
+      <span>{t('student.current', { id: activeLesson.instance?.key })}</span>
+      {!isScormPackage && (
+        <Button variant="link" onPress={onChange}>
+          {t('student.change')}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+function StorageWarning(): ReactNode {
+  const { t } = useTranslation();
+  const isUnsaved = useStore(homeworkStore, (state) => state.isUnsaved);
+  return isUnsaved && <p className="callout strong">{t('student.unsaved')}</p>;
+}
+
+function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const state = useStore(homeworkStore);
+  const scene = activeLesson.loaded.scenes[activeLesson.at];
+  if (scene === undefined) return null;
+  const { response = null } = findSavedWork(scene, state);
+  const isSaved = response !== null && state.storageKey !== null && !state.isUnsaved;
+  return (
+    <form
+      className="answer-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        goToLessonScene(app, activeLesson.at + 1);
+      }}
+    >
+      <p dir="auto" className="lesson__ask" id="lesson-ask">
+        <LessonText text={run.fill(ask.text)} />{' '}
+        <span className="muted homework__points">
+          ({t('student.points', { count: ask.points ?? 1 })})
+        </span>
+      </p>
+      <AnswerField
+        run={run}
+        ask={ask}
+        value={response}
+        onChange={(value) => saveWork(scene, { response: value ?? undefined })}
+      />
+      <p className="note">
+        {isSaved &&
+          !isScormPackage &&
+          t(hasTemporaryStorage() ? 'storage.temporary' : 'student.saved')}
+      </p>
+    </form>
+  );
+}
+
+function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const scene = loaded.scenes[at];
+  const end = loaded.scenes.length;
+  // A task's narrow panel also has Retry.
+  const reviewKey = scene?.scene.task ? 'student.reviewShort' : 'student.review';
+  const nextLabel = t(at === end - 1 ? reviewKey : 'lesson.next');
+  return (
+    <footer className="lesson__ways">
+      {at > 0 && (
+        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
+          {t('lesson.back')}
+        </Button>
+      )}
+      {scene?.scene.task !== undefined && (
+        <Button
+          label={t('student.clearAttempt')}
+          icon={RotateCcw}
+          onPress={() => {
+            saveWork(scene, { attempt: undefined });
+            goToLessonScene(app, at);
+          }}
+        >
+          {t('lesson.againShort')}
+        </Button>
+      )}
+      {scene !== undefined && (
+        <span className="lesson__on">
+          {at < end - 1 && (
+            <Button label={t('student.review')} onPress={() => goToLessonScene(app, end)}>
+              {t('student.reviewShort')}
+            </Button>
+          )}
+          <Button variant="primary" onPress={() => goToLessonScene(app, at + 1)}>
+            {nextLabel}
+          </Button>
+        </span>
+      )}
+    </footer>
+  );
+}

@@ -1,0 +1,109 @@
+/** React hooks that save a student's work, and keep it and a question's run from being inspected. */
+import { useEffect } from 'react';
+import { getUserCommands } from '../../../../lessons/submission';
+import type { Command } from '../../../../engine/protocol';
+import type { Scenario } from '../../../../scenario/types';
+import { watchOtherTabs } from '../../../lib/browserStorage';
+import type { App } from '../../../state/context/appContext';
+import { isScormPackage } from '../../../lib/detectHosting';
+import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { pageStore } from '../../../state/stores/globalUiStore';
+import {
+  findSavedWork,
+  hasSameCommands,
+  reloadWork,
+  saveAttempt,
+  saveStudentPosition,
+} from '../../../state/stores/homeworkStore';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { goToLessonScene } from '../../../features/lesson/control/lessonController';
+import { askForStudentId } from '../../../features/lesson/control/openLessonInstance';
+import { isTaskSolvedByRun } from '../../../features/lesson/control/sceneProgress';
+
+/** The actions that each run of a task had when this tab last saved it. */
+const savedCommands = new WeakMap<Scenario, readonly Command[]>();
+
+/** Shows what the student did in another tab. A task reopens, so that new actions add to those. */
+function followOtherTab(app: App): void {
+  const { active } = app.stores.lesson.getState();
+  const scene = active?.loaded.scenes[active.at];
+  const before = scene && findSavedWork(scene).attempt;
+  reloadWork();
+  const after = scene && findSavedWork(scene).attempt;
+  if (active !== null && !hasSameCommands(before?.commands, after?.commands))
+    goToLessonScene(app, active.at);
+}
+
+/** Saves the task's actions whenever they or their outcome change in this tab. */
+export function useSavedWork(activeLesson: ActiveLesson): void {
+  const app = useApp();
+  const tick = useSessionTick();
+  useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
+  useEffect(() => {
+    const { session, stores } = app;
+    const { loaded, at, phase, onStage } = stores.lesson.getState().active ?? activeLesson;
+    const scene = loaded.scenes[at];
+    if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
+      return;
+    const commands = getUserCommands(session.toScenario());
+    const attempt = { commands, playhead: session.playhead, isSolved: isTaskSolvedByRun(app) };
+    saveAttempt(scene, attempt, savedCommands.get(onStage) ?? getUserCommands(onStage));
+    savedCommands.set(onStage, commands);
+  }, [app, tick, activeLesson]);
+}
+
+/** Saves the scene at which the student continues on the next visit. */
+export function useSavedPosition({ instance, at }: ActiveLesson): void {
+  useEffect(() => {
+    if (instance?.purpose === 'homework' && instance.key !== null)
+      saveStudentPosition(instance.template.lesson, instance.key, at);
+  }, [instance, at]);
+}
+
+/** Asks for the ID again when Back restores the page from the browser's cache, answers included. */
+export function useIdOnReturn(): void {
+  const app = useApp();
+  useEffect(() => {
+    const askForId = ({ persisted }: PageTransitionEvent): void => {
+      const { id = '', instance } = app.stores.lesson.getState().active ?? {};
+      if (persisted && !isScormPackage && instance?.purpose === 'homework')
+        askForStudentId(app, instance.template, id);
+    };
+    window.addEventListener('pageshow', askForId);
+    return () => window.removeEventListener('pageshow', askForId);
+  }, [app]);
+}
+
+/** Keeps a student out of presentation mode, which reveals answers. */
+export function useNoPresentation(isStudent: boolean): void {
+  useEffect(() => {
+    if (!isStudent) return undefined;
+    const endPresentation = (): void => {
+      if (pageStore.getState().present) pageStore.setState({ present: false });
+    };
+    endPresentation();
+    return pageStore.subscribe(endPresentation);
+  }, [isStudent]);
+}
+
+/** While `isWithheld`, closes the inspector and the timeline, and turns off the page's shortcuts. */
+export function useWithheldRun(isWithheld: boolean): void {
+  const { stores } = useApp();
+  useEffect(() => {
+    if (!isWithheld) return undefined;
+    const closePanels = (): void => {
+      const { panel, timeline } = stores.view.getState();
+      if (panel !== null || timeline) stores.view.setState({ panel: null, timeline: false });
+    };
+    // Shortcuts are bound on the window, so they never see an event that stops at the document.
+    const stopShortcut = (event: KeyboardEvent): void => event.stopPropagation();
+    stores.lesson.setState({ isExploring: false });
+    closePanels();
+    const unsubscribe = stores.view.subscribe(closePanels);
+    document.addEventListener('keydown', stopShortcut);
+    return () => {
+      unsubscribe();
+      document.removeEventListener('keydown', stopShortcut);
+    };
+  }, [stores, isWithheld]);
+}

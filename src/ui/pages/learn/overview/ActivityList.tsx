@@ -1,0 +1,73 @@
+/** Lists activities with their titles, lengths and links. */
+import { BookOpen, Check, Code, Dices, Play, Presentation } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { MaterialKind } from '../../../../scenario/links/shortLinks';
+import type { Activity } from '../../../state/catalog/syllabus.precomputed';
+import { isCompleted } from '../../../state/stores/completedActivities';
+import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';
+import { MaterialLink } from '../../../features/syllabus/MaterialLink';
+
+const ICONS: Readonly<Record<MaterialKind, LucideIcon>> = {
+  lesson: Play,
+  practice: Dices,
+  scenario: BookOpen,
+  assignment: Code,
+  lecture: Presentation,
+};
+
+interface ActivityLinkProps {
+  readonly activity: Activity;
+  readonly className: string;
+  readonly tip?: string;
+  readonly children: ReactNode;
+}
+
+/** Its name has the kind and the title, so it must show one of them. */
+export function ActivityLink({ activity, className, tip, children }: ActivityLinkProps): ReactNode {
+  const { t } = useTranslation();
+  const isDone = isCompleted(activity);
+  const Icon = isDone ? Check : ICONS[activity.kind];
+  const values = { kind: t(`learn.kind.${activity.kind}`), title: activity.title };
+  return (
+    <MaterialLink
+      to={activity}
+      className={className}
+      aria-label={t(isDone ? 'learn.activityDone' : 'learn.activity', values)}
+      data-done={isDone}
+      data-tip={tip}
+    >
+      <Icon size={16} aria-hidden />
+      {children}
+    </MaterialLink>
+  );
+}
+
+export function ActivityList({
+  activities,
+}: {
+  readonly activities: readonly Activity[];
+}): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <ul className="activities">
+      {activities.map((activity) => {
+        const { kind, id, title, about, minutes } = activity;
+        const summary = kind === 'practice' || kind === 'scenario' ? about : '';
+        return (
+          <li key={`${kind} ${id}`}>
+            <ActivityLink activity={activity} className="activities__link">
+              {title}
+            </ActivityLink>
+            <p>
+              {t(`learn.kind.${kind}`)}, {t('learn.minutes', { minutes })}
+              {summary !== '' && `. ${summary}`}
+            </p>
+            <CopyLinkButton {...activity} />
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

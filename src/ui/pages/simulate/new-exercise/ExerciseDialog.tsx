@@ -1,0 +1,297 @@
+/** The "New exercise" form, which turns a textbook question into an ordinary scenario. */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Algorithm } from '../../../../engine/protocol';
+import { groupAlgorithms } from '../../../../scenario/library/algorithmCatalog';
+import { exerciseFormTexts } from '../../../../i18n/en/simulate/exerciseForm';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import {
+  findExerciseDefinition,
+  getVariantPresentation,
+  listExerciseAlgorithms,
+  listExerciseEntries,
+} from '../../../../scenario/exercise/definitions';
+import { describeArrivalOrder } from '../../../../scenario/exercise/describeArrivalOrder';
+import { applyExerciseEdit } from '../../../../scenario/exercise/editExercise';
+import type {
+  ExerciseProblems,
+  ExerciseResult,
+} from '../../../../scenario/exercise/exerciseScenario';
+import { buildExerciseScenario } from '../../../../scenario/exercise/exerciseScenario';
+import { listEmptyTwistFields } from '../../../../scenario/exercise/twists';
+import { findInitialLogsWarning } from '../../../../scenario/validation/initialTermsValidation';
+import { Button } from '../../../components/Button';
+import { Select } from '../../../components/forms/Select';
+import { closeDialogAndFocusCaption } from '../../../state/actions/closeDialog';
+import { useMainApp } from '../../../state/context/currentMode';
+import { loadAlgorithmWithProperties } from '../../../state/persistence/loadAlgorithm';
+import {
+  clearDraft,
+  draftStore,
+  editDraft,
+  markDraftSubmitted,
+  restoreReplacedDraft,
+  startDraftFromRequest,
+  startDraftFromRun,
+} from './draftStore';
+import type { ExerciseDraft } from './exerciseDraft';
+import { NODE_FIELDS, listNamedNodes, resolveDraft, setDraftAlgorithm } from './exerciseDraft';
+import type { FieldProps } from './fieldParts';
+import { ChoiceField, FieldProblem } from './fieldParts';
+import { findRunProblems } from './findRunProblems';
+import { IdsField } from './IdsField';
+import { KeptPartsField } from './KeptPartsField';
+import { NodeListField } from './NodeListField';
+import type { ExerciseStart } from './openExercise';
+import { openExercise } from './openExercise';
+import { GRID_KINDS, ServerGrid } from './ServerGrid';
+import { TopologyFields } from './TopologyFields';
+import { TwistFields } from './TwistFields';
+import { useAsyncValue } from '../../../lib/useAsyncValue';
+import './exerciseDialog.css';
+
+registerUiTranslations(exerciseFormTexts);
+
+/** Problems appear after a pause in typing, so that "0-" on the way to "0-7" is not an error. */
+const PROBLEM_DELAY_MS = 900;
+const TIMINGS = ['textbook', 'realistic'] as const;
+
+/** Returns null while the algorithm loads, and if loading failed. */
+function useAlgorithm(id: string): Algorithm | null {
+  // Submitting loads the algorithm again, and reports a failure.
+  return useAsyncValue(useCallback(() => loadAlgorithmWithProperties(id).catch(() => null), [id]));
+}
+
+/** Builds the scenario. Gaps in logs are found here, because only the grid can have them. */
+function buildScenario(draft: ExerciseDraft, algorithm: Algorithm, t: TFunction): ExerciseResult {
+  const { values, nodes, definition } = resolveDraft(draft);
+  const { exercise } = draftStore.getState();
+  const built =
+    exercise === null
+      ? buildExerciseScenario(values, algorithm)
+      : applyExerciseEdit(exercise, values, draft.dropped ?? [], algorithm);
+  const gaps = nodes.flatMap(({ id }, row) => {
+    const index = (draft.rows[row]?.logs.indexOf('') ?? -1) + 1;
+    if (index === 0 || !definition.fields.includes('logs')) return [];
+    const problem = { problem: t('exercise.gap', { index }), hint: t('exercise.gapHint') };
+    return [[`logs.${id}`, problem] as const];
+  });
+  if (gaps.length === 0) return built;
+  return { ok: false, problems: { ...(!built.ok && built.problems), ...Object.fromEntries(gaps) } };
+}
+
+export function ExerciseDialog(): ReactNode {
+  const { t } = useTranslation();
+  const app = useMainApp();
+  useLayoutEffect(
+    () => startDraftFromRun(app.runAccess.content(false).scenario, app.session.algorithm),
+    [app],
+  );
+  useLayoutEffect(startDraftFromRequest, []);
+  const { draft, replaced, isRunUnsupported } = useStore(draftStore);
+  const algorithm = useAlgorithm(draft.algorithm);
+  const form = useRef<HTMLFormElement>(null);
+  const [hasLoadFailed, setLoadFailed] = useState(false);
+  const [checked, setChecked] = useState(draft);
+  useEffect(() => {
+    const timer = setTimeout(() => setChecked(draft), PROBLEM_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [draft]);
+  const [refused, setRefused] = useState<{ draft: ExerciseDraft; problems: ExerciseProblems }>();
+  const problems = useMemo(() => {
+    if (refused?.draft === draft) return refused.problems;
+    if (algorithm === null || checked.algorithm !== draft.algorithm) return {};
+    const [before, now] = [checked, draft].map((one) => buildScenario(one, algorithm, t));
+    if (before?.ok !== false || now?.ok !== false) return {};
+    // A new row is not wrong just because it has not been filled in yet.
+    const unfilled = listEmptyTwistFields(draft.twists ?? []);
+    // A problem disappears as soon as it is fixed.
+    return Object.fromEntries(
+      Object.entries(before.problems).filter(
+        ([field]) => field in now.problems && !unfilled.includes(field),
+      ),
+    );
+  }, [algorithm, checked, draft, refused, t]);
+  const logsWarning = useMemo(() => {
+    if (algorithm?.id !== checked.algorithm) return null;
+    const built = buildScenario(checked, algorithm, t);
+    return built.ok ? findInitialLogsWarning(built.scenario, algorithm) : null;
+  }, [algorithm, checked, t]);
+
+  const submit = async (at: ExerciseStart): Promise<void> => {
+    const loaded =
+      algorithm ?? (await loadAlgorithmWithProperties(draft.algorithm).catch(() => null));
+    setLoadFailed(loaded === null);
+    if (loaded === null) return;
+    const built = buildScenario(draft, loaded, t);
+    const found = built.ok
+      ? findRunProblems(built.scenario, loaded, draft.twists ?? [], t)
+      : built.problems;
+    if (!built.ok || Object.keys(found).length > 0) {
+      flushSync(() => {
+        setChecked(draft);
+        setRefused({ draft, problems: found });
+      });
+      form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+      return;
+    }
+    markDraftSubmitted(built.scenario, loaded);
+    closeDialogAndFocusCaption();
+    await openExercise(app, built.scenario, at);
+  };
+
+  const resolved = useMemo(() => resolveDraft(draft), [draft]);
+  const field: FieldProps = { ...resolved, draft, problems };
+  const { fields } = field.definition;
+  const presentation = algorithm && getVariantPresentation(algorithm, draft.variant);
+  const hasTopology = fields.includes('topology');
+  const arrivalOrder =
+    draft.timing === 'textbook'
+      ? describeArrivalOrder(
+          field.definition,
+          field.nodes.map(({ id }) => id),
+          listNamedNodes(field.values.starters, field.nodes),
+        )
+      : null;
+  const hasGrid = GRID_KINDS.some((kind) => fields.includes(kind));
+  return (
+    <form
+      ref={form}
+      className="column exercise"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit('answer');
+      }}
+    >
+      <p className="note">{t('exercise.intro')}</p>
+      {isRunUnsupported && <p className="note">{t('exercise.unsupported')}</p>}
+      {replaced !== null && (
+        <Button variant="outlined" className="exercise__restore" onPress={restoreReplacedDraft}>
+          {t('exercise.restore')}
+        </Button>
+      )}
+      <AlgorithmFields {...field} />
+      {hasTopology && algorithm && <TopologyFields {...field} algorithm={algorithm} />}
+      {!(hasTopology && draft.topology === 'edges') && (
+        <IdsField {...field} isRing={presentation?.layout === 'ring'} hasGrid={hasGrid} />
+      )}
+      {hasGrid && <ServerGrid {...field} unit={presentation?.logs?.unit ?? 'term'} />}
+      {logsWarning !== null && (
+        <p className="callout" role="alert">
+          {logsWarning}
+        </p>
+      )}
+      {NODE_FIELDS.map((name) =>
+        fields.includes(name) ? (
+          <NodeListField key={name} {...field} field={name} />
+        ) : (
+          <FieldProblem key={name} field={name} problems={problems} />
+        ),
+      )}
+      <TwistFields {...field} algorithm={algorithm} />
+      <KeptPartsField {...field} />
+      <ChoiceField
+        label={t('exercise.timing')}
+        options={TIMINGS.map((value) => ({ value, label: t(`exercise.timing.${value}`) }))}
+        value={draft.timing}
+        hint={[t(`exercise.timingHint.${draft.timing}`), arrivalOrder].join(' ').trim()}
+        onChange={(timing) => editDraft({ ...draft, timing })}
+      />
+      <FieldProblem field="timing" problems={problems} />
+      <ConventionFields {...field} />
+      <div className="row exercise__actions">
+        {hasLoadFailed && (
+          <p className="error-text exercise__problem" role="alert">
+            {t('exercise.loadFailed')}
+          </p>
+        )}
+        <Button submits variant="primary">
+          {t('exercise.showAnswer')}
+        </Button>
+        <Button variant="outlined" onPress={() => void submit('start')}>
+          {t('exercise.stepThrough')}
+        </Button>
+        <Button className="exercise__reset" onPress={clearDraft}>
+          {t('exercise.reset')}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+function AlgorithmFields({ draft }: FieldProps): ReactNode {
+  const { t } = useTranslation();
+  const algorithms = listExerciseAlgorithms();
+  const variants = algorithms.find((one) => one.id === draft.algorithm)?.variants ?? [];
+  const { algorithmHint } = findExerciseDefinition(draft.algorithm, draft.variant) ?? {};
+  return (
+    <>
+      <ChoiceField
+        label={t('exercise.algorithm')}
+        options={groupAlgorithms(listExerciseEntries()).flatMap((group) =>
+          group.algorithms.map((one) => ({
+            value: one.algorithm,
+            label: one.name,
+            group: group.name,
+          })),
+        )}
+        value={draft.algorithm}
+        {...(algorithmHint !== undefined && { hint: algorithmHint })}
+        onChange={(algorithm) => editDraft(setDraftAlgorithm(draft, algorithm))}
+      />
+      {variants.length > 1 && (
+        <Select
+          label={t('exercise.variant')}
+          layout="row"
+          className="exercise__row"
+          value={draft.variant ?? variants[0]}
+          options={variants.map((value) => ({
+            value,
+            label: findExerciseDefinition(draft.algorithm, value)?.variantLabel ?? value,
+          }))}
+          onChange={(variant) => editDraft({ ...draft, variant })}
+        />
+      )}
+    </>
+  );
+}
+
+function ConventionFields({ draft, definition, values }: FieldProps): ReactNode {
+  const { t } = useTranslation();
+  const conventions = definition.conventions
+    .filter(({ options }) => options.length > 1)
+    // Only the answer under textbook timing uses the counting conventions.
+    .filter(({ storedIn }) => storedIn === 'params' || draft.timing === 'textbook')
+    .map((one) => {
+      const index = one.options.findIndex(({ value }) => value === values.conventions[one.id]);
+      return { ...one, selected: Math.max(0, index) };
+    });
+  if (conventions.length === 0) return null;
+  const count = conventions.filter(
+    ({ options, selected, recommended = options[0]?.value }) =>
+      options[selected]?.value !== recommended,
+  ).length;
+  return (
+    <details className="disclosure exercise__conventions">
+      <summary>
+        {count === 0 ? t('exercise.conventions') : t('exercise.conventionsChanged', { count })}
+      </summary>
+      {conventions.map(({ id, label, options, selected }) => (
+        <Select
+          key={id}
+          label={label}
+          layout="row"
+          value={options[selected]?.value}
+          options={options}
+          onChange={(value) =>
+            editDraft({ ...draft, conventions: { ...draft.conventions, [id]: value } })
+          }
+        />
+      ))}
+    </details>
+  );
+}

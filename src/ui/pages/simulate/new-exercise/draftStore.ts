@@ -1,0 +1,125 @@
+/** Keeps the exercise form's contents while the dialog is closed. */
+import { createStore } from 'zustand/vanilla';
+import type { Algorithm } from '../../../../engine/protocol';
+import { listExerciseAlgorithms } from '../../../../scenario/exercise/definitions';
+import type { EditableExercise } from '../../../../scenario/exercise/editExercise';
+import { openExerciseForEditing } from '../../../../scenario/exercise/editExercise';
+import { readExerciseValues } from '../../../../scenario/exercise/exerciseScenario';
+import type { Scenario } from '../../../../scenario/types';
+import { hasAnswer } from '../../../../session/exercises/exerciseAnswer';
+import { exerciseRequestStore } from '../../../state/stores/exerciseRequestStore';
+import type { ExerciseDraft } from './exerciseDraft';
+import {
+  NODE_FIELDS,
+  createDraft,
+  createDraftFromValues,
+  getMenuVariant,
+  setDraftNodes,
+} from './exerciseDraft';
+
+interface DraftState {
+  readonly draft: ExerciseDraft;
+  /** True if the draft has changes that were not submitted. */
+  readonly isEdited: boolean;
+  /** The serialized values of the exercise that the draft was read from or submitted as. */
+  readonly source: string | null;
+  /** Unsubmitted changes that were replaced, which the user can restore. */
+  readonly replaced: ExerciseDraft | null;
+  /** The exercise that the form edits. Submitting keeps what the form does not show of it. */
+  readonly exercise: EditableExercise | null;
+  /** True if the open run is an exercise that the form cannot show. */
+  readonly isRunUnsupported: boolean;
+}
+
+export const draftStore = createStore<DraftState>(() => ({
+  draft: createDraft(listExerciseAlgorithms()[0]?.id ?? ''),
+  isEdited: false,
+  source: null,
+  replaced: null,
+  exercise: null,
+  isRunUnsupported: false,
+}));
+
+export function editDraft(draft: ExerciseDraft): void {
+  draftStore.setState({ draft, isEdited: true });
+}
+
+function replaceDraft(draft: ExerciseDraft): void {
+  draftStore.setState((old) => ({
+    draft,
+    isEdited: false,
+    replaced: old.isEdited ? old.draft : old.replaced,
+  }));
+}
+
+/** Returns to the algorithm's defaults. The previous contents can be restored. */
+export function clearDraft(): void {
+  draftStore.setState(({ draft, isEdited, replaced, exercise }) => ({
+    draft: { ...createDraft(draft.algorithm), dropped: exercise?.hiddenParts ?? [] },
+    isEdited: false,
+    replaced: isEdited ? draft : (replaced ?? draft),
+  }));
+}
+
+export function restoreReplacedDraft(): void {
+  draftStore.setState(({ draft, replaced }) => ({
+    draft: replaced ?? draft,
+    isEdited: true,
+    replaced: null,
+  }));
+}
+
+/** Shows the exercise or the algorithm that another part of the page has requested, if any. */
+export function startDraftFromRequest(): void {
+  const { request } = exerciseRequestStore.getState();
+  if (request === null) return;
+  exerciseRequestStore.setState({ request: null });
+  const { algorithm } = request;
+  const exercise =
+    request.exercise &&
+    openExerciseForEditing(request.exercise.scenario, request.exercise.algorithm);
+  if (!exercise) {
+    if (draftStore.getState().draft.algorithm !== algorithm) replaceDraft(createDraft(algorithm));
+    return;
+  }
+  const { values } = exercise;
+  // The new algorithm has other defaults, which must not replace the nodes that the exercise names.
+  const draft = NODE_FIELDS.filter(
+    (field) => field !== 'starters' || values.starters !== '',
+  ).reduce((one, field) => setDraftNodes(one, field, values[field]), createDraftFromValues(values));
+  // The graph stays the same. The form reports it if the new algorithm cannot run on it.
+  replaceDraft(
+    algorithm === values.algorithm
+      ? draft
+      : { ...draft, algorithm, variant: getMenuVariant(algorithm) },
+  );
+  draftStore.setState({ exercise, isEdited: true });
+}
+
+/** Starts from the open run if it is an exercise that the form has not shown yet. */
+export function startDraftFromRun(scenario: Scenario, algorithm: Algorithm): void {
+  const { source, isEdited, draft, exercise: before } = draftStore.getState();
+  const isExercise = scenario.timing === 'textbook' || hasAnswer(scenario);
+  const exercise = isExercise ? openExerciseForEditing(scenario, algorithm) : null;
+  const values = exercise?.values ?? null;
+  // What was dropped from one exercise says nothing about the commands of another.
+  const { dropped: _, ...keepingAll } = draft;
+  const isSame = JSON.stringify(before?.scenario) === JSON.stringify(scenario);
+  draftStore.setState({
+    draft: isSame ? draft : keepingAll,
+    exercise,
+    isRunUnsupported: isExercise && exercise === null,
+  });
+  if (values === null) {
+    const isSupported = listExerciseAlgorithms().some(({ id }) => id === scenario.algorithm);
+    if (isSupported && source === null && !isEdited) replaceDraft(createDraft(scenario.algorithm));
+  } else if (JSON.stringify(values) !== source) {
+    replaceDraft(createDraftFromValues(values));
+    draftStore.setState({ source: JSON.stringify(values) });
+  }
+}
+
+export function markDraftSubmitted(scenario: Scenario, algorithm: Algorithm): void {
+  const source = JSON.stringify(readExerciseValues(scenario, algorithm));
+  draftStore.setState({ source, isEdited: false, replaced: null });
+}

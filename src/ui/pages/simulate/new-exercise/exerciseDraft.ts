@@ -1,0 +1,202 @@
+/** What the user has entered in the exercise form, and the defaults for everything else. */
+import { getOwnProperty } from '../../../../lib/collections/getOwnProperty';
+import { getEntryById } from '../../../../scenario/library/algorithmEntries';
+import { getRecommendedValues } from '../../../../scenario/exercise/conventions';
+import type { PerNodeExerciseField } from '../../../../scenario/exercise/definitionTypes';
+import { findExerciseDefinition } from '../../../../scenario/exercise/definitions';
+import type { ExerciseValues } from '../../../../scenario/exercise/exerciseScenario';
+import { parseNodeField } from '../../../../scenario/exercise/exerciseScenario';
+import { listNamesInEdges } from '../../../../scenario/exercise/parseEdges';
+import type { ExerciseNode } from '../../../../scenario/exercise/parseIds';
+import { formatIds, orderNodes, parseIds } from '../../../../scenario/exercise/parseIds';
+import type { ExerciseDefinition } from '../../../../scenario/types';
+
+export const NODE_FIELDS = ['leader', 'down', 'starters'] as const;
+export type NodeField = (typeof NODE_FIELDS)[number];
+
+/** One server's cells. The log has one string per index, which is empty where there is a gap. */
+export interface GridRow {
+  readonly logs: readonly string[];
+  readonly zxids: string;
+  readonly terms: string;
+  readonly votes: string;
+  readonly capacities?: string;
+}
+
+export const EMPTY_ROW: GridRow = { logs: [], zxids: '', terms: '', votes: '' };
+
+/** A text field that is left out has its default, which follows the algorithm and the IDs. */
+export interface ExerciseDraft
+  extends
+    Pick<ExerciseValues, 'algorithm' | 'variant' | 'timing' | 'conventions'>,
+    Partial<Pick<ExerciseValues, 'ids' | 'topology' | 'edges' | 'twists' | 'until' | NodeField>> {
+  /** The last IDs that could be parsed. The other fields use them while `ids` is being typed. */
+  readonly validIds?: string;
+  /** Rows are stored by position, so that renaming the servers keeps their logs. */
+  readonly rows: readonly GridRow[];
+  /** The nodes that existed when each field was filled in. */
+  readonly enteredAmong?: { readonly [field in NodeField]?: readonly ExerciseNode[] };
+  /** The parts of the open exercise that have no field, and that the user does not want to keep. */
+  readonly dropped?: readonly string[];
+}
+
+export interface ResolvedDraft {
+  readonly definition: ExerciseDefinition;
+  readonly nodes: readonly ExerciseNode[];
+  readonly values: ExerciseValues;
+  /** True if the user has not chosen a node that exists to start the election. */
+  readonly hasDefaultStarter: boolean;
+}
+
+/** An algorithm's name means the same variant as in the algorithm menu. */
+export function getMenuVariant(algorithm: string): string | null {
+  const variant = getEntryById(algorithm).params?.['variant'];
+  return typeof variant === 'string' ? variant : null;
+}
+
+export function createDraft(algorithm: string): ExerciseDraft {
+  return {
+    algorithm,
+    variant: getMenuVariant(algorithm),
+    timing: 'textbook',
+    conventions: {},
+    rows: [],
+  };
+}
+
+export function setDraftIds(draft: ExerciseDraft, ids: string): ExerciseDraft {
+  return { ...draft, ids, ...(parseIds(ids).ok && { validIds: ids }) };
+}
+
+/** Switches to an edge list, which also defines the nodes. If they are the same, they keep their order. */
+export function setDraftEdges(draft: ExerciseDraft, edges: string): ExerciseDraft {
+  const { nodes } = resolveDraft(draft);
+  const names = listNamesInEdges(edges, nodes);
+  const isSame = names.length === nodes.length && nodes.every(({ id }) => names.includes(id));
+  const named = parseIds(names.join(', '));
+  const ids =
+    isSame || names.length === 0
+      ? formatIds(nodes)
+      : named.ok
+        ? formatIds(orderNodes(named.value, 'ascending'))
+        : names.join(', ');
+  return setDraftIds({ ...draft, topology: 'edges', edges }, ids);
+}
+
+/** Another algorithm may not run on the chosen kind of topology, but typed edges are kept. */
+export function setDraftAlgorithm(draft: ExerciseDraft, algorithm: string): ExerciseDraft {
+  return {
+    ...draft,
+    algorithm,
+    variant: getMenuVariant(algorithm),
+    ...(draft.topology !== 'edges' && { topology: '' }),
+  };
+}
+
+/** Returns the nodes that a field names, or none if its text is invalid. */
+export function listNamedNodes(...args: Parameters<typeof parseNodeField>): readonly string[] {
+  const named = parseNodeField(...args);
+  return named.ok ? named.value : [];
+}
+
+export function setDraftNodes(draft: ExerciseDraft, field: NodeField, text: string): ExerciseDraft {
+  const enteredAmong = { ...draft.enteredAmong, [field]: resolveDraft(draft).nodes };
+  return { ...draft, [field]: text, enteredAmong };
+}
+
+/**
+ * Returns a field's text without the nodes that have been removed since it was filled in, or undefined
+ * if none is left. The draft keeps them, because a node also disappears while the IDs are being typed.
+ */
+function readNodeField(
+  draft: ExerciseDraft,
+  field: NodeField,
+  nodes: readonly ExerciseNode[],
+): string | undefined {
+  const text = draft[field];
+  if (text === undefined || parseNodeField(text, nodes).ok) return text;
+  const former = listNamedNodes(text, draft.enteredAmong?.[field] ?? []);
+  if (former.length === 0) return text;
+  return former.flatMap((id) => listNamedNodes(id, nodes)).join(', ') || undefined;
+}
+
+/** Fills in the defaults. The draft's algorithm must support exercises. */
+export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
+  const { algorithm, variant, timing, conventions, rows, twists = [], until = '' } = draft;
+  const definition = findExerciseDefinition(algorithm, variant);
+  if (definition === null) throw new Error(`${algorithm} does not support exercises.`);
+  const { exampleIds = '1-5', startsWithCrashedLeader, fields } = definition;
+  const parsed = parseIds(draft.validIds ?? exampleIds);
+  const nodes = parsed.ok ? parsed.value : [];
+  const highest = startsWithCrashedLeader && orderNodes(nodes, 'descending')[0]?.id;
+  const leader = readNodeField(draft, 'leader', nodes) ?? highest ?? '';
+  // An invalid leader is reported once, beside its own field.
+  const down =
+    readNodeField(draft, 'down', nodes) ??
+    (startsWithCrashedLeader ? (listNamedNodes(leader, nodes)[0] ?? '') : '');
+  const crashed = fields.includes('down') ? listNamedNodes(down, nodes) : [];
+  const chosen = readNodeField(draft, 'starters', nodes);
+  const startsByTimeout = twists.some(({ choice }) => choice === definition.startingTimeout);
+  const firstLive = nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
+  const starters = chosen ?? (startsByTimeout ? '' : firstLive);
+  const readColumn = (field: PerNodeExerciseField) =>
+    Object.fromEntries(nodes.map(({ id }, at) => [id, [rows[at]?.[field] ?? ''].flat().join(' ')]));
+  const values: ExerciseValues = {
+    topology: draft.topology ?? '',
+    edges: draft.edges ?? '',
+    algorithm,
+    variant,
+    timing,
+    conventions: { ...getRecommendedValues(definition.conventions), ...conventions },
+    ids: draft.ids ?? exampleIds,
+    leader,
+    down,
+    starters,
+    twists,
+    until,
+    logs: readColumn('logs'),
+    zxids: readColumn('zxids'),
+    terms: readColumn('terms'),
+    votes: readColumn('votes'),
+    capacities: readColumn('capacities'),
+  };
+  return { definition, nodes, values, hasDefaultStarter: chosen === undefined };
+}
+
+/** Creates the draft of an existing exercise. Fields that have their default keep following the IDs. */
+export function createDraftFromValues(values: ExerciseValues): ExerciseDraft {
+  const { algorithm, variant, timing, conventions, topology, edges, twists, until } = values;
+  const graph = { ...(topology !== '' && { topology }), ...(edges !== '' && { edges }) };
+  const base = setDraftIds(
+    {
+      algorithm,
+      variant,
+      timing,
+      conventions,
+      ...graph,
+      twists,
+      ...(until !== '' && { until }),
+      rows: [],
+    },
+    values.ids,
+  );
+  const rows = resolveDraft(base).nodes.map(({ id }): GridRow => {
+    const read = (field: PerNodeExerciseField): string => getOwnProperty(values[field], id) ?? '';
+    const logs = read('logs').match(/\S+/g) ?? [];
+    return {
+      logs,
+      zxids: read('zxids'),
+      terms: read('terms'),
+      votes: read('votes'),
+      capacities: read('capacities'),
+    };
+  });
+  return NODE_FIELDS.reduce<ExerciseDraft>(
+    (draft, field) =>
+      resolveDraft(draft).values[field] === values[field] ||
+      !resolveDraft(draft).definition.fields.includes(field)
+        ? draft
+        : setDraftNodes(draft, field, values[field]),
+    { ...base, rows },
+  );
+}

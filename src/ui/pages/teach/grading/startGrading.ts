@@ -1,0 +1,75 @@
+/** Decides what to grade: what another page asked for, what the submissions name, or what was graded last. */
+import i18next from 'i18next';
+import {
+  getActivityDocument,
+  readActivityText,
+  toLessonActivity,
+} from '../../../../assignments/activity';
+import { findLessonByTitle } from '../../../../lessons/findByCurrentOrFormerTitle';
+import { findLessonTitleInAnswers } from '../../../../grading/tasks/grading';
+import { loadBuiltInLesson } from '../../../../lessons';
+import { decodeSubmission } from '../../../../lessons/submission';
+import { readInputFiles } from '../../../../grading/submissions/submissionFiles';
+import { requireValue } from '../../../lib/labels/formatProblems';
+import type { GradingRequest } from '../../../state/actions/openGradingPage';
+import { gradingRequestStore } from '../../../state/actions/openGradingPage';
+import { builtInLessons } from '../../../state/catalog/lessons.precomputed';
+import { getLessonAsWritten } from '../../../state/stores/lessonStore';
+import { isKeyWithheld } from '../../../state/stores/ownHomework';
+import { loadLastActivity } from './gradingStorage';
+import {
+  chooseActivity,
+  closeActivity,
+  gradeInputs,
+  gradingStore,
+  joinTexts,
+  listSubmitted,
+  setInputs,
+} from './gradingStore';
+
+export const showGradingError = ({ message }: Error): void =>
+  gradingStore.setState({ error: message });
+
+/** Without a chosen activity, answers to a built-in lesson's tasks name it themselves. */
+export async function startGrading(): Promise<void> {
+  const state = gradingStore.getState();
+  if (state.activity !== null) return gradeInputs();
+  const [first] = readInputFiles(listSubmitted(state)[0]?.files ?? []);
+  if (first === undefined) return undefined;
+  const lesson = findLessonByTitle(
+    builtInLessons,
+    'text' in first ? findLessonTitleInAnswers(first.text) : null,
+  );
+  if (lesson === undefined) throw new Error(i18next.t('grading.needsActivity'));
+  return chooseActivity(toLessonActivity(await loadBuiltInLesson(lesson.id)));
+}
+
+async function restoreLastActivity(): Promise<void> {
+  const text = await loadLastActivity();
+  const isUntouched = (): boolean => gradingStore.getState() === gradingStore.getInitialState();
+  const activity =
+    text !== undefined && isUntouched() && requireValue(await readActivityText(text));
+  if (activity && isUntouched()) await chooseActivity(activity);
+}
+
+async function fulfill({ wasOpen, lesson, submission }: GradingRequest): Promise<void> {
+  const chosen = lesson ?? (wasOpen && !isKeyWithheld(wasOpen) && getLessonAsWritten(wasOpen));
+  await (chosen ? chooseActivity(toLessonActivity(chosen)) : restoreLastActivity());
+  if (submission === undefined) return;
+  const { activity } = gradingStore.getState();
+  if (
+    activity &&
+    getActivityDocument(activity).title !== requireValue(decodeSubmission(submission)).lesson
+  )
+    closeActivity();
+  setInputs({ text: joinTexts(gradingStore.getState().text, submission) });
+  await startGrading();
+}
+
+let pending = Promise.resolve();
+
+export function takeGradingRequest(): void {
+  const request = gradingRequestStore.getState() ?? {};
+  gradingRequestStore.setState(null, true);
+  pending = pending.then(() => fulfill(request)).catch(showGradingError);
+}

@@ -1,0 +1,188 @@
+/** The Teach page: a plan for two weeks, and the lecturer's own material. */
+import { ClipboardCheck, Code, FilePenLine, Globe, Presentation } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { teachTexts } from '../../../../i18n/en/teach/teach';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import { Button } from '../../../components/Button';
+import { useDocumentTitle } from '../../../lib/useDocumentTitle';
+import type { PlannedLecture } from '../../../state/catalog/syllabus.precomputed';
+import { lectures } from '../../../state/catalog/syllabus.precomputed';
+import { topics } from '../../../state/catalog/syllabusProgress';
+import { useApp } from '../../../state/context/appContext';
+import { ActionButton } from '../../../features/actions/ActionButton';
+import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';
+import { IndexHeading } from '../../../features/syllabus/IndexHeading';
+import { MaterialLink } from '../../../features/syllabus/MaterialLink';
+import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
+import { OwnMaterial } from './OwnMaterial';
+import { withLessonEditor } from './withLessonEditor';
+import { pageStore } from '../../../state/stores/globalUiStore';
+import './teach.css';
+
+registerUiTranslations(teachTexts);
+
+const HOMEWORK_TOPICS = ['ring-chang-roberts', 'bully'];
+const LAB = topics
+  .flatMap(({ activities }) => activities)
+  .find(({ kind, id }) => kind === 'assignment' && id === 'bully')!;
+
+export function TeachPage(): ReactNode {
+  const { t } = useTranslation();
+  useDocumentTitle(t('page.teach'));
+  return (
+    <div className="teach">
+      <div className="teach__head">
+        <IndexHeading title={t('teach.title')} intro={t('teach.intro')} />
+        <Button
+          variant="outlined"
+          icon={Globe}
+          tip={t('teach.publishTip')}
+          onPress={() => pageStore.setState({ dialog: 'publish' })}
+        >
+          {t('teach.publish')}
+        </Button>
+      </div>
+      <ActionButton
+        action="answers"
+        className="teach__grade"
+        showLabel
+        variant="outlined"
+        icon={ClipboardCheck}
+      />
+      {[HomeworkCard, LabCard].map((LastCard, week) => (
+        <section key={week} className="week">
+          <h2>
+            <span className="eyebrow">{t('teach.week')}</span> {week + 1}
+          </h2>
+          {lectures.slice(2 * week, 2 * week + 2).map((lecture) => (
+            <LectureCard key={lecture.id} lecture={lecture} />
+          ))}
+          <LastCard />
+        </section>
+      ))}
+      <OwnMaterial />
+    </div>
+  );
+}
+
+interface PlanCardProps {
+  /** The ID of the lesson whose picture the card shows. */
+  readonly cover: string;
+  readonly isLecture?: boolean;
+  readonly eyebrow: string;
+  readonly title: ReactNode;
+  readonly lines: readonly string[];
+  readonly children: ReactNode;
+}
+
+function PlanCard({ cover, isLecture, eyebrow, title, lines, children }: PlanCardProps): ReactNode {
+  return (
+    <article className="card plan-card" data-lecture={isLecture}>
+      <Thumbnail kind="lesson" id={cover} />
+      <div>
+        <p className="eyebrow">{eyebrow}</p>
+        <h3>{title}</h3>
+        <ul>
+          {lines.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+        <div className="plan-card__actions">{children}</div>
+      </div>
+    </article>
+  );
+}
+
+function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { modes, stores } = app.router.apps.learn;
+  const { id, title, lessons, minutes } = lecture;
+  const material = { kind: 'lecture', id } as const;
+  const open = async (then: () => void): Promise<void> => {
+    await modes.navigate(material);
+    if (stores.lesson.getState().active !== null) then();
+  };
+  const action = t('teach.do.present');
+  return (
+    <PlanCard
+      isLecture
+      cover={lessons[0]!.id}
+      eyebrow={t('teach.lecture', { id, minutes })}
+      title={
+        <MaterialLink to={material} data-tip={t('teach.preview')}>
+          {title}
+        </MaterialLink>
+      }
+      lines={lessons.map((lesson) => lesson.title)}
+    >
+      <Button
+        variant="outlined"
+        icon={Presentation}
+        aria-label={t('teach.of', { action, title })}
+        onPress={() => void open(() => modes.togglePresentation(stores))}
+      >
+        {action}
+      </Button>
+      <Button
+        className="plan-card__notes"
+        tip={t('teach.notesTip')}
+        aria-label={t('teach.of', { action: t('teach.notes'), title })}
+        onPress={() => void open(() => modes.openSpeakerNotes(app))}
+      >
+        {t('teach.notes')}
+      </Button>
+      <CopyLinkButton {...material} title={title} />
+    </PlanCard>
+  );
+}
+
+function HomeworkCard(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const [title, action] = [t('teach.homeworkTitle'), t('teach.setUp')];
+  return (
+    <PlanCard
+      cover="itai-rodeh"
+      eyebrow={t('teach.homework')}
+      title={title}
+      lines={[t('teach.homeworkAbout')]}
+    >
+      <Button
+        variant="outlined"
+        icon={FilePenLine}
+        aria-label={t('teach.of', { action, title })}
+        onPress={() =>
+          withLessonEditor((editor) => editor.createReadyMadeHomework(app, title, HOMEWORK_TOPICS))
+        }
+      >
+        {action}
+      </Button>
+    </PlanCard>
+  );
+}
+
+function LabCard(): ReactNode {
+  const { t } = useTranslation();
+  const { title, minutes, steps } = LAB;
+  const action = t('teach.open');
+  return (
+    <PlanCard
+      cover="bully"
+      eyebrow={t('teach.lab', { minutes })}
+      title={title}
+      lines={[t('teach.labAbout', { count: steps })]}
+    >
+      <MaterialLink
+        to={LAB}
+        className="button button--outlined"
+        aria-label={t('teach.of', { action, title })}
+      >
+        <Code size={18} aria-hidden />
+        {action}
+      </MaterialLink>
+      <CopyLinkButton {...LAB} />
+    </PlanCard>
+  );
+}
