@@ -34,7 +34,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['Hirschberg-Sinclair', ['ring/doubling-probes'], /^ring\/|(lesson|practice):ring/],
   ['ZAB', ['lesson:zookeeper-fle'], /^zookeeper-fle\//],
   ['k8s', ['lesson:kubernetes'], /^kubernetes\//],
-  ['split brain', ['term:splitBrain', 'bully/two-leaders', 'ring/partitioned-ring']],
+  ['split brain', ['term:splitBrain', 'bully/two-leaders', 'zookeeper/stubborn']],
   ['failover', ['term:failover'], /typical|leader-crashes|orchestrator\/leader/],
   ['netsplit', ['term:partition'], /cut-off|old-leader|split$|two-leaders|two-rings|stubborn/],
   ['raft split vote', ['raft/split-vote'], /term:splitVote|lesson:raft|\/split-vote/],
