@@ -5,7 +5,7 @@
 import { formatNameList } from './formatNameList';
 
 /** One ID, or a list as `formatNameList` writes it, that begins with a number or a single letter. */
-const BARE_IDS = /^(?:\d+|[a-zA-Z])(?:(?:, | and | … )[\w-]+)*(?: others)?$/;
+const BARE_IDS = /^(?:\d+|[a-zA-Z])(?:(?:, | and )[\w-]+)*(?: others)?$/;
 
 /** Puts the noun before an ID or a list of IDs, if they need one. */
 export function formatNode(ids: string | null | undefined, noun: 'node' | 'Node' = 'node'): string {

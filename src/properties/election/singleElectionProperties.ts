@@ -78,11 +78,11 @@ export function createRightWinnerProperty({
         winner.now ??= leader;
         if (best !== leader)
           return {
-            why: `${formatNode(belief)}, although ${formatNode(best)} should win`,
+            why: `${belief}, although ${formatNode(best)} should win`,
             nodes: [node, best],
           };
         if (winner.now === leader) return true;
-        const why = `${formatNode(belief)}, although ${formatNode(winner.now)} had won`;
+        const why = `${belief}, although ${formatNode(winner.now)} had won`;
         return { why, nodes: [node, winner.now] };
       }
       return true;
