@@ -6,17 +6,17 @@
  * - `readLessonLink(url)`, `encodeLessonLink(lesson)`: load a lesson from a share link, and create
  * such a link.
  * - `parseLessonSchema(document, mode)`: validate only the structure.
- * `loadSceneScenario(scenario)`: load one scene's scenario and algorithm.
+ * `loadLessonSceneScenario(scenario)`: load one scene's scenario and algorithm.
  * - `startSceneDryRun(scene)`: play the scene ahead without user actions, in a separate session so
  * that the outcome stays hidden. Call `advance()` until it returns true; `from`, `until`, `options`
  * and `fill` are then available.
- * - `seekToPosition(session, position)`: move the playhead to an exact position. Pass the dry run's
+ * - `seekSessionToPosition(session, position)`: move the playhead to an exact position. Pass the dry run's
  * `from` to open the scene.
  * - `findSceneEnd(run, scene, from)`: find where the displayed run, including any user actions,
  * reached the end of its scene.
  * - `evaluateAnswerOptions(run, question, from, to)`: determine which options the run makes
  * correct.
- * - `evaluateTask(run, task, from, isOver)`: check whether the task is solved at the playhead, and
+ * - `evaluateLessonTask(run, task, from, isOver)`: check whether the task is solved at the playhead, and
  * with how many user actions. Pass `isOver` once `findSceneEnd` has found the end, because some
  * goals can only be evaluated then.
  * - `fillPlaceholders(text, run, from, to)`: replace placeholders such as `{{leader}}` with values

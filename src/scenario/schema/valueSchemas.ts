@@ -231,6 +231,7 @@ export const nodeIdSchema: FieldSchema<string> = customSchema(parseNodeId);
 
 /**
  * A command ID must start with a letter, because a number would be confused with a command's index.
+ * The exception is `#3`, which stands for index 3.
  */
 export const commandIdSchema: FieldSchema<string> = customSchema((value, report) => {
   const text = parseBoundedText(value, MAX_LABEL_CODE_POINTS, 'line', report);
