@@ -8,6 +8,7 @@ import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { RunInShareLink } from '../../../scenario/types';
+import { applyTimeUnit } from '../../../i18n/initTranslations';
 import { createSession } from '../../../session/createSession';
 import type { App } from '../../state/context/appContext';
 import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoop';
@@ -83,6 +84,7 @@ export function createEmbeddedApp(
   const { scenario, algorithm, at } = loaded;
   const session = createSession(scenario, algorithm, at?.event ?? scenario.view?.at);
   skipStartupEvents(session);
+  applyTimeUnit(scenario);
   const stores = createRunStores();
   const frames = createFrameLoop(createBrowserFrameScheduler());
   applyScenarioViewSettings(stores, scenario.view);

@@ -103,6 +103,8 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
 
   const loadUrl = async (): Promise<Commit> => {
     const route = readRoute();
+    // Drops a change that is still loading for the run that the user is leaving.
+    getApp().mode.beginLoad();
     autosave.leave();
     if (route.kind === 'index') return () => showIndex(route.view);
     const isSimulateRun = !namesPageOrMaterial(route) && readEntry().showsCode !== true;

@@ -1,4 +1,5 @@
 /** Creates the `App` of each page, and the router between them. Does not use React. */
+import { applyTimeUnit } from '../../../i18n/initTranslations';
 import type { Session } from '../../../session/types';
 import type { App, AppModeHandlers } from '../../state/context/appContext';
 import { launchLessonToContinue } from '../../features/lesson/player/lessonLauncher';
@@ -46,6 +47,7 @@ function createPageApp(
 ): App {
   const { frames, router } = shared;
   const stores = createRunStores();
+  const isShown = (): boolean => getShownApp(app) === app;
   const mode: App['mode'] = createModeStore(session, stores, initialMode);
   const runAccess = createRunOpenSaveApi(
     () => app,
@@ -62,7 +64,8 @@ function createPageApp(
     stores,
     frames,
     player,
-    address: router.autosave,
+    // An action may finish after the user has gone to another page.
+    address: { ...router.autosave, edited: () => void (isShown() && router.autosave.edited()) },
     edit: async (change) => {
       const before = restoreScenarioEndTime(stores.lesson, session.toScenario());
       const after = await editScenarioAndTopology(before, change);
@@ -74,7 +77,8 @@ function createPageApp(
     onRunRestored: () =>
       mode.send({ type: 'openRun', scenario: session.scenario, cause: 'revise' }),
   });
-  watchModelDeviations(frames, session, stores);
+  stores.player.subscribe(() => void (isShown() && applyTimeUnit(session.scenario)));
+  watchModelDeviations(frames, session, stores, isShown);
   const gestures = createGestureState();
   const app: App = { ...shared, session, stores, gestures, controls, runAccess, mode };
   return app;
@@ -83,6 +87,7 @@ function createPageApp(
 /** `session` has the default run. A page that is only a part of the site passes its `ownModes`. */
 export function composeApp(session: Session, ownModes?: AppModeHandlers): ComposedApp {
   const { scenario, algorithm } = session;
+  applyTimeUnit(scenario);
   const frames = createFrameLoop(createBrowserFrameScheduler());
   const apps = {} as Record<AppId, App>;
   const router = createRouter(apps, (id) => {

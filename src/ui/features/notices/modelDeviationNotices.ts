@@ -4,14 +4,19 @@ import { showNotice } from '../../state/stores/noticeStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunStores } from '../../state/stores/createRunStores';
 
-export function watchModelDeviations(frames: FrameLoop, session: Session, stores: RunStores): void {
+export function watchModelDeviations(
+  frames: FrameLoop,
+  session: Session,
+  stores: RunStores,
+  isShown: () => boolean,
+): void {
   const shown = new Set<string>();
   stores.player.subscribe((now, before) => {
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
     // Do not show the notification during a lesson, where it could give away an answer.
-    if (stores.lesson.getState().active !== null) return;
+    if (stores.lesson.getState().active !== null || !isShown()) return;
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
       shown.add(key);

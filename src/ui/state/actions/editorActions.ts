@@ -25,11 +25,12 @@ export function openProgramEditor(from: App): void {
   void app.modes.showPage('code');
 }
 
-/** Goes from Code to Simulate, with the program's run if there is one. */
+/** Goes from Code to Simulate, with the program's run if there is one. A comparison stays on Code. */
 export function closeProgramEditor({ router }: App): void {
   const { code } = router.apps;
   if (router.shown.getState() !== 'code') return;
-  if (code.session.scenario.program === undefined) return router.returnToSimulate();
+  if (code.session.scenario.program === undefined || getComparison(code) !== null)
+    return router.returnToSimulate();
   takeRunTo(code, 'simulate');
 }
 

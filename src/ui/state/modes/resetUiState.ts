@@ -2,7 +2,7 @@
 import { closeActionMenu } from '../stores/actionMenuStore';
 import { resetBreakpoints } from '../stores/breakpointStore';
 import type { RunStores } from '../stores/createRunStores';
-import { clearSelection } from '../stores/selectionStore';
+import { clearSelection, selectNode } from '../stores/selectionStore';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { clearTimelineEventReferences } from '../stores/timelineStore';
 import type { Mode } from './modeTransitions';
@@ -35,10 +35,12 @@ export function resetModeState(stores: RunStores, keepsLayout: boolean): void {
   time.setState({ timelineWindow: null });
 }
 
-/** Code keeps its layout, and a counterexample stays in or out of its story. */
+/** Code keeps its layout and its selected node, and a counterexample stays in or out of its story. */
 export function resetHiddenPage(stores: RunStores, kind: Mode['kind']): void {
   const { panel } = stores.view.getState();
+  const { node } = stores.selection.getState();
   resetRunState(stores);
+  if (kind === 'program') selectNode(stores.selection, node);
   resetModeState(stores, kind === 'program');
   if (kind === 'program' || kind === 'counterexample') stores.view.setState({ panel });
 }

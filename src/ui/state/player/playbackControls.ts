@@ -16,7 +16,6 @@ import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed
 import { seekToStart, skipStartupEvents } from './seekToStart';
 import { stepToExerciseEnd } from './stepToExerciseEnd';
 import { isAtRunEnd } from './isAtRunEnd';
-import { applyTimeUnit } from '../../../i18n/initTranslations';
 import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
 import { findNextStop, findPreviousStop } from '../../../narration/pacing/presentationStops';
 import {
@@ -64,7 +63,6 @@ export function createPlaybackControls({
 }: PlaybackDependencies): PlaybackControls {
   const changed: RunControls['changed'] = (what) => {
     const { tick, opened, playing } = stores.player.getState();
-    applyTimeUnit(session.scenario);
     const isNewRun = what === 'opened' || what === 'entered';
     stores.player.setState({ tick: tick + 1, opened: isNewRun ? opened + 1 : opened });
     if (what === 'opened') address.opened();
@@ -103,7 +101,6 @@ export function createPlaybackControls({
   const search = createSearchControls({ stores, session, player }, pauseAndMove);
   const preferStory = (by: 1 | -1, move: () => void) => (): void =>
     (stores.time.getState().moveByStep ?? move)(by);
-  applyTimeUnit(session.scenario);
   return {
     changed,
     ...search,
