@@ -6,6 +6,7 @@ import { getCaptionTermLabelKey } from '../narration/rounds/electionRoundLabels'
 import { KEY_EVENT_KINDS } from '../narration/key-events/keyEvent';
 import { getKeyEvents } from '../narration/key-events/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
+import { readTimelineColors } from '../render/timeline/timelineStyles';
 import { MessageHistogram } from '../drawing/timeline/messageHistogram';
 import { TimelineMessageIndex } from '../drawing/timeline/messageIndex';
 import { TimelineMessageClassifier } from '../drawing/timeline/messageClassifier';
@@ -93,23 +94,7 @@ export function drawTimeline(
     (px) => context.tile(px) as unknown as HTMLCanvasElement,
     (d) => new SvgPath2D(d) as unknown as Path2D,
   );
-  painter.paint(
-    picture,
-    {
-      ground: token('ground'),
-      ink: token('ink'),
-      muted: token('muted'),
-      edge: token('edge'),
-      line: token('line'),
-      lead: token('lead'),
-      blue: token('blue'),
-      green: token('green'),
-      alarm: token('alarm'),
-      focus: token('focus'),
-      font: '',
-    },
-    1,
-  );
+  painter.paint(picture, readTimelineColors(token, ''), 1);
   const below = appendSvgNode(shape, 'g', {
     transform: `translate(${MARGIN} ${TOP + plotHeight + LEGEND_GAP})`,
   });

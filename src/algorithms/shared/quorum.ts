@@ -4,27 +4,9 @@
  */
 import type { NodeId, LayerState, VoterGroups, WorldView } from '../../engine/protocol';
 
-/** The result of a vote so far, from the candidate's point of view. */
-export type VoteOutcome = 'won' | 'lost' | 'pending';
-
 /** The smallest quorum size at which any two quorums overlap. `voters` must be at least 1. */
 export function getMajoritySize(voters: number): number {
   return Math.floor(voters / 2) + 1;
-}
-
-/** The number of voters that can fail while a majority remains. */
-export function getToleratedFailures(voters: number): number {
-  return voters - getMajoritySize(voters);
-}
-
-/**
- * Returns the outcome of a vote with `yes` grants and `no` rejections so far. The vote is lost if
- * there would be no majority even with all outstanding votes.
- */
-export function getVoteOutcome(yes: number, no: number, voters: number): VoteOutcome {
-  const needed = getMajoritySize(voters);
-  if (yes >= needed) return 'won';
-  return voters - no < needed ? 'lost' : 'pending';
 }
 
 /**

@@ -134,10 +134,6 @@ export function buildTimelineScene(
     ticks: buildAxisTicks(plot, view),
     playheadX: timeToTimelineX(plot, run.playhead.us),
     loop: buildLoopMarks(plot, view),
-    knownX: timeToTimelineX(
-      plot,
-      Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity),
-    ),
     dims: cone !== null,
     us: run.playhead.us,
     cursor: getCursorPosition(run, plot, view),

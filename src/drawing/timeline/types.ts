@@ -137,8 +137,6 @@ export interface TimelineScene {
   readonly playheadX: number;
   /** The ends of the playback loop that are within the window. */
   readonly loop: readonly PlaybackLoopMark[];
-  /** X coordinate of the end of the simulated part of the run. */
-  readonly knownX: number;
   /** True if an event's causal past and future are highlighted, so everything else is dimmed. */
   readonly dims: boolean;
   readonly us: Micros;

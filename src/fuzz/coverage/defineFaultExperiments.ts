@@ -1,4 +1,6 @@
 /** Declares the fault experiments of an algorithm or workload. */
+import type { Command } from '../../engine/protocol';
+import type { Scenario } from '../../scenario/types';
 import type { FaultExperiment } from './types';
 
 export interface FaultExperimentDefinition extends Pick<
@@ -25,3 +27,20 @@ export function defineFaultExperiments(
     ...experiment,
   }));
 }
+
+/** Returns a function that adds one experiment's faults and parameters to the cluster that they all use. */
+export const defineCluster =
+  (base: Omit<Scenario, 'v'>) =>
+  (
+    seed: string,
+    untilMs: number,
+    commands: readonly Command[],
+    params: Scenario['params'] = {},
+  ): Scenario => ({
+    v: 2,
+    ...base,
+    seed,
+    commands,
+    untilMs,
+    params: { ...base.params, ...params },
+  });

@@ -18,6 +18,22 @@ export interface TimelineColors {
   readonly font: string;
 }
 
+export function readTimelineColors(token: (name: string) => string, font: string): TimelineColors {
+  return {
+    ground: token('ground'),
+    ink: token('ink'),
+    muted: token('muted'),
+    edge: token('edge'),
+    line: token('line'),
+    lead: token('lead'),
+    blue: token('blue'),
+    green: token('green'),
+    alarm: token('alarm'),
+    focus: token('focus'),
+    font,
+  };
+}
+
 /**
  * The bar that shows a node's leadership extends at most this far above and below the node's line.
  */

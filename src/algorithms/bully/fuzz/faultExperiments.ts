@@ -3,7 +3,10 @@
  * (Bully stores nothing), clock jumps (which do not move timers), and duplication and reordering (which may or may not
  * cause a violation in the textbook variant, and which the Garcia-Molina variant's links rule out).
  */
-import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
+import {
+  defineCluster,
+  defineFaultExperiments,
+} from '../../../fuzz/coverage/defineFaultExperiments';
 import {
   countElectionAttempts,
   violatesProperty,
@@ -15,18 +18,12 @@ import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 
 /** Five nodes with n5 as the initial leader. A short ping interval keeps the runs short. */
-function createScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
-  return {
-    v: 2,
-    algorithm: 'bully',
-    nodes: 5,
-    seed,
-    commands,
-    untilMs,
-    params: { pingEveryMs: 200 },
-    initial: { leader: 'n5' },
-  };
-}
+const createScenario = defineCluster({
+  algorithm: 'bully',
+  nodes: 5,
+  params: { pingEveryMs: 200 },
+  initial: { leader: 'n5' },
+});
 
 function createOriginalScenario(
   seed: string,

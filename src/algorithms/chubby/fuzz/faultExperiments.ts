@@ -3,13 +3,15 @@
  * arrive after the lock is lost, and long outages. Disk wipes are omitted, because a restarted
  * replica waits one lease period before voting, which hides their effect.
  */
-import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   isLeaderlessAtEndOfRun,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
+import {
+  defineCluster,
+  defineFaultExperiments,
+} from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that must hold under every fault. */
 const SAFETY_PROPERTIES = ['M1', 'C2', 'C3', 'C4', 'C5', 'C8'];
@@ -25,23 +27,12 @@ const FAST_PARAMS = {
 } as const;
 
 /** Builds a scenario with five replicas and two clients, in which n1 starts as the master. */
-function createScenario(
-  seed: string,
-  untilMs: number,
-  commands: readonly Command[],
-  params: NonNullable<Scenario['params']> = {},
-): Scenario {
-  return {
-    v: 2,
-    algorithm: 'chubby',
-    nodes: 5,
-    seed,
-    commands,
-    untilMs,
-    initial: { leader: 'n1' },
-    params: { ...FAST_PARAMS, ...params },
-  };
-}
+const createScenario = defineCluster({
+  algorithm: 'chubby',
+  nodes: 5,
+  initial: { leader: 'n1' },
+  params: FAST_PARAMS,
+});
 
 /** A client crashes before it has opened a session, then restarts. */
 export function createEarlyClientCrashScenario(seed: string): Scenario {

@@ -2,13 +2,15 @@
  * Fault experiments for Consul: partitions, pauses and clock drift that outlast a session and its
  * lock-delay, and loss of the Raft quorum.
  */
-import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   isLeaderlessAtEndOfRun,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
+import {
+  defineCluster,
+  defineFaultExperiments,
+} from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that hold in every Consul fault experiment. */
 const SAFETY_PROPERTIES = ['K1', 'K2', 'K3', 'K4', 'K5'];
@@ -23,22 +25,7 @@ const SHORT_TIMEOUTS = {
   heartbeatMs: 30,
 } as const;
 
-function createScenario(
-  seed: string,
-  untilMs: number,
-  commands: readonly Command[],
-  params: NonNullable<Scenario['params']> = {},
-): Scenario {
-  return {
-    v: 2,
-    algorithm: 'consul',
-    nodes: 3,
-    seed,
-    commands,
-    untilMs,
-    params: { ...SHORT_TIMEOUTS, ...params },
-  };
-}
+const createScenario = defineCluster({ algorithm: 'consul', nodes: 3, params: SHORT_TIMEOUTS });
 
 /**
  * Builds a scenario in which the leader learns from a query reply that it has lost the lock. Its

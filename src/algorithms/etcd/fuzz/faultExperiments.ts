@@ -12,27 +12,19 @@ import {
   isLeaderlessAtEndOfRun,
   getSelfDeclaredLeadersAtEnd,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
+import {
+  defineCluster,
+  defineFaultExperiments,
+} from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that hold in every etcd fault experiment. */
 const SAFETY_PROPERTIES = ['K1', 'K2', 'K3', 'K4', 'K9'];
 
-function createScenario(
-  seed: string,
-  untilMs: number,
-  commands: readonly Command[],
-  params: NonNullable<Scenario['params']> = {},
-): Scenario {
-  return {
-    v: 2,
-    algorithm: 'etcd',
-    nodes: 3,
-    seed,
-    commands,
-    untilMs,
-    params: { ttlMs: 3000, careful: true, ...params },
-  };
-}
+const createScenario = defineCluster({
+  algorithm: 'etcd',
+  nodes: 3,
+  params: { ttlMs: 3000, careful: true },
+});
 
 /**
  * True if two clients both act as leader for well over a second. Shorter overlaps are ignored,

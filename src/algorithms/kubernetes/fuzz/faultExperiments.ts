@@ -2,13 +2,15 @@
  * Fault experiments for Kubernetes leader election: a paused leader, a slow clock and an API server
  * outage.
  */
-import type { Command } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   isLeaderlessAtEndOfRun,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
+import {
+  defineCluster,
+  defineFaultExperiments,
+} from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** IDs of the properties that must hold under every fault. */
 const SAFETY_PROPERTIES = ['K1', 'K2', 'K4', 'K5'];
@@ -16,9 +18,7 @@ const SAFETY_PROPERTIES = ['K1', 'K2', 'K4', 'K5'];
 /** Shorter timings than the client-go defaults (15 s, 10 s and 2 s). */
 const FAST_PARAMS = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
 
-function createScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
-  return { v: 2, algorithm: 'kubernetes', nodes: 3, seed, params: FAST_PARAMS, commands, untilMs };
-}
+const createScenario = defineCluster({ algorithm: 'kubernetes', nodes: 3, params: FAST_PARAMS });
 
 /** Builds a scenario in which the API server crashes, so that later requests are refused. */
 export function createApiServerCrashScenario(seed: string): Scenario {

@@ -5,7 +5,6 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
-import type { VoteOutcome } from '../../shared/quorum';
 import { canCampaign, countVoters, getOtherVoters, isVoter } from './configuration';
 import { becomeLeader } from './leader';
 import { getLastIndex, getLastTerm, isUpToDate } from './log';
@@ -210,7 +209,7 @@ function poll(
   granted: boolean,
   rules: { readonly counted: string; readonly won: string; readonly lost: string },
   ctx: MessageCtx,
-): VoteOutcome {
+): 'won' | 'lost' | 'pending' {
   const getVote = (voter: NodeId): boolean | undefined => getOwnProperty(s.votes, voter);
   if (getVote(ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
   const { have: yes, needed, voters } = countVoters(s.members, (id) => getVote(id) === true);

@@ -3,8 +3,11 @@
  * the simulation state directly, so that it works even if drawing fails.
  */
 import type { NodeView } from '../../../engine/protocol';
-import { isDiskWiped, isShownAsLeader } from '../../../drawing/nodes/buildNodeMarks';
-import type { NodeDrawingData } from '../../../drawing/types';
+import {
+  getClockDriftDirection,
+  isDiskWiped,
+  isShownAsLeader,
+} from '../../../drawing/nodes/buildNodeMarks';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 
@@ -36,7 +39,7 @@ function summarizeNode(run: RunView, node: NodeView): NodeSummary {
     paused: up && node.paused,
     writing: up && node.writingUntilUs !== null,
     diskStuck: up && node.diskStuck,
-    clock: getClockDrift(node),
+    clock: getClockDriftDirection(node),
     heldTimer: up && !node.paused && world.holding.includes('timers') && overdue,
     votes:
       voters === undefined || (seated && !voters.hasLines)
@@ -47,9 +50,4 @@ function summarizeNode(run: RunView, node: NodeView): NodeSummary {
             word: voters.label ?? '',
           },
   };
-}
-
-function getClockDrift({ up, clock }: NodeView): NodeDrawingData['clock'] {
-  if (!up || clock.ppm === 0) return null;
-  return clock.ppm > 0 ? 'fast' : 'slow';
 }
