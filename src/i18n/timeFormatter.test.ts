@@ -1,6 +1,6 @@
 /** Tests the units of long times, and that the fast formatting path gives the same results as `Intl.NumberFormat`. */
 import { describe, expect, it } from 'vitest';
-import { formatNumber } from './formatNumbersAndTimes';
+import { formatNumber } from './formatNumber';
 import { getTimeFormatter } from './timeFormatter';
 
 const times = getTimeFormatter({});

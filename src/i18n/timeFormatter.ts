@@ -4,7 +4,7 @@ import type { TimeUnit } from '../lib/textFormats';
 import { appendTimeUnit, formatDuration } from '../lib/textFormats';
 import type { Scenario } from '../scenario/types';
 import { getTimeUnit, toMessageDelays } from '../session/displayUnit';
-import { formatNumber } from './formatNumbersAndTimes';
+import { formatNumber } from './formatNumber';
 
 export type DurationUnit = 'ms' | 's';
 

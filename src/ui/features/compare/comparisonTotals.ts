@@ -1,7 +1,7 @@
 /** The columns of the comparison's table: totals of the shown runs, an exercise's answers, or statistics of many runs. */
 import type { TFunction } from 'i18next';
 import { chooseDurationUnit } from '../../../i18n/timeFormatter';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import type { BatchStatisticsReport } from '../../../experiments/statistics';
 import { measureRun } from '../../../measure/measureAtPlayhead';
 import type { MetricId } from '../../../measure/metrics';

@@ -7,7 +7,7 @@ import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { use, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { wrapGreedily } from '../../../export/imageCaption';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import type {
   ComparedClusterReport,
   ClusterComparisonRow,

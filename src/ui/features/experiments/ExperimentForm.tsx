@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { parseSweepValues } from '../../../experiments/parseAndApplySweepValues';
 import { formatSweepValues, listSweepSuggestions } from '../../../experiments/sweepSuggestions';
 import { Button } from '../../components/Button';

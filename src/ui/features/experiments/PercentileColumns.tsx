@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TFunction } from 'i18next';
 import type { BatchStatisticsReport } from '../../../experiments/statistics';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import { useMetricValueFormatter } from './useMetricFormatters';

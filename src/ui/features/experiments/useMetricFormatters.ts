@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { MS_PER_UNIT } from '../../../i18n/timeFormatter';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { getAlgorithmI18nNamespace, useTimeFormatter } from '../../../i18n/initTranslations';
 import { appendUnitToTitle } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';

@@ -9,7 +9,7 @@ import { Button } from '../../components/Button';
 import { Select } from '../../components/forms/Select';
 import { ProgressBar } from '../../components/ProgressBar';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import type { AnimationFormat } from './exportAnimation';
 import {

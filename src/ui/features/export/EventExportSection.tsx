@@ -8,7 +8,7 @@ import { MERMAID_MAX_CHARACTERS } from '../../../export/mermaidSequenceDiagram';
 import { showNotice } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/appContext';
 import { downloadText } from '../../lib/download';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { withRunComputedTo } from './withRunComputedTo';
 import { Checkbox } from '../../components/forms/Checkbox';

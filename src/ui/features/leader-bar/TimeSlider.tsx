@@ -1,7 +1,7 @@
 /** Makes a drawing on a time axis the scrubber, for the pointer and the keyboard. */
 import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import type { KeyEventMarkerGroup } from '../../../drawing/leader-bar/leaderBarTypes';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { ScrubState } from './useScrubbing';

@@ -1,6 +1,6 @@
 /** Describes a playback speed relative to real time. */
 import type { TFunction } from 'i18next';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { roundSpeedForDisplay } from '../../state/player/playbackSpeed';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';
 

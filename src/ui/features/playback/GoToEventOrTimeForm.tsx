@@ -6,7 +6,7 @@ import { MAX_TIME_MS } from '../../../scenario/limits';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { TextField } from '../../components/forms/TextField';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { parseTimeInput } from '../../lib/timeInput';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { parseEventNumber, getMaxSeekableEvent } from './parseEventNumber';

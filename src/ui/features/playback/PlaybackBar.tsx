@@ -11,7 +11,7 @@ import { updateText } from '../../../render/updateText';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';

@@ -7,7 +7,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatOutcome } from '../../../session/exercises/describeAnswer';
 import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getExerciseProgress } from '../../../session/exercises/exerciseAnswer';
 import { formatDuration } from '../../../session/exercises/exerciseTime';

@@ -7,7 +7,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamBounds } from '../../../scenario/editing/algorithmCompatibility';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../i18n/formatNumber';
 import type { FormParamSpec } from './paramFormValues';
 import { getVariantLabel } from '../../lib/labels/paramLabel';
 import { appendTimeUnit } from '../../../lib/textFormats';

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useRef, useState } from 'react';
 import type { Micros } from '../../../../engine/protocol';
 import { useApp } from '../../../state/context/appContext';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import { getAmbiguousNumberError } from '../../../lib/ambiguousNumberErrors';
 import { parseCommandTime } from './parseCommandTime';
 import { TextField } from '../../../components/forms/TextField';

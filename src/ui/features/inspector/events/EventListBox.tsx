@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import type { EventFilter } from './filteredEventList';
 import type { FilteredEvents } from './useEventList';
 import { useEventList } from './useEventList';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../../engine/protocol';
 import { useApp } from '../../../state/context/appContext';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import { useMessageAndTimerNames } from '../why/useMessageAndTimerNames';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import { ROUND_US } from '../../../../narration/rounds/rounds';
 import {
   describeAnswerEnd,

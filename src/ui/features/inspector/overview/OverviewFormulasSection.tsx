@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import { hasRounds } from '../../../../narration/rounds/rounds';
 import { listStarters } from '../../../../scenario/exercise/exerciseScenario';
 import type { EvaluatedFormula } from '../../../../session/exercises/exerciseAnswer';

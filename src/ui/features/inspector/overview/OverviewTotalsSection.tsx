@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import { countMessages, measureRun } from '../../../../measure/measureAtPlayhead';
 import { sumCounts } from '../../../../measure/messageTotals';
 import { METRICS } from '../../../../measure/metrics';

@@ -11,7 +11,7 @@ import type { GoalResult } from '../../../../session/goals/goalEvaluation';
 import type { Playhead } from '../../../../session/types';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import type { IncrementalGoalCheck } from './incrementalGoalCheck';
 import { createIncrementalGoalCheck } from './incrementalGoalCheck';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';

@@ -3,7 +3,7 @@ import { scaleLinear, scaleLog } from 'd3';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import type { FormulaPoint, FormulaSeries } from '../../../../experiments/formulaSweep';
 import { SeriesSample, getSeriesStyle } from '../../../features/experiments/SeriesLegend';
 import { useChartSize } from '../../../features/experiments/useChartSize';

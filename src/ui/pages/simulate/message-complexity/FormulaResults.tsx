@@ -3,7 +3,7 @@ import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '../../../../i18n/formatNumbersAndTimes';
+import { formatNumber } from '../../../../i18n/formatNumber';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../../../lib/csvWriter';
 import { ExportButton } from '../../../features/notices/ExportButton';
 import { downloadText } from '../../../lib/download';
