@@ -12,8 +12,7 @@ import type { RoutedMessage, MessageToLayOut, MessageRouteAssignment } from './m
 import { HELD_MESSAGE_DUE_US, doMessagePillsOverlap } from './messageCollisions';
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
-import type { MessageLabelOptions } from './messagePillSizes';
-import type { PillDetailLevel } from './messagePillSizes';
+import type { MessageLabelOptions, PillDetailLevel } from './messagePillSizes';
 import { measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import { getPillSpacing } from './messageQueueLayout';
 import type { MessageQueueLayout } from './messageQueueLayout';

@@ -1,7 +1,7 @@
 /** Derives a computed answer from the instance's own numbers, as a student would calculate it. */
 import type { NodeId } from '../../engine/protocol';
 import { findDefinition } from '../../scenario/exercise/definitions';
-import { formatMessageDelays } from '../../session/exercises/describeExercise';
+import { appendTimeUnit } from '../../lib/textFormats';
 import { explainIgnoredTimeouts } from '../../session/exercises/explainIgnoredTimeouts';
 import type { Playhead, RunView } from '../../session/types';
 import type { SceneDryRun } from '../sceneDryRun';
@@ -49,7 +49,7 @@ function explainDuration(
   if (rounds?.type !== 'number') return [];
   const steps = explainRounds(run, from, to, rounds.value);
   if (rounds.value === duration) return steps;
-  const wait = `No further election message is sent, but the nodes decide only after ${formatMessageDelays(duration)}.`;
+  const wait = `No further election message is sent, but the nodes decide only after ${appendTimeUnit(duration, 'message delays')}.`;
   return [...steps, wait];
 }
 

@@ -1,8 +1,7 @@
 /** Finds the `exercise.ts` of each algorithm, which says what an exercise for it consists of. */
 import { algorithmRegistry } from '../../algorithms/registry';
 import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
-import type { Algorithm } from '../../engine/protocol';
-import type { NodeId } from '../../engine/protocol';
+import type { Algorithm, NodeId } from '../../engine/protocol';
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { getOwnProperty } from '../../lib/collections/getOwnProperty';
 import type { AlgorithmEntry, AlgorithmSetup } from '../library/algorithmEntries';

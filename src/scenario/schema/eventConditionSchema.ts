@@ -3,7 +3,7 @@
  * (`point`).
  */
 import type { EventCondition, EventConditionName } from '../../engine/protocol';
-import { selectSchemaByValue } from './schemaCombinators';
+import { selectSchemaByValue, listSchema } from './schemaCombinators';
 import type { FieldSchema } from './schemaCombinators';
 import {
   TIME_BOUNDS,
@@ -14,7 +14,6 @@ import {
   enumSchema,
 } from './valueSchemas';
 import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_SENTENCE_CODE_POINTS } from '../limits';
-import { listSchema } from './schemaCombinators';
 import { optionalKey } from './sharedSchemas';
 import { formatValueForErrorMessage } from '../validation/validationProblems';
 

@@ -229,9 +229,6 @@ function describeStarters(run: RunView, startSentence?: string): readonly string
   ];
 }
 
-export const formatMessageDelays = (count: number): string =>
-  `${count} message delay${count === 1 ? '' : 's'}`;
-
 /** An action between two rounds takes place one microsecond before the next messages arrive. */
 function formatCommandTime(us: Micros): string {
   return (us + 1) % TEXTBOOK_DELAY_US === 0

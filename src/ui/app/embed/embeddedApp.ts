@@ -55,7 +55,6 @@ const DISABLED_RUN_ACCESS: App['runAccess'] = {
   openStart: throwUnsupported,
   openScenario: throwUnsupported,
   openAtPosition: throwUnsupported,
-  load: throwUnsupported,
   openLink: throwUnsupported,
   openFile: throwUnsupported,
   loadComparison: throwUnsupported,
@@ -73,7 +72,6 @@ const NO_URL_SYNC: UrlSync = {
   settled: noop,
   moving: noop,
   opened: noop,
-  cancel: noop,
 };
 
 export function createEmbeddedApp(

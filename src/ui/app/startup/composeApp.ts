@@ -49,10 +49,7 @@ function createPageApp(
   const stores = createRunStores();
   const isShown = (): boolean => getShownApp(app) === app;
   const mode: App['mode'] = createModeStore(session, stores, initialMode);
-  const runAccess = createRunOpenSaveApi(
-    () => app,
-    (runs) => loadComparison(app, runs),
-  );
+  const runAccess = createRunOpenSaveApi(() => app, loadComparison);
   const player = createPlaybackDriver({
     session,
     stores,

@@ -10,7 +10,8 @@ import type { RunView } from '../../../session/types';
 import { getParamLabel, getVariantLabel } from '../../lib/labels/paramLabel';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { isSetPerNode } from './comparisonScenarioBuilder';
-import { convertDurations } from '../../../lib/textFormats';
+import type { TimeUnit } from '../../../lib/textFormats';
+import { appendTimeUnit } from '../../../lib/textFormats';
 import { getTimeUnit } from '../../../session/displayUnit';
 
 type Texts = { readonly [key: string]: string };
@@ -19,14 +20,15 @@ function formatParamValue(
   spec: ParamSpec | undefined,
   value: Json | undefined,
   texts: Texts,
+  unit: TimeUnit,
 ): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (typeof value === 'string') return texts[`${spec?.help}.${value}`] ?? value;
-  const separator = spec?.shape === 'range' ? '–' : ', ';
-  const text = Array.isArray(value)
-    ? (spec?.shape === 'range' ? [...new Set(value)] : value).join(separator)
-    : String(value ?? 'off');
-  return spec?.unit === 'ms' && value !== null ? `${text} ms` : text;
+  const isRange = spec?.shape === 'range';
+  const all = Array.isArray(value) ? value.map(String) : [String(value ?? 'off')];
+  const parts = isRange ? [...new Set(all)] : all;
+  if (spec?.unit === 'ms' && value !== null) parts.push(appendTimeUnit(parts.pop() ?? '', unit));
+  return parts.join(isRange ? '–' : ', ');
 }
 
 const getVariant = ({ scenario, algorithm }: NamedRun): string =>
@@ -83,13 +85,7 @@ export function getComparedClusterNames(runs: readonly NamedRun[]): readonly Com
       .map((key) => {
         const spec = algorithm.params.find((one) => one.name === key);
         const label = spec === undefined ? key : getParamLabel(spec, texts);
-        return {
-          label,
-          value: convertDurations(
-            formatParamValue(spec, own[key], texts),
-            getTimeUnit(run.scenario),
-          ),
-        };
+        return { label, value: formatParamValue(spec, own[key], texts, getTimeUnit(run.scenario)) };
       });
     const values = differing
       .map(({ label, value }) =>

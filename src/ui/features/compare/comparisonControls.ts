@@ -19,6 +19,7 @@ import type { RunStores } from '../../state/stores/createRunStores';
 import { createComparisonStepControls, seekToAllAnswers } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
 import { hasRounds } from '../../../narration/rounds/rounds';
+import { generateSeed } from '../../lib/randomSeed';
 
 export interface ComparisonControlsDependencies {
   /** The `App` of the main run, which is the run that the URL tracks. */
@@ -33,7 +34,6 @@ export interface ComparisonControlsDependencies {
   readonly stores: RunStores;
   readonly leave: () => void;
   readonly edit: RunControls['edit'];
-  readonly drawSeed: () => string;
 }
 
 type SharedControls = Omit<RunControls, 'act' | 'intervene' | 'seekEvent'>;
@@ -45,7 +45,6 @@ function createUrlSync({ controls }: App): UrlSync {
     settled: () => controls.changed('moved'),
     opened: () => controls.changed('opened'),
     moving: () => undefined,
-    cancel: () => undefined,
   };
 }
 
@@ -53,7 +52,7 @@ function createUrlSync({ controls }: App): UrlSync {
 export function createComparisonControls(
   dependencies: ComparisonControlsDependencies,
 ): (run: Session) => RunControls {
-  const { own, together, ledUs, player, stores, leave, edit, drawSeed } = dependencies;
+  const { own, together, ledUs, player, stores, leave, edit } = dependencies;
   const urlSync = createUrlSync(own);
   const time = createPlaybackControls({
     session: together,
@@ -128,7 +127,7 @@ export function createComparisonControls(
     redo: () => applyHistoryChange(() => together.redo()),
     canUndo: () => together.canUndo,
     canRedo: () => together.canRedo,
-    newSeed: () => edit({ seed: drawSeed() }),
+    newSeed: () => edit({ seed: generateSeed() }),
     edit,
   };
   return (run) => ({

@@ -10,6 +10,7 @@ import { getComparison } from '../../state/context/currentMode';
 import type { ScenarioEdit } from '../../state/player/editScenario';
 import { editScenarioAndTopology } from '../../state/player/editScenario';
 import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
+import { loadScenarioCode } from '../../state/persistence/openRuns';
 
 /** Resolves to null if an algorithm fails to load, or if another run has been opened meanwhile. */
 export async function loadClusters(
@@ -17,7 +18,7 @@ export async function loadClusters(
   scenarios: readonly Scenario[],
 ): Promise<readonly ComparedCluster[] | null> {
   const signal = own.mode.beginLoad();
-  const algorithms = await Promise.all(scenarios.map(own.runAccess.load));
+  const algorithms = await Promise.all(scenarios.map(loadScenarioCode));
   if (algorithms.includes(null) || signal.aborted) return null;
   return scenarios.map((scenario, index) => ({ scenario, algorithm: algorithms[index]! }));
 }

@@ -21,7 +21,6 @@ import { clearSelection } from '../../state/stores/selectionStore';
 import type { App, ActiveComparison, ComparedCluster } from '../../state/context/appContext';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
-import { generateSeed } from '../../lib/randomSeed';
 import { editAllScenarios, loadClusters } from './openClusters';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
@@ -71,6 +70,7 @@ function showComparison(
   const { playing, cause, others } = options;
   const { frames, mode } = own;
   const names = getComparedClusterNames(together.runs);
+  const shortNames = names.map(({ short }) => short);
   const { time, span } = createRunStores();
   const common = { player: createPlayerStore(), time, span, lesson: own.stores.lesson };
   common.player.setState({ playing, pace: own.stores.player.getState().pace });
@@ -100,8 +100,7 @@ function showComparison(
     ledUs,
     player,
     leave,
-    drawSeed: generateSeed,
-    names: names.map(({ short }) => short),
+    names: shortNames,
     stores: first,
     edit: (change) => void editAllScenarios(now, change).then(revise),
   });
@@ -131,11 +130,7 @@ function showComparison(
       const rest = together.runs.slice(1).map((run) => withEnvironmentOf(scenario, run.scenario));
       void loadClusters(own, [scenario, ...rest]).then(revise);
     },
-    getTitle: () =>
-      getComparisonTitle(
-        together.runs,
-        names.map(({ short }) => short),
-      ),
+    getTitle: () => getComparisonTitle(together.runs, shortNames),
     summarize: () => summarizeComparison(together.runs),
     leave,
     close: () => {

@@ -5,6 +5,7 @@ import type { Scenario } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
 import { launchComparison } from '../compare/comparisonLauncher';
+import { loadScenarioCode } from '../../state/persistence/openRuns';
 
 /** A scenario's texts describe what happens in it, which changes with the bug. */
 function omitDescriptions(scenario: Scenario): Scenario {
@@ -36,7 +37,7 @@ export async function reopenWithBug(app: App, bug: BugDescription | null): Promi
  */
 export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
   const scenario = getCorrectScenario(app);
-  const algorithm = await app.runAccess.load(scenario);
+  const algorithm = await loadScenarioCode(scenario);
   if (algorithm === null) return;
   const { session, stores, controls } = app;
   const { panel, explained } = stores.view.getState();

@@ -42,7 +42,6 @@ async function createTestApp(): Promise<App> {
     settled: noop,
     moving: noop,
     opened: noop,
-    cancel: noop,
   };
   const controls = createRunControls({
     session,
@@ -54,10 +53,7 @@ async function createTestApp(): Promise<App> {
     drawSeed: () => '1',
   });
   const mode: App['mode'] = createModeStore(session, stores);
-  const runAccess = createRunOpenSaveApi(
-    () => app,
-    (runs) => loadComparison(app, runs),
-  );
+  const runAccess = createRunOpenSaveApi(() => app, loadComparison);
   const router = { apps: {}, shown: createStore(() => 'learn'), show: noop };
   const app = { session, stores, frames, controls, runAccess, mode, router } as unknown as App;
   router.apps = { learn: app };

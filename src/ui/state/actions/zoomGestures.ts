@@ -6,8 +6,8 @@ import type { NodeId } from '../../../engine/protocol';
 import { distance } from '../../../drawing/geometry';
 import { getExclusiveHitRadius, findNodeAtPoint } from '../../../drawing/hitTest';
 import type { Point, StageScene, StageZoom } from '../../../drawing/types';
-import { toUnzoomedPoint } from '../../../drawing/layout/stageZoom';
 import {
+  toUnzoomedPoint,
   clampZoom,
   panStage as panned,
   zoomAroundPoint,

@@ -1,5 +1,4 @@
 /** The interface through which components open, share and save runs. */
-import type { Algorithm } from '../../../engine/protocol';
 import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { ComparedRun } from '../stores/comparedRunType';
@@ -42,8 +41,6 @@ export interface RunOpenSaveApi<App> {
     beside?: readonly ComparedRun[],
     cause?: OpenCause,
   ): Promise<App | null>;
-  /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
-  load(scenario: Scenario): Promise<Algorithm | null>;
   loadComparison(runs: readonly ComparedRun[]): Promise<ShowComparison<App>>;
   /** Opens a share link (`#s=...`), or shows the error page. */
   openLink(fragment: string): Promise<App | null>;

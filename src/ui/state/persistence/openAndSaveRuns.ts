@@ -16,14 +16,7 @@ import { getNonDefaultViewSettings } from '../stores/scenarioViewSettings';
 import { findLabOfRun } from '../programs/assignmentLink';
 import { getShownApp } from '../context/currentMode';
 import type { RunCommit } from './openRuns';
-import {
-  linkCodec,
-  loadAtPosition,
-  loadLinkCodec,
-  loadRunLink,
-  loadScenario,
-  loadScenarioCode,
-} from './openRuns';
+import { linkCodec, loadAtPosition, loadLinkCodec, loadRunLink, loadScenario } from './openRuns';
 import { runFragments } from '../actions/replaceRun';
 
 /**
@@ -63,7 +56,6 @@ export function createRunOpenSaveApi(
       openRun(getApp(), () => loadRunLink(getApp(), parseRunRoute(fragment), 'push')),
     openFile: (text) =>
       openRun(getApp(), () => loadRunLink(getApp(), { kind: 'file', text }, 'push')),
-    load: loadScenarioCode,
     loadComparison,
     content,
     link: async (reader) => {

@@ -194,6 +194,7 @@ function resumeExercise({ session, stores }: App): void {
   if (isSmallPage() && !pageStore.getState().present) stores.view.setState({ panel: 'overview' });
 }
 
+/** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
 export async function loadScenarioCode(scenario: Scenario): Promise<Algorithm | null> {
   const { algorithm: id, workload, bug, program } = scenario;
   try {

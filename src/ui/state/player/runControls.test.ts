@@ -50,7 +50,6 @@ async function setUp(overrides: Partial<Scenario> = {}) {
     settled: record('settled'),
     moving: record('moving'),
     opened: record('opened'),
-    cancel: record('cancel'),
   };
   const player = createPlaybackDriver({
     session,

@@ -27,8 +27,6 @@ export interface UrlSync {
   moving(): void;
   /** Call after opening a different run. Adds a history entry. */
   opened(): void;
-  /** Cancels any pending write. */
-  cancel(): void;
 }
 
 /**
@@ -45,8 +43,10 @@ interface PendingWrite {
   readonly isRequired: boolean;
 }
 
-/** `flush` makes a pending write at once. */
-export function createUrlSync(port: UrlSyncDependencies): UrlSync & { flush(): void } {
+/** `flush` makes a pending write at once, and `cancel` drops it. */
+export function createUrlSync(
+  port: UrlSyncDependencies,
+): UrlSync & { flush(): void; cancel(): void } {
   let lastMs = -Infinity;
   let pending: PendingWrite | null = null;
   let cancelTimer: (() => void) | null = null;

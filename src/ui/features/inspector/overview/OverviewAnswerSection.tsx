@@ -16,7 +16,10 @@ import {
   describeDisagreement,
   formatOutcome,
 } from '../../../../session/exercises/describeAnswer';
-import { formatAttemptSuffix } from '../../../../session/exercises/exerciseElections';
+import {
+  formatAttemptSuffix,
+  findLeadership,
+} from '../../../../session/exercises/exerciseElections';
 import {
   describeRunArrivalOrder,
   formatNodes,
@@ -29,7 +32,6 @@ import type {
   ExerciseProgress,
 } from '../../../../session/exercises/exerciseAnswer';
 import { getExerciseProgress } from '../../../../session/exercises/exerciseAnswer';
-import { findLeadership } from '../../../../session/exercises/exerciseElections';
 import { getTimeUnit } from '../../../../session/displayUnit';
 import { describeOverwrittenEntries } from '../../../../session/logs/overwrittenEntries';
 import { Button } from '../../../components/Button';

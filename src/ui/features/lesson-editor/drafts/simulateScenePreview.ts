@@ -2,9 +2,8 @@
  * Simulates a lesson scene in a separate session to find its start, its end and the events in
  * between. The lesson editor bases its suggestions on the result.
  */
-import type { LessonScene } from '../../../../lessons';
+import type { LessonScene, UnreachedSceneBoundary } from '../../../../lessons';
 import { loadLessonSceneScenario, startSceneDryRun } from '../../../../lessons';
-import type { UnreachedSceneBoundary } from '../../../../lessons';
 import type { Problem, Result, Scenario } from '../../../../scenario/types';
 import { loadProperties } from '../../../../properties/registry';
 import { createSession } from '../../../../session/createSession';
