@@ -226,5 +226,8 @@ test(
     await new LearnPage(conclave).open();
     await search.run('crash leader', /^Crash the leader/);
     await conclave.expectCrashed(leader);
+
+    await search.run('compare all five', /^Compare all five/);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Leader cut off');
   },
 );

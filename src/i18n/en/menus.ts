@@ -1,6 +1,5 @@
 /** English texts for the page's menus. Loaded when the first menu opens. */
 export const menuTexts = {
-  'algorithms.compare': 'Compare all five',
   'menus.leader.cutOff': 'Cut off the leader',
   'menus.leader.pause': 'Pause the leader',
   'menus.resume': 'Resume paused nodes',

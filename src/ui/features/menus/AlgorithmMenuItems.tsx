@@ -1,5 +1,5 @@
 /** The items of the algorithm menu: five cards, the other algorithms by group, and the user's own. */
-import { Code, Columns3, PenLine } from 'lucide-react';
+import { Code, PenLine } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,7 +10,7 @@ import { openProgramEditor } from '../../state/actions/editorActions';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { ALGORITHM_PICTURES } from './algorithmPictures';
-import { PageMenuChoices, PageMenuItem } from './pageMenuItems';
+import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import './algorithmMenu.css';
 
 export function AlgorithmMenuItems(): ReactNode {
@@ -36,13 +36,7 @@ export function AlgorithmMenuItems(): ReactNode {
               )
             }
           />
-          {index === 0 && (
-            <PageMenuItem
-              label={t('algorithms.compare')}
-              icon={Columns3}
-              onAction={() => app.modes.compareAllFive(app)}
-            />
-          )}
+          {index === 0 && <PageActionMenuItem action="compareFive" />}
         </Fragment>
       ))}
       <MenuSection label={t('algorithms.own')}>

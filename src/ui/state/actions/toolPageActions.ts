@@ -2,6 +2,7 @@
 import {
   BookOpen,
   Columns2,
+  Columns3,
   ChartScatter,
   GraduationCap,
   History,
@@ -73,6 +74,13 @@ export const TOOL_PAGE_ACTIONS = {
     keys: ['v'],
     icon: Columns2,
     go: createDialogOpener('compare'),
+  },
+  compareFive: {
+    group: 'page',
+    words: 'Compare all five',
+    keys: [],
+    icon: Columns3,
+    go: (app) => app.modes.compareAllFive(app),
   },
   present: {
     group: 'page',
