@@ -97,7 +97,7 @@ export function buildTimelineScene(
   sources: TimelineSources,
   view: TimelineViewOptions,
 ): TimelineScene {
-  const { run, index, kinds, cone } = sources;
+  const { run, kinds, cone } = sources;
   const { ids } = run.world;
   const plot = computeTimelinePlotArea(view, ids.length);
   const { fromUs, spanUs } = view.window;
