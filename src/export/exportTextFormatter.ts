@@ -10,7 +10,7 @@ import { initialPageTexts } from '../i18n/en/initialPage';
 import { timeNavigationTexts } from '../i18n/en/timeNavigation';
 import { timelineTexts } from '../i18n/en/timeline';
 import type { RunView } from '../session/types';
-import { getTimeUnit } from '../session/displayUnit';
+import { getTimeUnit } from '../scenario/displayUnit';
 import { createPlaceholderFormatter } from '../i18n/placeholderFormatter';
 import type { TimeFormatter } from '../i18n/timeFormatter';
 import { getTimeFormatter } from '../i18n/timeFormatter';

@@ -7,7 +7,7 @@ import { initReactI18next, useTranslation } from 'react-i18next';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import type { TimeUnit } from '../lib/textFormats';
-import { getTimeUnit } from '../session/displayUnit';
+import { getTimeUnit } from '../scenario/displayUnit';
 import { createPlaceholderFormatter } from './placeholderFormatter';
 import type { TimeFormatter } from './timeFormatter';
 import { TIME_FORMATTERS } from './timeFormatter';

@@ -3,7 +3,7 @@ import type { Micros } from '../engine/protocol';
 import type { TimeUnit } from '../lib/textFormats';
 import { appendTimeUnit, formatDuration } from '../lib/textFormats';
 import type { Scenario } from '../scenario/types';
-import { getTimeUnit, toMessageDelays } from '../session/displayUnit';
+import { getTimeUnit, toMessageDelays } from '../scenario/displayUnit';
 import { formatNumber } from './formatNumber';
 
 export type DurationUnit = 'ms' | 's';

@@ -1,6 +1,6 @@
 /** Readable summaries of a scenario, of one run, and of many runs. */
 import { getEntryOf } from '../../scenario/library/algorithmEntries';
-import { getTimeUnit as getExerciseTimeUnit } from '../../session/displayUnit';
+import { getTimeUnit as getExerciseTimeUnit } from '../../scenario/displayUnit';
 import { formatDuration as formatExerciseDuration } from '../../session/exercises/exerciseTime';
 import type { Algorithm } from '../../engine/protocol';
 import type { BatchStatisticsReport, MetricDistribution } from '../../experiments/statistics';

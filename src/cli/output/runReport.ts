@@ -14,7 +14,7 @@ import { formatAttemptSuffix } from '../../session/exercises/exerciseElections';
 import { formatNodesInSentence } from '../../session/exercises/describeExercise';
 import { computeExerciseAnswer, formatFormulaInputs } from '../../session/exercises/exerciseAnswer';
 import type { ExerciseAnswer, MessageTypeCount } from '../../session/exercises/exerciseAnswer';
-import { getTimeUnit } from '../../session/displayUnit';
+import { getTimeUnit } from '../../scenario/displayUnit';
 import { formatDuration } from '../../session/exercises/exerciseTime';
 import { buildRunSummary } from '../../session/runSummary';
 import type { Summary } from '../../session/runSummary';

@@ -1,7 +1,7 @@
 /** Builds countdown bars, for a node's label and for a record card. */
 import type { Countdown, Micros, NodeDecoration } from '../../engine/protocol';
 import { getRemainingUs } from '../../narration/timerRemainingTime';
-import { getTimeUnit } from '../../session/displayUnit';
+import { getTimeUnit } from '../../scenario/displayUnit';
 import type { RunView } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
 import type { Box, CountdownMark, NodeLabelMark, StageViewOptions } from '../types';

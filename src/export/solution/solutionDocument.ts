@@ -11,7 +11,7 @@ import {
 } from '../../session/exercises/describeAnswer';
 import { formatNodes, formatNodesInSentence } from '../../session/exercises/describeExercise';
 import { countByType, formatFormulaInputs } from '../../session/exercises/exerciseAnswer';
-import { getTimeUnit, hasGivenDelays } from '../../session/displayUnit';
+import { getTimeUnit, hasGivenDelays } from '../../scenario/displayUnit';
 import {
   formatDuration,
   formatInstant,

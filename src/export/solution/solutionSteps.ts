@@ -14,7 +14,7 @@ import { describeStep } from '../../narration/captions/stepCaptions';
 import { formatNodesInSentence } from '../../session/exercises/describeExercise';
 import { createCountingTest, listSends } from '../../session/exercises/exerciseAnswer';
 import { isUntimed } from '../../session/exercises/exerciseTime';
-import { hasGivenDelays } from '../../session/displayUnit';
+import { hasGivenDelays } from '../../scenario/displayUnit';
 import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { readFigure } from './bareFigure';

@@ -12,7 +12,7 @@ import {
 import type { AskedTopics, ExerciseDefinition } from '../../scenario/types';
 import { computeExerciseAnswer, listSends } from '../../session/exercises/exerciseAnswer';
 import { formatAlgorithmName } from '../../session/exercises/exerciseSource';
-import { hasGivenDelays } from '../../session/displayUnit';
+import { hasGivenDelays } from '../../scenario/displayUnit';
 import { formatInstant } from '../../session/exercises/exerciseTime';
 import type { RunView } from '../../session/types';
 import type { PlayableScene } from '../readLesson';

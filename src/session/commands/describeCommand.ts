@@ -17,7 +17,7 @@ import { formatNode } from '../../lib/nodeNames';
 import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import type { Scenario } from '../../scenario/types';
 import { appendTimeUnit, formatDuration } from '../../lib/textFormats';
-import { getTimeUnit } from '../displayUnit';
+import { getTimeUnit } from '../../scenario/displayUnit';
 import type { CommandRecord, RunView } from '../types';
 
 /** What is known besides the command. Without it, the clause repeats what the scenario says. */

@@ -23,7 +23,7 @@ import {
   describeTimeout,
   listOtherNetworkSettings,
 } from './describeTwists';
-import { hasGivenDelays } from '../displayUnit';
+import { hasGivenDelays } from '../../scenario/displayUnit';
 import { getNodeCapacity } from '../getNodeCapacity';
 import { countStartupEvents } from '../../lib/countStartupEvents';
 import { readAtEvent } from '../replay/readAtEvent';

@@ -6,7 +6,7 @@ import { listLinkDelays, omitLinkDelays } from '../../scenario/exercise/linkDela
 import type { TimeoutParam } from '../../scenario/exercise/timeouts';
 import { TEXTBOOK_DELAY_US } from '../../scenario/textbookTiming';
 import type { NetworkConfig, Scenario } from '../../scenario/types';
-import { getFixedDelayMs, hasGivenDelays } from '../displayUnit';
+import { getFixedDelayMs, hasGivenDelays } from '../../scenario/displayUnit';
 import { findQuestionEnd, formatDuration, formatInstant } from './exerciseTime';
 import type { RunView } from '../types';
 

@@ -16,7 +16,7 @@ import type {
   Scenario,
 } from '../../scenario/types';
 import { formatNodes, formatNodesInSentence } from './describeExercise';
-import { toMessageDelays } from '../displayUnit';
+import { toMessageDelays } from '../../scenario/displayUnit';
 import type { ElectionTimes } from './exerciseElections';
 import {
   findBelievedLeader,

@@ -1,7 +1,7 @@
 /** How an exercise measures time, and when its question ends. */
 import type { NodeId, SentMessageRecord } from '../../engine/protocol';
 import { getCandidateIds } from '../../scenario/expandNodeList';
-import { getFixedDelayMs, getTimeUnit, hasGivenDelays } from '../displayUnit';
+import { getFixedDelayMs, getTimeUnit, hasGivenDelays } from '../../scenario/displayUnit';
 import type { Scenario } from '../../scenario/types';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../runToEnd';
 import { appendTimeUnit, convertDurations } from '../../lib/textFormats';

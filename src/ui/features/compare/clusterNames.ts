@@ -12,7 +12,7 @@ import { getAlgorithmName } from '../../state/context/algorithmName';
 import { isSetPerNode } from './comparisonScenarioBuilder';
 import type { TimeUnit } from '../../../lib/textFormats';
 import { appendTimeUnit } from '../../../lib/textFormats';
-import { getTimeUnit } from '../../../session/displayUnit';
+import { getTimeUnit } from '../../../scenario/displayUnit';
 
 type Texts = { readonly [key: string]: string };
 

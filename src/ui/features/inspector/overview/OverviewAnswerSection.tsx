@@ -32,7 +32,7 @@ import type {
   ExerciseProgress,
 } from '../../../../session/exercises/exerciseAnswer';
 import { getExerciseProgress } from '../../../../session/exercises/exerciseAnswer';
-import { getTimeUnit } from '../../../../session/displayUnit';
+import { getTimeUnit } from '../../../../scenario/displayUnit';
 import { describeOverwrittenEntries } from '../../../../session/logs/overwrittenEntries';
 import { Button } from '../../../components/Button';
 import { Select } from '../../../components/forms/Select';

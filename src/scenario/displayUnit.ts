@@ -1,6 +1,6 @@
 /** The unit in which a scenario's times are shown. */
 import type { NetworkDelay } from '../engine/protocol';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from './types';
 import type { TimeUnit } from '../lib/textFormats';
 
 /** Returns null if the delay is random or not given. */
