@@ -103,7 +103,7 @@ export class TimelinePage {
 
   /** The visible time range, read from its label: "1,100 ms to 1,500 ms (400 ms)". */
   async window(): Promise<{ readonly fromMs: number; readonly toMs: number }> {
-    const label = this.region.getByRole('group', { name: /^[\d,.:]+ (ms|s|min) to .+ \(.+\)$/ });
+    const label = this.region.getByRole('group', { name: /^(\d+ min )?[\d,.]+ m?s to .+ \(.+\)$/ });
     const name = (await label.getAttribute('aria-label')) ?? '';
     const [from = '', to = ''] = name.split(' to ');
     return {

@@ -13,7 +13,7 @@ export const MS_PER_UNIT: Readonly<Record<DurationUnit, number>> = { ms: 1, s: 1
 export interface TimeFormatter {
   /** The short name of one simulated millisecond. */
   readonly unit: 'ms' | 'delays' | 'rounds';
-  /** To 0.1 ms, so that consecutive events stay distinguishable: `812.4 ms`, `12.5 s`, `1:05.2 min`. */
+  /** To 0.1 ms, so that consecutive events stay distinguishable: `812.4 ms`, `12.5 s`, `1 min 5.2 s`. */
   readonly instant: (us: Micros) => string;
   readonly duration: (us: Micros) => string;
   /** Keeps trailing zeros, so that the playback clock's width does not jitter. */
@@ -40,18 +40,19 @@ const format = (value: number, decimals: number, minDecimals = 0): string =>
   formatNumber(value, decimals, 'en', minDecimals);
 
 /** Returns `m:ss`. `us` must already be rounded to the decimals. */
-function formatMinutes(us: Micros, decimals: number, minDecimals = decimals): string {
+function formatMinutes(us: Micros, decimals: number): string {
   const seconds = (us % MINUTE_US) / 1_000_000;
-  return `${Math.floor(us / MINUTE_US)}:${seconds < 10 ? '0' : ''}${format(seconds, decimals, minDecimals)}`;
+  return `${Math.floor(us / MINUTE_US)}:${seconds < 10 ? '0' : ''}${format(seconds, decimals, decimals)}`;
 }
 
 const millisecondFormatter: TimeFormatter = {
   unit: 'ms',
   instant(exactUs) {
     const us = roundToTenthMs(exactUs);
-    if (us >= MINUTE_US) return `${formatMinutes(us, 4, 0)} min`;
+    const rest = us % MINUTE_US;
     const isRound = us >= SECONDS_FROM_US && us % 100_000 === 0;
-    return isRound ? `${us / 1_000_000} s` : `${format(us / 1000, 1)} ms`;
+    const text = isRound ? `${rest / 1_000_000} s` : `${format(rest / 1000, 1)} ms`;
+    return us < MINUTE_US ? text : `${Math.floor(us / MINUTE_US)} min ${text}`;
   },
   duration: (us) => formatDuration(roundToTenthMs(us) / 1000),
   clock(exactUs) {

@@ -32,3 +32,11 @@ it('parses minutes and seconds as the clock shows them', () => {
     null,
   ]);
 });
+
+it('reads minutes followed by seconds or milliseconds', () => {
+  expect(['18 min 51,872.5 ms', '1 min 5 s', '1 min 5'].map(parseTimeInput)).toEqual([
+    1_131_872_500,
+    65_000_000,
+    null,
+  ]);
+});

@@ -15,6 +15,8 @@ const MS_PER_UNIT: { readonly [unit: string]: number } = {
 function parseMilliseconds(text: string): number {
   const [, minutes, seconds] = /^(\d+):([0-5]\d(?:\.\d+)?)\s*(?:min)?$/i.exec(text) ?? [];
   if (minutes !== undefined) return Number(minutes) * 60_000 + Number(seconds) * 1000;
+  const [, whole, rest] = /^(\d+) ?min (\d[\d,.]* ?m?s)$/i.exec(text) ?? [];
+  if (rest !== undefined) return Number(whole) * 60_000 + parseMilliseconds(rest);
   const [, digits = '', unit = ''] = /^(.*?)\s*(ms|delays?|s|min)?$/i.exec(text) ?? [];
   return (parseTypedNumber(digits) ?? NaN) * (MS_PER_UNIT[unit.toLowerCase() || 'ms'] as number);
 }
