@@ -7,7 +7,6 @@ initTranslations(
   {},
   {
     wait: '{{title}}: {{ms, duration}}',
-    broken: '{{why, report}}',
     names: '{{names, list}}',
     vote: '{{who, Node}} sends {{text}} to {{whom, node}}.',
     typo: '{{ms, duraton}}',
@@ -16,13 +15,12 @@ initTranslations(
 const t = (key: string, values: object): string => i18next.t(key, { ns: 'narration', ...values });
 
 it.each([
-  [{}, '2 s', '1 ms'],
-  [{ timing: 'textbook' }, '2000 message delays', '1 message delay'],
-  [{ timing: 'textbook', network: { delayMs: 2 } }, '2000 rounds', '1 round'],
-] as const)('converts only the declared times under %j', (timing, wait, late) => {
+  [{}, '2 s'],
+  [{ timing: 'textbook' }, '2000 message delays'],
+  [{ timing: 'textbook', network: { delayMs: 2 } }, '2000 rounds'],
+] as const)('converts only the declared times under %j', (timing, wait) => {
   applyTimeUnit({ v: 2, algorithm: 'raft', nodes: 3, ...timing });
   expect(t('wait', { title: 'A 5 s lease', ms: 2000 })).toBe(`A 5 s lease: ${wait}`);
-  expect(t('broken', { why: 'n1 was 1 ms late' })).toBe(`n1 was ${late} late`);
   expect(i18next.language).toBe('en');
 });
 

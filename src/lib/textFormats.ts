@@ -21,16 +21,12 @@ export function formatDuration(ms: number, unit: TimeUnit = 'ms'): string {
 
 export const formatExactTime = (us: number): string => `${us / 1000} ms`;
 
-/** Rounds to 0.1 ms, like the page's clock, unless the time would then look like 0 or one of `others`. */
-export function formatRoundedMs(ms: number, ...others: readonly number[]): string {
+/** Rounds to a tenth, like the page's clock, unless the time would then look like 0 or one of `others`. */
+export function formatRoundedTime(ms: number, unit: TimeUnit = 'ms', ...others: number[]): string {
   const round = (one: number): number => Math.round(one * 10) / 10;
   const isAmbiguous = [0, ...others].some((other) => other !== ms && round(other) === round(ms));
-  return `${isAmbiguous ? ms : round(ms)} ms`;
+  return appendTimeUnit(isAmbiguous ? ms : round(ms), unit);
 }
-
-/** Changes the unit in a text that was written without knowing it, such as a property checker's report. */
-export const convertDurations = (text: string, unit: TimeUnit): string =>
-  text.replace(/([\d.]+) ms\b/g, (_, ms: string) => appendTimeUnit(ms, unit));
 
 type Value = string | number;
 
@@ -41,7 +37,6 @@ const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit) => stri
   duration: (ms, unit) => formatDuration(Number(ms), unit),
   /** Never in seconds: for the end of a range, and for a value that a form takes in milliseconds. */
   ms: appendTimeUnit,
-  report: (text, unit) => convertDurations(String(text), unit),
 };
 
 /** Returns undefined for a missing value or an unknown format, so that the placeholder stays visible. */

@@ -16,9 +16,9 @@ import { roundSummaryTexts } from './rounds/roundSummaryTexts';
  * property.
  */
 const violationTexts = {
-  broken: 'Property {{id}} is violated: {{why, report}}.',
-  brokenByBug: 'The bug breaks property {{id}}: {{why, report}}.',
-  brokenLesson: '{{why, report}}.',
+  broken: 'Property {{id}} is violated: {{why}}.',
+  brokenByBug: 'The bug breaks property {{id}}: {{why}}.',
+  brokenLesson: '{{why}}.',
 };
 
 /** Templates for the state of the cluster and of single nodes. */

@@ -1,7 +1,7 @@
 /** Names the faults of a run, as reasons why a property's assumptions did not hold. */
 import type { NodeId } from '../engine/protocol';
 import { formatNode, formatNodeNames } from '../lib/nodeNames';
-import { formatRoundedMs } from '../lib/textFormats';
+import { formatRoundedTime } from '../lib/textFormats';
 import type { FaultStats, NodeStall, PropertyAssumptionStatus } from './types';
 
 /**
@@ -25,10 +25,10 @@ const describeStall = ({ node, isDisk }: NodeStall): string =>
   isDisk ? `the disk of ${formatNode(node)} was stalled` : `${formatNode(node)} was paused`;
 
 /** Names the longest pause or disk stall, or returns '' if there was none. */
-export function describeLongestPause({ longestPause, pauseUsMax }: FaultStats): string {
+export function describeLongestPause({ longestPause, pauseUsMax, timeUnit }: FaultStats): string {
   return longestPause === null
     ? ''
-    : `${describeStall(longestPause)} for ${formatRoundedMs(pauseUsMax / 1000)}`;
+    : `${describeStall(longestPause)} for ${formatRoundedTime(pauseUsMax / 1000, timeUnit)}`;
 }
 
 /**

@@ -80,8 +80,9 @@ export class FaultStatsTracker {
   private forced = new Set<NodeId>();
   private isBlocking = false;
 
-  constructor(clockPpm: readonly number[]) {
+  constructor(clockPpm: readonly number[], timeUnit?: FaultStats['timeUnit']) {
     this.stats = {
+      timeUnit,
       delayUsMax: 0,
       delayedBy: null,
       networkDelayUsMax: 0,

@@ -72,7 +72,7 @@ export class PropertyMonitor {
     properties: readonly Property[],
     private readonly sends: SentMessageLookup,
   ) {
-    this.faultTracker = new FaultStatsTracker(clockPpm);
+    this.faultTracker = new FaultStatsTracker(clockPpm, run.timeUnit);
     this.running = properties.filter(isPropertyCheckedPerRun).map((property) => {
       const checker = property.start(run);
       return { property, checker, see: checker.see, breach: null, excuse: '' };

@@ -1,7 +1,7 @@
 /** Checks and assumptions for the stores on Raft, etcd and Consul, whose clients elect a leader. */
 import type { RaftParams } from '../algorithms/raft/protocol/types';
 import type { Micros, NodeId, Step, WorldView } from '../engine/protocol';
-import { formatRoundedMs } from '../lib/textFormats';
+import { formatRoundedTime } from '../lib/textFormats';
 import { describeWipe } from './describeFaults';
 import { createFailoverProperty } from './election/failoverProperty';
 import { readNodeTransitionOfKind } from './stepAccessors';
@@ -127,6 +127,6 @@ export function createEventualLeaderProperty<P extends StoreParams>(
     getTimeLimitUs: (params) =>
       3 * getExpiryUs(params) + TIMEOUTS_TO_ELECT * params.electionTimeoutUsMax,
     formatViolation: (ms) =>
-      `there was no leader for at least ${formatRoundedMs(ms)} although the service was available`,
+      `there was no leader for at least ${formatRoundedTime(ms)} although the service was available`,
   });
 }

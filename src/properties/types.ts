@@ -3,6 +3,7 @@
  * must take time proportional to the change. Its state can be saved and restored, because a user
  * action in the past discards the rest of the run.
  */
+import type { TimeUnit } from '../lib/textFormats';
 import type { GraphSize, Fact, NodeId, Step, Micros, WorldView } from '../engine/protocol';
 
 /**
@@ -41,6 +42,8 @@ export interface CheckerRunInfo {
   /** The shortest and longest one-way delay that the scenario allows. */
   readonly delayUs: { readonly min: Micros; readonly max: Micros };
   readonly writeUsMax: Micros;
+  /** The unit for times in reports. Default: ms. */
+  readonly timeUnit?: TimeUnit | undefined;
   readonly rank: (id: NodeId) => number;
   /** Returns true if the directed link is FIFO. Absent if link order is unknown. */
   readonly keepsOrder?: (from: NodeId, to: NodeId) => boolean;
@@ -53,7 +56,7 @@ export interface NodeStall {
 }
 
 /** Faults and timing extremes observed so far in a run, used to decide whether assumptions held. */
-export interface FaultStats {
+export interface FaultStats extends Pick<CheckerRunInfo, 'timeUnit'> {
   /**
    * The longest time between sending and handling a message, including time in an inbox. A message
    * still in flight counts with its age so far.

@@ -54,6 +54,7 @@ import {
   listStartedTimers,
   TEXTBOOK_NETWORK,
 } from './textbookTiming';
+import { getTimeUnit } from './displayUnit';
 import { rangeMsToUs, msToUs } from './parsing/timeUnits';
 
 export { msToUs };
@@ -277,6 +278,7 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
       state: getInitialState(scenario),
       ...(initial?.down && { down: initial.down }),
     },
+    ...(textbook && { timeUnit: getTimeUnit(scenario) }),
     commands: buildCommandSpecs(commands ?? [], getScenarioTimeShiftUs(scenario)),
     untilUs: getRunEndUs(scenario),
     ...(textbook && { backgroundTimers: textbook.backgroundTimers }),

@@ -1,6 +1,6 @@
 /** Readable results of property checks. A property that a run did not confirm never counts as holding. */
 import type { BatchPropertyReport } from '../../experiments/batchPropertyChecks';
-import { formatInstant, convertReport } from '../../session/exercises/exerciseTime';
+import { formatInstant } from '../../session/exercises/exerciseTime';
 import type { Summary } from '../../session/runSummary';
 import { formatCountWithNoun, formatNumber, formatTableSection } from './terminalFormatting';
 
@@ -34,7 +34,7 @@ export function formatVerdictReasons({ properties, scenario }: Summary, width: n
       heading,
       listed.map(({ id, why, atMs }) => [
         atMs === undefined ? id : `${id} at ${formatInstant(scenario, atMs)}`,
-        convertReport(scenario, why),
+        why,
       ]),
       width,
     );

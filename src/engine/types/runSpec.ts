@@ -2,6 +2,7 @@
  * Types for the kernel's input: a scenario with all defaults filled in and all times in
  * microseconds.
  */
+import type { TimeUnit } from '../../lib/textFormats';
 import type { Algorithm, Command, InitialState, Json, Micros, NodeId, Topology } from '../protocol';
 
 /** A one-way delay distribution in microseconds. Each sample uses one random draw. */
@@ -91,6 +92,8 @@ export interface RunSpec {
   readonly commands: readonly CommandSpec[];
   /** The end time; null if the run has no end time. */
   readonly untilUs: Micros | null;
+  /** The unit in which the properties report times. Default: ms. */
+  readonly timeUnit?: TimeUnit;
   /**
    * If true, timers are armed but fire only on command. For tests that drive a cluster step by
    * step.

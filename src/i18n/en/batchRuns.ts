@@ -41,7 +41,7 @@ export const batchRunTexts = {
   'batch.promises.count_one': '{{count}} run',
   'batch.promises.count_other': '{{count}} runs',
   'batch.promises.yes': 'yes',
-  'batch.promises.no': 'no, because {{why, report}}',
+  'batch.promises.no': 'no, because {{why}}',
   'batch.promises.open': 'Open seed {{seed}}',
   'batch.start': 'Run',
   'batch.stop': 'Stop',

@@ -7,7 +7,7 @@
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
 import { getGraphSize } from '../../lib/graphs/graphSearch';
 import { formatNode } from '../../lib/nodeNames';
-import { formatRoundedMs } from '../../lib/textFormats';
+import { formatRoundedTime } from '../../lib/textFormats';
 import { createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { Violation, Checker, FaultStats, Property, CheckerRunInfo } from '../types';
 import { FaultFreePeriodTracker } from './faultFreePeriodTracker';
@@ -107,7 +107,7 @@ function createChecker(
     remark: ({ params, us: lastUs }, _faultStats, us = lastUs) =>
       period.isPastLimit(us, params)
         ? ''
-        : `the time limit of ${formatRoundedMs(options.timeLimitUs(params, graph) / 1000)} has not passed since the start or the last fault`,
+        : `the time limit of ${formatRoundedTime(options.timeLimitUs(params, graph) / 1000)} has not passed since the start or the last fault`,
   });
 }
 

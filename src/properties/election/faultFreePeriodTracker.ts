@@ -13,7 +13,7 @@ import type {
 } from '../../engine/protocol';
 import { hasEdge, listReachableNodes } from '../../lib/graphs/graphSearch';
 import { formatNode } from '../../lib/nodeNames';
-import { formatRoundedMs } from '../../lib/textFormats';
+import { formatRoundedTime } from '../../lib/textFormats';
 import { createRewindableValue, createRewindableMap } from '../rewindableState';
 import type { Rewindable } from '../rewindableState';
 
@@ -211,7 +211,7 @@ export class FaultFreePeriodTracker {
     } else if (sentUs === undefined) {
       this.glitch.now = { us, why: 'a message from before the last fault arrived' };
     } else if (us - sentUs > this.model.maxDelayUs(params)) {
-      this.glitch.now = { us, why: `a message took ${formatRoundedMs((us - sentUs) / 1000)}` };
+      this.glitch.now = { us, why: `a message took ${formatRoundedTime((us - sentUs) / 1000)}` };
     }
   }
 
@@ -223,7 +223,7 @@ export class FaultFreePeriodTracker {
       } else if (effect.do === 'persist' && effect.writeUs > this.model.maxDelayUs(params)) {
         this.glitch.now = {
           us: us + effect.writeUs,
-          why: `a disk write took ${formatRoundedMs(effect.writeUs / 1000)}`,
+          why: `a disk write took ${formatRoundedTime(effect.writeUs / 1000)}`,
         };
       }
     }

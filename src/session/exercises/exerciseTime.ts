@@ -4,14 +4,11 @@ import { getCandidateIds } from '../../scenario/expandNodeList';
 import { getFixedDelayMs, getTimeUnit, hasGivenDelays } from '../../scenario/displayUnit';
 import type { Scenario } from '../../scenario/types';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../runToEnd';
-import { appendTimeUnit, convertDurations } from '../../lib/textFormats';
+import { appendTimeUnit } from '../../lib/textFormats';
 
 export function formatDuration(scenario: Scenario, amount: number | string): string {
   return appendTimeUnit(amount, getTimeUnit(scenario));
 }
-
-export const convertReport = (scenario: Scenario, text: string): string =>
-  convertDurations(text, getTimeUnit(scenario));
 
 export const formatInstant = ({ timing }: Scenario, ms: number): string =>
   timing === 'textbook' ? `time ${ms}` : `${ms} ms`;

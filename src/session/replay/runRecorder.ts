@@ -44,6 +44,7 @@ export function buildCheckerRunInfo(spec: RunSpec): CheckerRunInfo {
     ...(spec.topology && { graph: getGraphSize(spec.actors.length, spec.topology) }),
     delayUs: getRunNetworkDelayBounds(spec),
     writeUsMax: spec.disk.hiUs,
+    timeUnit: spec.timeUnit,
     rank: (id) => ranks.get(id) ?? 0,
     keepsOrder: (from, to) => (links.size === 0 ? link : (links.get(`${from}>${to}`) ?? link)).fifo,
   };

@@ -2,6 +2,7 @@
  * Checks whether Bully's assumptions held during a run: delays fit within the timeouts, no messages
  * are lost and no node pauses. The check uses what actually happened in the run.
  */
+import { appendTimeUnit } from '../../../lib/textFormats';
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
 import { describeLongestPause } from '../../../properties/describeFaults';
@@ -140,12 +141,12 @@ function describeTimingViolation(
   if (fastestPpm * 100 > slowestPpm * 101) return 'clocks drifted';
   const fits = (waitUs: Micros, neededUs: Micros): boolean =>
     waitUs * slowestPpm >= neededUs * fastestPpm;
-  const ms = delayUs / 1000;
+  const format = (us: Micros): string => appendTimeUnit(us / 1000, faultStats.timeUnit ?? 'ms');
   if (!fits(okWaitUs, 2 * delayUs)) {
-    return `a message took ${ms} ms, so a round trip can exceed the reply timeout of ${okWaitUs / 1000} ms`;
+    return `a message took ${format(delayUs)}, so a round trip can exceed the reply timeout of ${format(okWaitUs)}`;
   }
   if (!fits(pingWaitUs, 2 * delayUs)) {
-    return `a message took ${ms} ms, so a round trip can exceed the ping timeout of ${pingWaitUs / 1000} ms`;
+    return `a message took ${format(delayUs)}, so a round trip can exceed the ping timeout of ${format(pingWaitUs)}`;
   }
   if (!isGarciaMolina(params) && !fits(coordinatorWaitUs, okWaitUs + 2 * delayUs)) {
     return 'an election can take longer than the COORDINATOR timeout';

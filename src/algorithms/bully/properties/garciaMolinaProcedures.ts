@@ -3,9 +3,10 @@
  * B9). The check inspects states and messages, and does not trust the rule IDs that handlers
  * report.
  */
+import type { TimeUnit } from '../../../lib/textFormats';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
@@ -157,6 +158,7 @@ function checkFullTimeoutElapsed(
   step: Step,
   { node, before }: Transition,
   pendingCalls: RewindableMap<NodeId, PendingReply>,
+  timeUnit?: TimeUnit,
 ): RuleViolation {
   const { event } = step;
   const pending = pendingCalls.get(node);
@@ -165,7 +167,7 @@ function checkFullTimeoutElapsed(
   if (!isEnd || !isOpen || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  return `${formatNode(node)} gave up on a call after only ${formatRoundedMs(waitedUs / 1000, pending.waitUs / 1000)} instead of ${formatRoundedMs(pending.waitUs / 1000, waitedUs / 1000)}`;
+  return `${formatNode(node)} gave up on a call after only ${formatRoundedTime(waitedUs / 1000, timeUnit, pending.waitUs / 1000)} instead of ${formatRoundedTime(pending.waitUs / 1000, timeUnit, waitedUs / 1000)}`;
 }
 
 function trackPendingCalls(
@@ -190,12 +192,13 @@ export const followsProcedures = defineProperty({
     'No node becomes the coordinator until it has checked every higher node and halted every lower node.',
   source: 'Garcia-Molina 1982, procedures of the Bully algorithm',
   appliesTo: (run) => isGarciaMolina(run.params),
-  memory: ({ rank }) => ({
+  memory: ({ rank, timeUnit }) => ({
     rank,
+    timeUnit,
     called: createRewindableMap<NodeId, readonly NodeId[]>(),
     pendingCalls: createRewindableMap<NodeId, PendingReply>(),
   }),
-  holds(step, { rank, called, pendingCalls }, facts) {
+  holds(step, { rank, timeUnit, called, pendingCalls }, facts) {
     for (const fact of facts) {
       if (fact.fact === 'crashed' || fact.fact === 'clock') pendingCalls.delete(fact.node);
     }
@@ -209,7 +212,7 @@ export const followsProcedures = defineProperty({
       checkRepliesCorrectly(step, transition) ??
       checkRecipients(step, transition, rank) ??
       checkElectsIfNotNormal(step, transition) ??
-      checkFullTimeoutElapsed(step, transition, pendingCalls) ??
+      checkFullTimeoutElapsed(step, transition, pendingCalls, timeUnit) ??
       checkTimerIsRunning(step, transition);
     trackPendingCalls(step, transition, pendingCalls);
     return violation ?? true;

@@ -3,9 +3,10 @@
  * most one message delay (B3): a restarted node announces itself immediately, and the lower leader steps down when the
  * announcement arrives. In the Garcia-Molina variant, nodes never disagree on the coordinator (B7).
  */
+import type { TimeUnit } from '../../../lib/textFormats';
 import type { Fact, Micros, NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import { readNodeTransition } from '../../../properties/stepAccessors';
@@ -65,9 +66,9 @@ function findLongestOverlap(leaders: readonly ActiveLeader[], step: Step): Overl
   return { pair: [first.node, second.node], us: us - second.since, event: number, atUs: us };
 }
 
-function describeOverlap({ pair, us, atUs }: Overlap, limitUs: Micros): string {
+function describeOverlap({ pair, us, atUs }: Overlap, limitUs: Micros, unit?: TimeUnit): string {
   const timesMs = [us, atUs - us, limitUs].map((one) => one / 1000);
-  const [overlap, start, limit] = timesMs.map((ms) => formatRoundedMs(ms, ...timesMs));
+  const [overlap, start, limit] = timesMs.map((ms) => formatRoundedTime(ms, unit, ...timesMs));
   return `${formatNode(pair[0])} and ${formatNode(pair[1])} were both coordinators for at least ${overlap}, starting at ${start}. One of them should have stepped down within the delay bound (${limit})`;
 }
 
@@ -80,6 +81,7 @@ export const briefOverlap = defineProperty({
     'Coulouris et al., bully algorithm: a restarted node with the highest ID announces itself immediately',
   memory: (run) => ({
     ...createAssumptionMemory(run),
+    timeUnit: run.timeUnit,
     allowedUs: getMaxSafeDelayUs(run.params as AnyParams),
     leaders: createRewindableValue<readonly ActiveLeader[]>([]),
     longestOverlap: createRewindableValue<Overlap | null>(null),
@@ -93,12 +95,12 @@ export const briefOverlap = defineProperty({
     if (overlap === null) return true;
     if (overlap.us > (longestOverlap.now?.us ?? 0)) longestOverlap.now = overlap;
     if (overlap.us <= allowedUs) return true;
-    return { why: describeOverlap(overlap, allowedUs), nodes: overlap.pair };
+    return { why: describeOverlap(overlap, allowedUs, memory.timeUnit), nodes: overlap.pair };
   },
-  judge({ longestOverlap }, _world, { delayUsMax }) {
+  judge({ longestOverlap }, _world, { delayUsMax, timeUnit }) {
     const overlap = longestOverlap.now;
     if (overlap === null || overlap.us <= delayUsMax) return null;
-    const why = describeOverlap(overlap, delayUsMax);
+    const why = describeOverlap(overlap, delayUsMax, timeUnit);
     return { event: overlap.event, us: overlap.atUs, why, nodes: overlap.pair };
   },
   findUnmetAssumption,

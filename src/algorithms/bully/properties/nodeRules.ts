@@ -2,9 +2,10 @@
  * Checks the rules that every Bully node must follow under any fault (property B4). The check
  * inspects states and messages, and does not trust the rule IDs that handlers report.
  */
+import type { TimeUnit } from '../../../lib/textFormats';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
@@ -50,13 +51,14 @@ function checkFullTimeoutElapsed(
   step: Step,
   { node, before, after }: Transition,
   asked: RewindableMap<NodeId, PendingReply>,
+  timeUnit?: TimeUnit,
 ): RuleViolation {
   const pending = asked.get(node);
   const isNew = after.leader === node && before.status === 'electing';
   if (!isNew || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  return `${formatNode(node)} declared itself coordinator after waiting only ${formatRoundedMs(waitedUs / 1000, pending.waitUs / 1000)} instead of ${formatRoundedMs(pending.waitUs / 1000, waitedUs / 1000)}`;
+  return `${formatNode(node)} declared itself coordinator after waiting only ${formatRoundedTime(waitedUs / 1000, timeUnit, pending.waitUs / 1000)} instead of ${formatRoundedTime(pending.waitUs / 1000, timeUnit, waitedUs / 1000)}`;
 }
 
 /**
@@ -149,12 +151,13 @@ export const followsRules = defineProperty({
     'No node declares itself coordinator without first waiting for the nodes with higher IDs, and no node follows a coordinator with a lower ID.',
   source: 'Garcia-Molina 1982; Coulouris et al., bully algorithm',
   appliesTo: (run) => !isGarciaMolina(run.params),
-  memory: ({ rank }) => ({
+  memory: ({ rank, timeUnit }) => ({
     rank,
+    timeUnit,
     answered: createRewindableMap<NodeId, NodeId>(),
     asked: createRewindableMap<NodeId, PendingReply>(),
   }),
-  holds(step, { rank, answered, asked }, facts) {
+  holds(step, { rank, timeUnit, answered, asked }, facts) {
     for (const fact of facts) {
       if (fact.fact === 'crashed') answered.delete(fact.node);
       if (fact.fact === 'crashed' || fact.fact === 'clock') asked.delete(fact.node);
@@ -163,7 +166,7 @@ export const followsRules = defineProperty({
     if (transition === null) return true;
     const violation =
       checkNoWinAfterOk(step, transition, answered) ??
-      checkFullTimeoutElapsed(step, transition, asked) ??
+      checkFullTimeoutElapsed(step, transition, asked, timeUnit) ??
       checkRecipients(step, transition, rank) ??
       checkRejectsLowerCoordinator(step, transition, rank) ??
       checkTakesOverElection(step, transition) ??

@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
 import type { RewindableValue } from '../../../properties/rewindableState';
@@ -163,7 +163,7 @@ export const waitsForLockDelay = defineProperty({
     if (!isGrant || !isActiveMaster(after) || after.stable.database.holder === null) return true;
     const waitedUs = maxNow - (began ?? maxNow);
     if (waitedUs >= (step.params as Params).lockDelayUs) return true;
-    return `${formatNode(node)} grants the lock only ${formatRoundedMs(waitedUs / 1000)} after the previous holder’s session expired`;
+    return `${formatNode(node)} grants the lock only ${formatRoundedTime(waitedUs / 1000)} after the previous holder’s session expired`;
   },
 });
 

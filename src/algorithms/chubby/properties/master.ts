@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
@@ -141,7 +141,7 @@ export const eventualMaster = createFailoverProperty<Params>({
   findTimingProblem: explainTimingFailure,
   getTimeLimitUs: ({ leaseUs, backoffUs }) => LEASES_TO_ELECT * (leaseUs + backoffUs[1]),
   formatViolation: (ms) =>
-    `there has been no master for ${formatRoundedMs(ms)}, even though a majority is running and connected`,
+    `there has been no master for ${formatRoundedTime(ms)}, even though a majority is running and connected`,
   manualControlTexts: {
     holding: 'messages or timers are being held manually',
     scheduled: 'messages or timers were scheduled manually',

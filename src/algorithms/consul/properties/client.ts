@@ -4,7 +4,7 @@
  */
 import type { AnyMessage, Micros, NodeId, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -62,7 +62,7 @@ export const leaderHasSession = defineProperty({
     const last = granted.get(node);
     if (last === undefined) return `${formatNode(node)} is acting as leader without a session`;
     if (now - last < ttlUs) return true;
-    return `${formatNode(node)} is still acting as leader ${formatRoundedMs((now - last) / 1000)} after sending its last successful session request`;
+    return `${formatNode(node)} is still acting as leader ${formatRoundedTime((now - last) / 1000)} after sending its last successful session request`;
   },
 });
 

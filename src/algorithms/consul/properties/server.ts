@@ -4,7 +4,7 @@
  */
 import type { LayerState, Micros, NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { emptyList, sliceList } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
@@ -82,7 +82,7 @@ export const noEarlyExpiry = defineProperty({
         continue;
       const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
       if (waitedUs >= 2 * (step.params as Params).ttlUs) continue;
-      return `${formatNode(node)} invalidated session ${session} after only ${formatRoundedMs(waitedUs / 1000)}`;
+      return `${formatNode(node)} invalidated session ${session} after only ${formatRoundedTime(waitedUs / 1000)}`;
     }
     return true;
   },
@@ -132,7 +132,7 @@ export const lockDelay = defineProperty({
       return true;
     const { lockDelayUs } = step.params as Params;
     if (since === undefined || now - since >= lockDelayUs) return true;
-    return `${formatNode(node)} accepted an Acquire from ${formatNode(step.from)} only ${formatRoundedMs((now - since) / 1000)} into the lock-delay`;
+    return `${formatNode(node)} accepted an Acquire from ${formatNode(step.from)} only ${formatRoundedTime((now - since) / 1000)} into the lock-delay`;
   },
 });
 

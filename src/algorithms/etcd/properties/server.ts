@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { getListItem } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
@@ -116,7 +116,7 @@ export const noEarlyExpiry = defineProperty({
       // be the last log entry.
       const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
       if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
-      return `${formatNode(node)} revoked lease ${lease} only ${formatRoundedMs((now - fromUs) / 1000, ttlUs / 1000)} after renewing it for ${formatRoundedMs(ttlUs / 1000, (now - fromUs) / 1000)}`;
+      return `${formatNode(node)} revoked lease ${lease} only ${formatRoundedTime((now - fromUs) / 1000, 'ms', ttlUs / 1000)} after renewing it for ${formatRoundedTime(ttlUs / 1000, 'ms', (now - fromUs) / 1000)}`;
     }
     recordRenewals(renewed, transition, step);
     return true;

@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
@@ -64,7 +64,7 @@ export const waitsForExpiry = defineProperty({
     if (!sendsUpdate || read.holder === null || read.holder === after.identity) return true;
     const waitedUs = now - first.us;
     if (waitedUs >= (step.params as Params).leaseUs) return true;
-    return `${formatNode(node)} took over the lease from ${formatNode(read.holder)} after only ${formatRoundedMs(waitedUs / 1000)}`;
+    return `${formatNode(node)} took over the lease from ${formatNode(read.holder)} after only ${formatRoundedTime(waitedUs / 1000)}`;
   },
 });
 
@@ -101,7 +101,7 @@ export const stepsDownInTime = defineProperty({
       return `${formatNode(node)} is acting as leader without having written to the Lease object`;
     const { retryPeriodUs, renewDeadlineUs } = step.params as Params;
     if (now - last < retryPeriodUs + renewDeadlineUs) return true;
-    return `${formatNode(node)} is still acting as leader ${formatRoundedMs((now - last) / 1000)} after its last renewal`;
+    return `${formatNode(node)} is still acting as leader ${formatRoundedTime((now - last) / 1000)} after its last renewal`;
   },
 });
 
@@ -195,5 +195,5 @@ export const eventualLeader = createFailoverProperty<Params>({
   },
   getTimeLimitUs: computeElectionTimeLimit,
   formatViolation: (ms) =>
-    `there was no leader for at least ${formatRoundedMs(ms)} although the API server was reachable`,
+    `there was no leader for at least ${formatRoundedTime(ms)} although the API server was reachable`,
 });

@@ -5,7 +5,7 @@
  */
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -97,7 +97,7 @@ function checkLoneProposerDecides(
   const node = world.candidates.find((id) => memory.active.get(id) === true);
   if (node === undefined || !findLargestLiveGroup(world).includes(node)) return null;
   const ms = (world.us - fromUs) / 1000;
-  const why = `${formatNode(node)} has been the only proposer for ${formatRoundedMs(ms)} without reaching a decision`;
+  const why = `${formatNode(node)} has been the only proposer for ${formatRoundedTime(ms)} without reaching a decision`;
   return createViolation(world, why, [node]);
 }
 
@@ -123,7 +123,7 @@ function checkLeaderElected(memory: Memory, world: WorldView): Violation | null 
     waitedUs <= MAX_TIMEOUTS_WITHOUT_LEADER * getMaxRetryUs(world)
   )
     return null;
-  const why = `there has been no leader for ${formatRoundedMs(waitedUs / 1000)}, even though a majority is running and connected`;
+  const why = `there has been no leader for ${formatRoundedTime(waitedUs / 1000)}, even though a majority is running and connected`;
   return createViolation(world, why, []);
 }
 
@@ -141,7 +141,7 @@ function checkRequestChosen(
   const { heartbeatUs } = world.node(now.node).params as MultiParams;
   if (!isEstablishedLeader || waitedUs <= 4 * heartbeatUs + 4 * getMaxRoundTripUs(faultStats))
     return null;
-  const why = `${formatNode(now.node)}’s proposal for slot ${now.slot} has been pending for ${formatRoundedMs(waitedUs / 1000)}`;
+  const why = `${formatNode(now.node)}’s proposal for slot ${now.slot} has been pending for ${formatRoundedTime(waitedUs / 1000)}`;
   return createViolation(world, why, [now.node]);
 }
 

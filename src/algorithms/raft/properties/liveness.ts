@@ -6,7 +6,7 @@
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import {
   findLargestLiveGroup,
@@ -268,7 +268,7 @@ function findOverdueRequest(
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.node(node).params as RaftParams;
   if (!isEstablished || isDone || waitedUs <= electionTimeoutUsMax) return null;
-  const why = `${formatNode(node)} has still not committed entry ${index} after ${formatRoundedMs(waitedUs / 1000)}`;
+  const why = `${formatNode(node)} has still not committed entry ${index} after ${formatRoundedTime(waitedUs / 1000)}`;
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
 }
 
@@ -287,7 +287,7 @@ function trackLeaderships(memory: Memory, step: Step, facts: readonly Fact[]): v
     if (!isSettled || quietSince.now >= from) continue;
     if (deposed.now !== null || explainUnstableCluster(step.world, servers) !== '') continue;
     const ms = (us - from) / 1000;
-    const why = `${formatNode(fact.node)} was deposed after ${formatRoundedMs(ms)} as the leader of term ${fact.attempt}, although no fault occurred in that time`;
+    const why = `${formatNode(fact.node)} was deposed after ${formatRoundedTime(ms)} as the leader of term ${fact.attempt}, although no fault occurred in that time`;
     deposed.now = createViolation(step, why, [fact.node]);
   }
 }
@@ -331,7 +331,7 @@ export const liveness = defineProperty({
     );
     const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
     if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {
-      const why = `there has been no leader for ${formatRoundedMs(waitedUs / 1000)}, although a majority is up and connected`;
+      const why = `there has been no leader for ${formatRoundedTime(waitedUs / 1000)}, although a majority is up and connected`;
       return { event: world.events - 1, us: world.us, why, nodes: [] };
     }
     return findOverdueRequest(memory, world, since);

@@ -1,7 +1,7 @@
 /** Properties of a fault-free election: it has the right winner (G2), finishes in time (G3) and sends few messages (G4). */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import type { CheckerRunInfo } from '../../../properties/types';
@@ -134,7 +134,7 @@ export const terminates = defineProperty({
       return up && state !== null && isParticipant(state as State);
     });
     if (busy === undefined) return null;
-    const why = `${formatNode(busy)} is waiting for a result, although no node has become a candidate for ${formatRoundedMs((world.us - since) / 1000)}`;
+    const why = `${formatNode(busy)} is waiting for a result, although no node has become a candidate for ${formatRoundedTime((world.us - since) / 1000)}`;
     return { event: world.events - 1, us: world.us, why, nodes: [busy] };
   },
   findUnmetAssumption,

@@ -2,7 +2,7 @@
 import type { NodeId, Step } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { getListItem } from '../../../lib/collections/persistentList';
 import { defineProperty } from '../../../properties/defineProperty';
 import type { Outcome } from '../../../properties/defineProperty';
@@ -147,7 +147,8 @@ export const waitsForBetterVotes = defineProperty({
   isInternal: true,
   claim: 'A server waits for better votes before it decides.',
   source: 'FastLeaderElection.java, finalizeWait',
-  holds(step) {
+  memory: ({ timeUnit }) => ({ timeUnit }),
+  holds(step, { timeUnit }) {
     const transition = getTransition(step);
     if (transition === null) return true;
     const { node, before, after } = transition;
@@ -158,7 +159,7 @@ export const waitsForBetterVotes = defineProperty({
         (effect) => effect.do === 'setTimer' && effect.name === 'finalize' && effect.us >= waits,
       );
       if (isSet) return true;
-      return `${formatNode(node)} did not wait ${formatRoundedMs(waits / 1000)} for better votes`;
+      return `${formatNode(node)} did not wait ${formatRoundedTime(waits / 1000, timeUnit)} for better votes`;
     }
     if (getDecision(step) === null || !isDecidedByOwnCount(step, transition)) return true;
     const hasTimerFired = step.event.kind === 'timer' && step.event.timer?.name === 'finalize';

@@ -4,7 +4,7 @@
  */
 import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { defineProperty } from '../../../properties/defineProperty';
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
@@ -115,7 +115,7 @@ export const eventualStableLeader = defineProperty({
       const isQuiet = quietSince.now < from && us > from;
       if (stepDownViolation.now !== null || !isQuiet) continue;
       if (findConnectivityProblem(step.world, candidates) !== '') continue;
-      const why = `${formatNode(fact.node)} stepped down in epoch ${fact.attempt} after ${formatRoundedMs((us - from) / 1000)} without any fault`;
+      const why = `${formatNode(fact.node)} stepped down in epoch ${fact.attempt} after ${formatRoundedTime((us - from) / 1000)} without any fault`;
       stepDownViolation.now = createViolation(step, why, [fact.node]);
     }
     return true;
@@ -131,7 +131,7 @@ export const eventualStableLeader = defineProperty({
       ),
     );
     if (waitedUs <= longest) return null;
-    const why = `there was no leader for at least ${formatRoundedMs(waitedUs / 1000)} although a majority was up and connected`;
+    const why = `there was no leader for at least ${formatRoundedTime(waitedUs / 1000)} although a majority was up and connected`;
     return { event: world.events - 1, us: world.us, why, nodes: [] };
   },
   findUnmetAssumption({ candidates }, faultStats, world) {

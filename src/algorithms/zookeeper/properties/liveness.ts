@@ -2,7 +2,7 @@
  * Property Z7 (liveness): while ZooKeeper is available, a leader is elected within a bounded time.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { formatRoundedMs } from '../../../lib/textFormats';
+import { formatRoundedTime } from '../../../lib/textFormats';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
 import type { FaultStats } from '../../../properties/types';
 import type { Params } from '../protocol/types';
@@ -67,5 +67,5 @@ export const eventualLeader = createFailoverProperty<Params>({
     return MAX_SESSION_TIMEOUTS * (sessionTimeoutUs + tickUs) + electUs;
   },
   formatViolation: (ms) =>
-    `there was no leader for at least ${formatRoundedMs(ms)} although ZooKeeper was available`,
+    `there was no leader for at least ${formatRoundedTime(ms)} although ZooKeeper was available`,
 });

@@ -42,7 +42,7 @@ export const counterexampleTexts = {
   'violation.rules_other': 'Pseudocode of rules {{rules}}',
   'violation.logs': 'Logs after this step',
   'violation.expected': 'Expected violation, not a bug.',
-  'violation.expectedWhy': 'The run broke an assumption: {{assumption, report}}.',
+  'violation.expectedWhy': 'The run broke an assumption: {{assumption}}.',
   'violation.assumes': 'The property assumes: {{assumes}}',
   'violation.slowClock':
     'At the violation, {{node, node}}’s clock has lost {{time}} since {{since}}, so its timers and leases expire late.',

@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId } from '../../../../engine/protocol';
 import { formatNode } from '../../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../../lib/textFormats';
+import { formatRoundedTime } from '../../../../lib/textFormats';
 import { defineProperty } from '../../../../properties/defineProperty';
 import { describeLongestPause } from '../../../../properties/describeFaults';
 import { createRewindableValue } from '../../../../properties/rewindableState';
@@ -55,7 +55,7 @@ export const acquiresLease = defineProperty({
     if (wasAcquired.now || firstRequestUs.now === null) return null;
     const waitedUs = world.us - firstRequestUs.now;
     if (waitedUs <= 4 * getMaxDelayUs(run, faultStats)) return null;
-    const why = `no node has acquired the lease ${formatRoundedMs(waitedUs / 1000)} after ${formatNode(requesters.now.join(', '))} first requested it`;
+    const why = `no node has acquired the lease ${formatRoundedTime(waitedUs / 1000)} after ${formatNode(requesters.now.join(', '))} first requested it`;
     return { event: world.events - 1, us: world.us, why, nodes: requesters.now };
   },
   findUnmetAssumption({ run, requesters }, faultStats, world) {

@@ -5,7 +5,7 @@
  */
 import type { Fact, NodeId, Step } from '../../../../engine/protocol';
 import { formatNode } from '../../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../../lib/textFormats';
+import { formatRoundedTime } from '../../../../lib/textFormats';
 import { defineProperty } from '../../../../properties/defineProperty';
 import { describeLongestPause, describeWipe } from '../../../../properties/describeFaults';
 import { createRewindableValue } from '../../../../properties/rewindableState';
@@ -62,8 +62,8 @@ function findUnmetAssumption(memory: AssumptionMemory, faultStats: FaultStats): 
   const found =
     restartWaitUs === null
       ? 'does not wait'
-      : `waits only ${formatRoundedMs(restartWaitUs / 1000)}`;
-  return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${formatRoundedMs(neededUs / 1000)}`;
+      : `waits only ${formatRoundedTime(restartWaitUs / 1000)}`;
+  return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${formatRoundedTime(neededUs / 1000)}`;
 }
 
 export const singleHolder = defineProperty({
@@ -86,7 +86,7 @@ export const singleHolder = defineProperty({
         other === transition.node ? null : findRunningLeaseTimer(step.world, other);
       if (otherTimer === null) continue;
       const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
-      const why = `${formatNode(transition.node)} and ${formatNode(other)} both hold the lease for another ${formatRoundedMs(leftUs / 1000)}`;
+      const why = `${formatNode(transition.node)} and ${formatNode(other)} both hold the lease for another ${formatRoundedTime(leftUs / 1000)}`;
       return { why, nodes: [transition.node, other] };
     }
     return true;

@@ -4,7 +4,7 @@
  */
 import type { Micros, NodeId, Step, WorldView } from '../../../../engine/protocol';
 import { formatNode } from '../../../../lib/nodeNames';
-import { formatRoundedMs } from '../../../../lib/textFormats';
+import { formatRoundedTime } from '../../../../lib/textFormats';
 import { defineProperty } from '../../../../properties/defineProperty';
 import { describeWipe } from '../../../../properties/describeFaults';
 import { createRewindableMap } from '../../../../properties/rewindableState';
@@ -101,7 +101,7 @@ export const waitsAfterRestart = defineProperty({
     const dueUs = until.get(node);
     const answer = REPLY_TYPES.find((type) => findSentMessage(step, type) !== null);
     if (dueUs === undefined || answer === undefined || localUs >= dueUs) return true;
-    return `${formatNode(node)} sends a ${answer} ${formatRoundedMs((dueUs - localUs) / 1000)} before its restart wait ends`;
+    return `${formatNode(node)} sends a ${answer} ${formatRoundedTime((dueUs - localUs) / 1000)} before its restart wait ends`;
   },
 });
 
