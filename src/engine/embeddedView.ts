@@ -203,7 +203,7 @@ export function getEmbeddedLayerWorldView(
 }
 
 /** Copies field by field, because the kernel's node views use getters that a spread would miss. */
-function copyNodeView(node: NodeView): NodeView {
+export function copyNodeView(node: NodeView): NodeView {
   return {
     id: node.id,
     index: node.index,

@@ -27,7 +27,6 @@ import {
   decodeShareLink,
   validateDecodedLink,
 } from './links/shareLink';
-import { migrateAlgorithmVersion, migrateSchemaVersion } from './versions/migrations';
 import { findFirstPastedLink, findPastedLinks } from './links/findPastedLinks';
 import type { PastedLink } from './links/findPastedLinks';
 import type { JsonObject } from './copyAsPlainJson';
@@ -156,7 +155,7 @@ async function loadAsWritten(
   if (!algorithm.ok) return algorithm;
   // The cast is safe because `parseAlgorithmId` rejects anything but an object.
   const written = correct(algorithm.value) as JsonObject;
-  const scenario = validateScenario(migrate(written, made, algorithm.value), algorithm.value, mode);
+  const scenario = validateScenario(written, algorithm.value, mode);
   if (!scenario.ok) return scenario;
   const run = migrateBullyEventCounts({ scenario: scenario.value }, made, algorithm.value);
   const value = { ...run, algorithm: algorithm.value, made };
@@ -168,20 +167,6 @@ function addSuggestedIdNotes(
 ): Result<LoadedScenario> {
   const notes = getSuggestedIdNotes(loaded.value.scenario, loaded.value.algorithm);
   return notes.length === 0 ? loaded : { ...loaded, notes: [...(loaded.notes ?? []), ...notes] };
-}
-
-/**
- * Migrates a document that an older version of its algorithm saved. An invalid format version is
- * left for `validateScenario` to report.
- */
-function migrate(
-  document: JsonObject,
-  made: SimulatorVersions | null,
-  { version }: Algorithm,
-): JsonObject {
-  if (made === null) return document;
-  const current = migrateSchemaVersion(document);
-  return current.ok ? migrateAlgorithmVersion(current.value, made.algorithm, version) : document;
 }
 
 function markFormat(document: JsonObject): Pick<LoadedScenario, 'isFormat1'> {

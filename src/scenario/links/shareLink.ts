@@ -20,7 +20,6 @@ import {
   decompressUrlFragment,
 } from './urlFragmentCodec';
 import { convertZodIssues } from '../schema/schemaErrors';
-import { migrateAlgorithmVersion, migrateSchemaVersion } from '../versions/migrations';
 import { createValidationProblem, failWithProblems } from '../validation/validationProblems';
 import { parseAlgorithmId, validateScenario } from '../validation/validateScenario';
 import type { UnvalidatedLinkRun } from '../schema/scenarioSchema';
@@ -172,10 +171,7 @@ export function validateDecodedLink(
   { document, at, made, answer }: Omit<DecodedShareLink, 'beside'>,
   algorithm: Algorithm,
 ): Result<Omit<ShareLinkContent, 'beside'>> {
-  const current = migrateSchemaVersion(document);
-  if (!current.ok) return current;
-  const migrated = migrateAlgorithmVersion(current.value, made.algorithm, algorithm.version);
-  const scenario = validateScenario(migrated, algorithm, 'link');
+  const scenario = validateScenario(document, algorithm, 'link');
   if (!scenario.ok) return scenario;
   const rest = { ...(at && { at }), made, ...(answer && { answer }) };
   return { ok: true, value: { scenario: scenario.value, ...rest } };

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../copyAsPlainJson';
-import type { AlgorithmMigration, SchemaMigration } from './migrations';
-import { migrateAlgorithmVersion, migrateSchemaVersion, withDefaultParam } from './migrations';
+import type { SchemaMigration } from './migrations';
+import { migrateSchemaVersion } from './migrations';
 
 function deepFreeze(document: JsonObject): JsonObject {
   for (const value of Object.values(document)) {
@@ -65,47 +65,5 @@ describe('schema migrations', () => {
     expect(migrateSchemaVersion({ v: 1 }, CHAIN.slice(1), 3)).toMatchObject({
       problems: [{ problem: 'Format version 1 is not supported.' }],
     });
-  });
-});
-
-describe('algorithm migrations', () => {
-  /** Migrations for an algorithm whose default was 5, 6 and 7 in versions 1, 2 and 3. */
-  const table: readonly AlgorithmMigration[] = [
-    { algorithm: 'toy', from: 1, change: (document) => withDefaultParam(document, 'tries', 5) },
-    { algorithm: 'toy', from: 2, change: (document) => withDefaultParam(document, 'tries', 6) },
-    { algorithm: 'other', from: 1, change: () => ({}) },
-  ];
-
-  it("write the saved version's default into an older document", () => {
-    const document = deepFreeze({ v: 1, algorithm: 'toy', nodes: 3 });
-    expect(migrateAlgorithmVersion(document, 1, 3, table)['params']).toEqual({ tries: 5 });
-    expect(migrateAlgorithmVersion(document, 2, 3, table)['params']).toEqual({ tries: 6 });
-    expect(migrateAlgorithmVersion(document, 3, 3, table)).toBe(document);
-  });
-
-  it('are applied once each, oldest first', () => {
-    const steps: AlgorithmMigration[] = [1, 2, 3].map((from) => ({
-      algorithm: 'toy',
-      from,
-      change: (document) => ({ ...document, notes: `${String(document['notes'])}${from}` }),
-    }));
-    const document = deepFreeze({ v: 1, algorithm: 'toy', notes: '' });
-    expect(migrateAlgorithmVersion(document, 1, 4, steps)['notes']).toBe('123');
-    expect(migrateAlgorithmVersion(document, 2, 3, steps)['notes']).toBe('2');
-  });
-
-  it('keep explicit values', () => {
-    const document = deepFreeze({ v: 1, algorithm: 'toy', params: { tries: 1, winner: 'min' } });
-    expect(migrateAlgorithmVersion(document, 1, 3, table)).toEqual(document);
-  });
-
-  it('are idempotent', () => {
-    const once = migrateAlgorithmVersion(deepFreeze({ v: 1, algorithm: 'toy' }), 1, 3, table);
-    expect(migrateAlgorithmVersion(deepFreeze(once), 1, 3, table)).toEqual(once);
-  });
-
-  it('leave a document from a newer version unchanged', () => {
-    const document = deepFreeze({ v: 1, algorithm: 'toy' });
-    expect(migrateAlgorithmVersion(document, 9, 3, table)).toBe(document);
   });
 });

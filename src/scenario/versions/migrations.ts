@@ -1,9 +1,4 @@
-/**
- * Migrates old documents after a schema change (`v`) or a change in an algorithm's behavior or
- * defaults (its version in `made`). Migrations are forward-only and idempotent, and never mutate
- * their input.
- */
-import type { Json } from '../../engine/protocol';
+/** Migrates documents of an older format version (`v`). Migrations never mutate their input. */
 import type { Result } from '../types';
 import { migrateFormatV1ToV2 } from './migrateFormatV1';
 import type { JsonObject } from '../copyAsPlainJson';
@@ -61,49 +56,4 @@ export function migrateSchemaVersion(
     migrated = { ...step.change(migrated), v: from + 1 };
   }
   return { ok: true, value: migrated };
-}
-
-/**
- * Migrates from algorithm version `from` to the next, usually by writing the old default
- * explicitly.
- */
-export interface AlgorithmMigration {
-  readonly algorithm: string;
-  readonly from: number;
-  readonly change: (document: JsonObject) => JsonObject;
-}
-
-/**
- * Migrations for behavior changes that a scenario can undo by setting the old value. Oldest first.
- */
-const ALGORITHM_MIGRATIONS: readonly AlgorithmMigration[] = [];
-
-/**
- * Rewrites a document so that it runs as it did with `savedVersion` of its algorithm. If no
- * migration applies, or that version is newer than the current one, the document is returned
- * unchanged. It still runs, and the link's trace hash shows whether the run was reproduced.
- */
-export function migrateAlgorithmVersion(
-  document: JsonObject,
-  savedVersion: number,
-  current: number,
-  migrations: readonly AlgorithmMigration[] = ALGORITHM_MIGRATIONS,
-): JsonObject {
-  const id = document['algorithm'];
-  let migrated = document;
-  for (let from = savedVersion; from < current; from++) {
-    for (const migration of migrations) {
-      if (migration.algorithm === id && migration.from === from) {
-        migrated = migration.change(migrated);
-      }
-    }
-  }
-  return migrated;
-}
-
-/** Helper for migrations: sets a parameter unless the document already specifies it. */
-export function withDefaultParam(document: JsonObject, name: string, value: Json): JsonObject {
-  const params = isJsonObject(document['params']) ? document['params'] : {};
-  if (Object.hasOwn(params, name)) return document;
-  return { ...document, params: { ...params, [name]: value } };
 }

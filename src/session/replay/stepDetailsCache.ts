@@ -11,6 +11,7 @@ import type {
   Micros,
   WorldView,
 } from '../../engine/protocol';
+import { copyNodeView } from '../../engine/embeddedView';
 import type { CommandSpec } from '../../engine/types/runSpec';
 import type { RunRecorder } from './runRecorder';
 import { ReplayKernel } from './replayKernel';
@@ -18,31 +19,6 @@ import { ReplayKernel } from './replayKernel';
 /** Number of preceding steps that are cached along with a requested step. */
 const PREFETCH_STEPS = 128;
 const MAX_CACHED_STEPS = 2048;
-
-/** Copies a live node view, so that later kernel steps do not change it. */
-function copyNodeView(node: NodeView): NodeView {
-  return {
-    id: node.id,
-    index: node.index,
-    kind: node.kind,
-    candidate: node.candidate,
-    priority: node.priority,
-    up: node.up,
-    paused: node.paused,
-    writingUntilUs: node.writingUntilUs,
-    diskStuck: node.diskStuck,
-    incarnation: node.incarnation,
-    role: node.role,
-    belief: node.belief,
-    clock: node.clock,
-    state: node.state,
-    inbox: node.inbox,
-    timers: node.timers,
-    durable: node.durable,
-    params: node.params,
-    paramOverrides: node.paramOverrides,
-  };
-}
 
 /**
  * The simulation state just after a given event. It stores nothing, and replays the run to that
