@@ -45,3 +45,17 @@ it.each([
   const { stdout } = await runCli(['run', 'f', '--format', 'text'], files);
   expect(stdout.replace(/\s+/g, ' ')).toMatch(expected);
 });
+
+it('reports violations and unmet assumptions in message delays under textbook timing', async () => {
+  const commands = [{ atMs: 0, do: 'pause', node: 'n3', forMs: 9 }, ...BULLY.commands] as const;
+  const { properties } = await run({
+    ...BULLY,
+    timing: 'textbook',
+    commands,
+    params: { okWaitMs: 1 },
+  });
+  const reports = properties.map(({ why }) => why).join('\n');
+  expect(reports).toMatch(/both coordinators for at least [\d.]+ message delay/);
+  expect(reports).toContain('a message took 1 message delay, so');
+  expect(reports).not.toMatch(/\d ms\b/);
+});

@@ -2,7 +2,6 @@
 import type { Result } from '../types';
 import { migrateFormatV1ToV2 } from './migrateFormatV1';
 import type { JsonObject } from '../copyAsPlainJson';
-import { isJsonObject } from '../copyAsPlainJson';
 import { formatValueForErrorMessage, failWithProblem } from '../validation/validationProblems';
 
 /** The current scenario format version. */
