@@ -29,7 +29,7 @@ export class SteadyStateDetector {
 
   constructor(private readonly spec: RunSpec) {
     const script = spec.commands.filter(({ command }) => command.origin !== 'hand');
-    this.scriptEndUs = Math.max(0, ...script.map(({ atHiUs }) => atHiUs));
+    this.scriptEndUs = Math.max(spec.scriptEndUs ?? 0, ...script.map(({ atHiUs }) => atHiUs));
   }
 
   get isSteady(): boolean {

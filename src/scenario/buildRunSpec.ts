@@ -281,7 +281,10 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
     ...(textbook && { timeUnit: getTimeUnit(scenario) }),
     commands: buildCommandSpecs(commands ?? [], getScenarioTimeShiftUs(scenario)),
     untilUs: getRunEndUs(scenario),
-    ...(textbook && { backgroundTimers: textbook.backgroundTimers }),
+    ...(textbook && {
+      backgroundTimers: textbook.backgroundTimers,
+      scriptEndUs: msToUs(scenario.branch?.scriptEndMs ?? 0),
+    }),
   };
 }
 

@@ -180,6 +180,11 @@ export interface Scenario {
   readonly untilMs?: number;
   /** Delays all scripted commands and the end of the run by one offset, drawn once per seed. */
   readonly shiftMs?: NumberOrRange;
+  /**
+   * Marks a run that has left another one's script, and so has no answer. Under textbook timing,
+   * background timers run until `scriptEndMs`, as they did while the script had commands left.
+   */
+  readonly branch?: { readonly scriptEndMs?: number };
   readonly point?: ScenarioHighlight;
   /**
    * Hints shown during playback. `beat` is the number of the notable event after which the hint

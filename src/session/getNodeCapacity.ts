@@ -1,11 +1,11 @@
 /** Reads a node's capacity, for algorithms whose exercises have that field. */
 import type { NodeId } from '../engine/protocol';
-import { findDefinition } from '../scenario/exercise/definitions';
+import { findExerciseDefinition, getNamedVariant } from '../scenario/exercise/definitions';
 import type { RunView } from './types';
 
 /** Returns undefined if the algorithm's nodes have no capacity. */
 export function getNodeCapacity({ scenario, world }: RunView, id: NodeId): number | undefined {
   const { params, priority } = world.node(id);
-  const definition = findDefinition(scenario);
+  const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
   return definition?.getCapacity?.(params, priority);
 }

@@ -99,6 +99,8 @@ export interface RunSpec {
    * step.
    */
   readonly manualTimers?: boolean;
+  /** The script counts as running until this time, even after its last command. */
+  readonly scriptEndUs?: Micros;
   /** Timers that handlers cannot start, except for `startedTimers`. Set only under textbook timing. */
   readonly backgroundTimers?: readonly string[] | undefined;
 }

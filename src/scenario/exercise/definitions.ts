@@ -51,8 +51,11 @@ export function findExerciseDefinition(
   );
 }
 
-/** Returns the definition that applies to a scenario, which must have the definition's `params`. */
-export function findDefinition(scenario: AlgorithmSetup): ExerciseDefinition | null {
+/** Returns the definition that applies to a scenario, which must have the definition's `params` and not be a branch. */
+export function findDefinition(
+  scenario: AlgorithmSetup & Pick<Scenario, 'branch'>,
+): ExerciseDefinition | null {
+  if (scenario.branch !== undefined) return null;
   const { algorithm } = scenario;
   const definition = findExerciseDefinition(algorithm, getNamedVariant(scenario));
   return hasSetup(scenario, { algorithm, params: definition?.params ?? {} }) ? definition : null;

@@ -181,6 +181,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     commands: optionalKey(createCommandListSchema(object)),
     untilMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
     shiftMs: optionalKey(rangeSchema(TIME_BOUNDS)),
+    branch: optionalKey(object({ scriptEndMs: optionalKey(numberSchema(TIME_BOUNDS)) })),
     point: optionalKey(
       object({
         ...highlightSchemaFields,
