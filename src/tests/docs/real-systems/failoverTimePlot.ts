@@ -1,22 +1,18 @@
-/** The plot in docs/results/etcd-failover.md: measured and simulated cumulative distributions, one panel per cluster. */
+/** Plots measured and simulated cumulative distributions, one panel per cluster. */
 import { line, curveStepAfter, scaleLinear } from 'd3';
 
 export interface FailoverPlotPanel {
   readonly title: string;
+  readonly rangeMs: readonly number[];
   /** Failover times in ms, ascending. */
   readonly measured: readonly number[];
   readonly simulated: readonly number[];
 }
 
 const [LEFT, TOP, WIDTH, HEIGHT, GAP] = [60, 60, 250, 220, 36];
-const [MIN_MS, MAX_MS] = [500, 3000];
 const CURVES = [
-  { key: 'measured', label: 'Real etcd', style: 'stroke="#d55e00" stroke-width="3"' },
-  {
-    key: 'simulated',
-    label: 'Conclave',
-    style: 'stroke="#0072b2" stroke-width="2" stroke-dasharray="6 3"',
-  },
+  { key: 'measured', style: 'stroke="#d55e00" stroke-width="3"' },
+  { key: 'simulated', style: 'stroke="#0072b2" stroke-width="2" stroke-dasharray="6 3"' },
 ] as const;
 
 const y = scaleLinear([0, 1], [TOP + HEIGHT, TOP]);
@@ -25,7 +21,7 @@ const drawText = (x: number, top: number, text: string, anchor = 'middle'): stri
   `<text x="${x}" y="${top}" text-anchor="${anchor}">${text}</text>`;
 
 function drawPanel(panel: FailoverPlotPanel, left: number): string[] {
-  const x = scaleLinear([MIN_MS, MAX_MS], [left, left + WIDTH]);
+  const x = scaleLinear(panel.rangeMs, [left, left + WIDTH]);
   const trace = line().curve(curveStepAfter).digits(1);
   const curves = CURVES.map(({ key, style }) => {
     const times = panel[key];
@@ -45,15 +41,20 @@ function drawPanel(panel: FailoverPlotPanel, left: number): string[] {
   ];
 }
 
-export function drawFailoverTimePlot(panels: readonly FailoverPlotPanel[]): string {
+export function drawFailoverTimePlot(system: string, panels: readonly FailoverPlotPanel[]): string {
   const [width, height] = [LEFT + panels.length * (WIDTH + GAP) - GAP + 20, TOP + HEIGHT + 52];
-  const legend = CURVES.flatMap(({ label, style }, index) => [
-    `<path d="M${LEFT + 130 * index} 16h30" ${style}/>`,
-    drawText(LEFT + 130 * index + 36, 20, label, 'start'),
+  const legend = CURVES.flatMap(({ key, style }, index) => [
+    `<path d="M${LEFT + 160 * index} 16h30" ${style}/>`,
+    drawText(
+      LEFT + 160 * index + 36,
+      20,
+      key === 'measured' ? `Real ${system}` : 'Conclave',
+      'start',
+    ),
   ]);
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-family="sans-serif" font-size="13">`,
-    '<title>Cumulative distribution of failover times in a real etcd cluster and in Conclave</title>',
+    `<title>Cumulative distribution of failover times in a real ${system} cluster and in Conclave</title>`,
     '<rect width="100%" height="100%" fill="#fff"/>',
     ...legend,
     ...y
