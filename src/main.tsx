@@ -69,11 +69,10 @@ async function boot(): Promise<void> {
     (await import('./ui/app/startup/pageProgramPolicy')).pageProgramPolicy(app, ...program),
   );
   if (scorm !== null) return scorm.startScormPlayer(app, root);
-  await start();
+  await start(() => restorePresentationIfSaved(app));
   bindShortcuts(app);
   bindFileDropAndPaste(app);
   warnOnInputTruncation();
-  await restorePresentationIfSaved(app);
   initDefaultPanel(app);
   createRoot(root).render(
     <StrictMode>

@@ -9,7 +9,6 @@ export const presentationModeTexts = {
   'present.cut': 'Partition the network',
   'present.heal': 'Heal the network',
   'present.noLeader': 'There is no leader right now.',
-  'present.asked': 'Finish the current question first.',
   'present.oneNode': 'There is only one node.',
   'present.messagesSoFar_one': '{{count}} message counted so far',
   'present.messagesSoFar_other': '{{count}} messages counted so far',

@@ -25,6 +25,7 @@ import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { TimelineDock, TimelineTab } from './TimelineDock';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import {
+  LazyBranchBar,
   LazyBugBanner,
   LazyCodePage,
   LazyDialogHost,
@@ -81,6 +82,13 @@ function ShownPage({ id, topBar }: { readonly id: AppId; readonly topBar: ReactN
   return (
     <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
       <AppContext value={isCompared ? comparison.combinedApp : app}>
+        {id === 'branch' && (
+          <SectionBoundary name="title">
+            <LazyBoundary>
+              <LazyBranchBar />
+            </LazyBoundary>
+          </SectionBoundary>
+        )}
         <div className="app">
           <SectionBoundary name="title">
             {topBar ?? <TopBar showsTitle={index === null} />}

@@ -34,6 +34,7 @@ const loaders = {
   lesson: () => import('./LessonDock'),
   writing: loadLessonEditor,
   compare: loadComparisonPage,
+  branch: () => import('../../features/branch/BranchBar'),
   atRest: () => import('./printingAndOfflineSetup'),
   bugBanner: () => import('../../features/counterexample/BugBannerWithActions'),
   violation: () => import('../../features/counterexample/explanationViews'),
@@ -60,6 +61,7 @@ export const LazyLessonEditorDock = createLazyComponent(
 export const LazyComparisonPage = createLazyComponent(
   async () => (await loaders.compare()).ComparisonPage,
 );
+export const LazyBranchBar = createLazyComponent(async () => (await loaders.branch()).BranchBar);
 export const LazyBugBanner = createLazyComponent(
   async () => (await loaders.bugBanner()).BugBannerWithActions,
 );

@@ -29,8 +29,8 @@ import { createRunAutosave } from './runAutosave';
 
 export interface PageRouter extends Router<App>, Pick<AppModeHandlers, 'showPage' | 'navigate'> {
   readonly autosave: RunAutosave;
-  /** Opens what the URL names, or plays the default run, and follows later changes of the URL. */
-  readonly start: () => Promise<void>;
+  /** Opens what the URL names, or plays the default run, and follows later changes of the URL. `restorePage` runs before a reloaded branch covers the page. */
+  readonly start: (restorePage?: () => Promise<void>) => Promise<void>;
 }
 
 /** How the user left Simulate. */
@@ -69,7 +69,46 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     if (!hasError()) acceptUrl();
     return result;
   };
+  const branchStore = (): App['stores']['branch'] => apps.branch.stores.branch;
+  /** Unlike `show`, this leaves the state of both `App`s as it is. */
+  const switchTo = (id: AppId): void => {
+    getApp().mode.beginLoad();
+    getActiveApp(getApp()).controls.pause();
+    autosave.leave();
+    shown.setState(id);
+  };
+  const showBranch: PageRouter['showBranch'] = (details) => {
+    const origin = shown.getState();
+    if (origin === 'branch') branchStore().setState(details);
+    else {
+      // The URL may be a second behind the run.
+      const fragment = readRoute().kind === 'run' && getApp().runAccess.getUrlFragmentSync();
+      if (fragment && isAtShownUrl()) {
+        writePageUrl('replace', fragment, readEntry());
+        acceptUrl();
+      }
+      branchStore().setState({ ...details, origin, url: shownUrl ?? '', entry: readEntry() });
+      switchTo('branch');
+    }
+    apps.branch.controls.changed(origin === 'branch' ? 'entered' : 'opened');
+  };
+  const closeBranch = (): void => {
+    const branch = branchStore().getState();
+    if (branch === null) return;
+    switchTo(branch.origin);
+    shownUrl = branch.url;
+    branchStore().setState(null, true);
+  };
+  const leaveBranch = (): boolean => {
+    const branch = branchStore().getState();
+    if (branch === null) return false;
+    if (branch.url !== readPageUrl().href) writePageUrl('push', branch.url, branch.entry);
+    clearModeNotices();
+    show(branch.origin);
+    return true;
+  };
   const show = (id: AppId, cause?: OpenCause, index: IndexView | null = null): void => {
+    if (id !== 'branch') closeBranch();
     const [before, next] = [getApp(), apps[id]];
     loading.abort();
     if (next !== before || index !== pageStore.getState().index) {
@@ -106,6 +145,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     // Drops a change that is still loading for the run that the user is leaving.
     getApp().mode.beginLoad();
     autosave.leave();
+    if (branchStore().getState()?.url === readPageUrl().href) return leaveBranch;
     if (route.kind === 'index') return () => showIndex(route.view);
     const isSimulateRun = !namesPageOrMaterial(route) && readEntry().showsCode !== true;
     const isReturning = isSimulateRun && !showsSimulate() && departure.url === readPageUrl().href;
@@ -134,7 +174,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     const { resume } = apps.learn.stores.lesson.getState();
     if (page === 'learn' && !isShown && resume !== null) return leaveFor(() => resume);
     if (page === 'learn' || page === 'teach') return navigate({ kind: 'index', view: page });
-    if (isShown) return;
+    if (isShown) return void leaveBranch();
     if (page === 'code') {
       const hasRun = apps.code.session.scenario.program !== undefined;
       return hasRun ? returnTo(() => show('code')) : navigate({ kind: 'code' });
@@ -146,7 +186,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     return navigate(parseRunRoute(savedRun), { showsCode: false });
   };
 
-  const start = async (): Promise<void> => {
+  const openFirstUrl = async (): Promise<void> => {
     const { simulate } = apps;
     const plays = !prefersReducedMotion();
     if (savedPage.run !== undefined && readRoute().kind === 'start')
@@ -164,6 +204,15 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     const wasPlaying = plays && pageStore.getState().index !== null;
     departure = { wasPlaying, savedRun: readSessionStorage('simulate') };
   };
+  const start: PageRouter['start'] = async (restorePage) => {
+    const { branch } = readEntry();
+    const { hash } = readPageUrl();
+    const link = (branch && takeUrlFragmentForReload(hash)) ?? hash;
+    if (branch) writePageUrl('replace', branch.url, branch.entry);
+    await openFirstUrl();
+    await restorePage?.();
+    if (branch) await (await import('./restoreBranch')).restoreBranch(apps.branch, link, branch);
+  };
 
   return {
     apps,
@@ -174,6 +223,8 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     showPage,
     open,
     show,
+    showBranch,
+    leaveBranch,
     clear,
     readEntry,
     returnToSimulate: () => {

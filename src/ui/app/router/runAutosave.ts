@@ -39,7 +39,8 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
 
   const storeWork = (fragment: string | null): void => {
     const app = getApp();
-    if (fragment === null || isLessonMode(app.mode.getState())) return;
+    if (fragment === null || isLessonMode(app.mode.getState()) || app === app.router.apps.branch)
+      return;
     writeWork(app.runAccess.content(false), fragment, isChanged);
     // After a reload on another page, Simulate opens this.
     if (getCurrentPage(app) === 'simulate') writeSessionStorage('simulate', fragment);
@@ -71,7 +72,8 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
     const isPaused = !stores.player.getState().playing;
     const fragment = runAccess.getUrlFragmentSync(withPosition || isPaused, isNew);
     if (fragment === null) return;
-    const entry = { showsCode: mode.getState().kind === 'program' };
+    const branch = stores.branch.getState();
+    const entry = { showsCode: mode.getState().kind === 'program', ...(branch && { branch }) };
     router.writeUrl(isNew ? 'push' : 'replace', getRouteUrl(parseRunRoute(fragment)), entry);
     storeWork(fragment);
     isChanged = false;

@@ -31,6 +31,7 @@ import { seekToEndOfFirstElection } from '../../state/persistence/openRuns';
 import type { PageRouter } from '../router/createRouter';
 import { createRouter } from '../router/createRouter';
 import { replaceRun } from '../../state/actions/replaceRun';
+import { branchForCommand } from '../../state/actions/branchActions';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;
@@ -70,6 +71,7 @@ function createPageApp(
       await runAccess.openScenario(after, from, { cause: 'revise' });
       notifyOfScenarioEdit(before, after);
     },
+    redirect: (command) => branchForCommand(app, command)?.[0]?.controls,
     drawSeed: generateSeed,
     onRunRestored: () =>
       mode.send({ type: 'openRun', scenario: session.scenario, cause: 'revise' }),
@@ -105,14 +107,15 @@ export function composeApp(session: Session, ownModes?: AppModeHandlers): Compos
   apps.simulate = createPageApp(session, shared);
   apps.learn = createPageApp(createSession(scenario, algorithm), shared);
   apps.code = createPageApp(createSession(scenario, algorithm), shared, { kind: 'program' });
+  apps.branch = createPageApp(createSession(scenario, algorithm), shared);
   // Writing the URL loads the code that encodes share links, so the first write is postponed to
   // keep it from delaying the first animated frame.
   markFirstMovingFrame(apps.simulate, () =>
     window.setTimeout(router.autosave.fillEmptyUrl, FIRST_URL_WRITE_DELAY_MS),
   );
-  const start = (): Promise<void> => {
+  const start: ComposedApp['start'] = (restorePage) => {
     seekToEndOfFirstElection(session);
-    return router.start();
+    return router.start(restorePage);
   };
   return { app: apps.simulate, start };
 }

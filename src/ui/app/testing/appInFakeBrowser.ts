@@ -116,7 +116,12 @@ async function loadPage(entries: HistoryEntry[], sessionStorage: FakeStorage): P
     requestAnimationFrame: (draw: (ms: number) => void) => setTimeout(draw, 16, performance.now()),
     cancelAnimationFrame: clearTimeout,
     getComputedStyle: () => ({ fontSize: '16px' }),
-    document: { documentElement: { dataset: {} }, baseURI: SITE, addEventListener: vi.fn() },
+    document: {
+      documentElement: { dataset: {} },
+      baseURI: SITE,
+      addEventListener: vi.fn(),
+      querySelector: () => null,
+    },
     fetch: async ({ url }: Request) =>
       new Response(hostedFiles.get(url.slice(SITE.length)) ?? '<html>'),
   };
@@ -173,7 +178,11 @@ export const openTab = (url = ''): Promise<Tab> =>
   loadPage([{ url: SITE + url, state: null }], new FakeStorage());
 
 export async function createRunLink(scenario: Scenario): Promise<string> {
-  const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
+  const algorithm = (await loadAlgorithmWithProperties(
+    scenario.algorithm,
+    undefined,
+    scenario.bug,
+  ))!;
   const link = encodeShareLink({ ...createSession(scenario, algorithm).toLink(), scenario });
   return link.ok ? link.value : '';
 }

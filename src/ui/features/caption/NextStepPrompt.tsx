@@ -19,6 +19,7 @@ import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { Button } from '../../components/Button';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
+import { getActiveApp } from '../../state/context/currentMode';
 
 export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | null }): ReactNode {
   const app = useApp();
@@ -31,7 +32,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   );
   const done = useStore(suggestionStore, (state) => state.done);
   const invitation =
-    inLesson || end !== null
+    inLesson || end !== null || stores.branch.getState() !== null
       ? null
       : getCurrentOnboardingPrompt(done, session, unfinishedLesson !== null);
   useLayoutFlag('remedy', !inLesson && end !== null);
@@ -74,7 +75,8 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   );
 }
 
-function applyRemedy({ controls }: App, { remedy, node }: StuckClusterDiagnosis): void {
+function applyRemedy(app: App, { remedy, node }: StuckClusterDiagnosis): void {
+  const { controls } = app;
   switch (remedy) {
     case 'restart':
     case 'resume':
@@ -95,7 +97,7 @@ function applyRemedy({ controls }: App, { remedy, node }: StuckClusterDiagnosis)
     case 'replay':
       return controls.replay();
   }
-  controls.play();
+  getActiveApp(app).controls.play();
 }
 
 /** Performs the action that an onboarding prompt suggests. */

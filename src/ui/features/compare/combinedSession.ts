@@ -97,15 +97,21 @@ export class CombinedSession implements Session {
     this.first.forgetFrom(place);
   }
 
-  /** Applies the intent of an action on `run` to every run. If one cannot take it, applies nothing and returns null. */
-  applyToAll(run: Session, command: CommandAction): readonly UserActionResult[] | null {
+  /** Returns the intent of an action on `run`, or null if one of the runs cannot take it. */
+  findIntent(run: Session, command: CommandAction): CommandAction | null {
     const [first, second, third] = this.runs;
     // A bug and its correct twin get the very same commands.
     const areTwins = second && !third && areBugTwins(first!.scenario, second.scenario);
     const intent = areTwins ? command : recordIntent(command, run);
     if (!this.runs.every((one) => canApplyIntent(intent, one.toScenario(), one.algorithm)))
       return null;
-    return this.runs.map((one) => one.act(intent));
+    return intent;
+  }
+
+  /** Applies the intent of an action on `run` to every run. If one cannot take it, applies nothing and returns null. */
+  applyToAll(run: Session, command: CommandAction): readonly UserActionResult[] | null {
+    const intent = this.findIntent(run, command);
+    return intent && this.runs.map((one) => one.act(intent));
   }
 
   act(command: CommandAction): UserActionResult {

@@ -20,6 +20,7 @@ import { createComparisonStepControls, seekToAllAnswers } from './comparisonStep
 import type { CombinedSession } from './combinedSession';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { generateSeed } from '../../lib/randomSeed';
+import { branchForCommand } from '../../state/actions/branchActions';
 
 export interface ComparisonControlsDependencies {
   /** The `App` of the main run, which is the run that the URL tracks. */
@@ -27,7 +28,7 @@ export interface ComparisonControlsDependencies {
   readonly together: CombinedSession;
   /** Cluster names, in display order. */
   readonly names: readonly string[];
-  /** The time by which every cluster has had a leader. Commands are rejected before it. */
+  /** The time by which every cluster has had a leader. An earlier fault needs a branch. */
   readonly ledUs: Micros;
   readonly player: PlaybackDriver;
   /** The UI stores of the first cluster, including the player store that all clusters share. */
@@ -78,7 +79,10 @@ export function createComparisonControls(
     command: CommandAction,
     then?: () => void,
   ): UserActionResult | null => {
-    if (together.playhead.us < ledUs) {
+    const isEarly = together.playhead.us < ledUs;
+    const branch = together.findIntent(run, command) && branchForCommand(own, command, isEarly);
+    if (branch !== null) return branch[together.runs.indexOf(run)]!.controls.act(command, then);
+    if (isEarly) {
       const way = { key: 'compare.toLed', go: () => time.seekUs(ledUs) };
       showNotice({ key: 'compare.notLed', values: {}, tone: 'info', way });
       return null;

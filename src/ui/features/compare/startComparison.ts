@@ -72,7 +72,8 @@ function showComparison(
   const names = getComparedClusterNames(together.runs);
   const shortNames = names.map(({ short }) => short);
   const { time, span } = createRunStores();
-  const common = { player: createPlayerStore(), time, span, lesson: own.stores.lesson };
+  const { lesson, branch } = own.stores;
+  const common = { player: createPlayerStore(), time, span, lesson, branch };
   common.player.setState({ playing, pace: own.stores.player.getState().pace });
   const getStores = (index: number): RunStores => ({
     ...(index === 0 ? own.stores : createRunStores()),
@@ -129,6 +130,16 @@ function showComparison(
     changeSetup: (scenario) => {
       const rest = together.runs.slice(1).map((run) => withEnvironmentOf(scenario, run.scenario));
       void loadClusters(own, [scenario, ...rest]).then(revise);
+    },
+    showBranch: (app, runs) => {
+      const sessions = runs.map(({ scenario, playhead }, index) => {
+        if (index === 0) return app.session;
+        const session = createSession(scenario, together.runs[index]!.algorithm);
+        seekSessionToPosition(session, playhead);
+        return session;
+      });
+      const setup = { together: new CombinedSession(sessions), ledUs: 0 };
+      showComparison(app, setup, { playing: false, cause: 'revise' });
     },
     getTitle: () => getComparisonTitle(together.runs, shortNames),
     summarize: () => summarizeComparison(together.runs),

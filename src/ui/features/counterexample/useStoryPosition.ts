@@ -1,5 +1,5 @@
 /** Keeps track of the current step of a story, which follows the playhead. */
-import { useState } from 'react';
+import { useKeptState } from '../../lib/useKeptState';
 import type { Playhead } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { Story } from './story';
@@ -18,12 +18,14 @@ interface Choice extends Playhead {
   readonly revision: number;
 }
 
+const choices = new WeakMap<object, Choice | null>();
+
 export function useStoryPosition<S extends Story>(story: S): StoryPosition<S> {
   const app = useApp();
   const { session } = app;
   useSessionTick();
   // The last step and the outcome are often the same event, so the playhead cannot tell them apart.
-  const [choice, setChoice] = useState<Choice | null>(null);
+  const [choice, setChoice] = useKeptState(choices, session, null);
   const { playhead, revision } = session;
   const isChosen =
     choice?.revision === revision && choice.event === playhead.event && choice.us === playhead.us;

@@ -5,9 +5,10 @@
 
 /**
  * An action of a presentation remote. `on` advances. `pause` pauses playback, or advances if
- * already paused. `start` is the remote's "start slide show" key.
+ * already paused. `start` is the remote's "start slide show" key. `return` leaves a branch, and
+ * otherwise goes back.
  */
-export type ClickerAction = 'on' | 'back' | 'pause' | 'dark' | 'start';
+export type ClickerAction = 'on' | 'back' | 'return' | 'pause' | 'dark' | 'start';
 
 const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
   PageDown: 'on',
@@ -18,7 +19,7 @@ const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
   PageUp: 'back',
   ArrowLeft: 'back',
   ArrowUp: 'back',
-  Backspace: 'back',
+  Backspace: 'return',
   '.': 'dark',
   b: 'dark',
   B: 'dark',

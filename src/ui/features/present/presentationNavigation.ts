@@ -27,6 +27,7 @@ import { findNextRound, findPreviousRound, isPlainExercise } from './exerciseRou
 import { getNextPresentationStep } from './nextPresentationStep';
 import type { PresentationStep } from './nextPresentationStep';
 import { presentationStore } from './presentationStore';
+import { leaveBranchAtStart } from '../../state/actions/branchActions';
 
 /** Virtual time to compute per step while searching for the next key event. */
 const SEARCH_STEP_US = 1000;
@@ -63,7 +64,7 @@ export async function advancePresentation(app: App): Promise<void> {
 
 /** Goes back one step in the presentation, undoing the last press of Next. */
 export function stepPresentationBack(app: App): void {
-  if (clearBlackScreen()) return;
+  if (clearBlackScreen() || leaveBranchAtStart(app)) return;
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
   if (getPendingPresentationStep(app) === 'wait') return;

@@ -1,6 +1,5 @@
 /**
  * One-click fault actions for presenters: crash the leader, partition the network and heal it.
- * Playback resumes after each.
  */
 import type { LucideIcon } from 'lucide-react';
 import { Bandage, PowerOff, Scissors } from 'lucide-react';
@@ -10,7 +9,7 @@ import { getPageAction } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import { chooseNodesToPartitionOff } from '../../state/player/chooseNodesToPartitionOff';
 import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
-import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+import { canBranch } from '../../state/actions/branchActions';
 
 export type PresenterFaultActionId = 'crash' | 'cut' | 'heal';
 
@@ -62,14 +61,9 @@ export function getPresenterActionBlockReason(
   app: App,
   { getCommand, unavailableKey }: PresenterFaultAction,
 ): string | null {
-  const { active } = app.stores.lesson.getState();
-  if (active !== null && isAwaitingAnswer(active)) return 'present.asked';
-  // Playback cannot continue at the end of a lesson scene, so the effects of a fault could not be
-  // shown.
-  return (
-    getPageAction('toggle').blocked?.(app) ??
-    (getCommand(app.session) === null ? unavailableKey : null)
-  );
+  // Without a branch, the effects of a fault at the end of a scene could not be shown.
+  const atEnd = canBranch(app) ? null : getPageAction('toggle').blocked?.(app);
+  return atEnd ?? (getCommand(app.session) === null ? unavailableKey : null);
 }
 
 export function runPresenterFaultAction(app: App, id: PresenterFaultActionId): void {
@@ -78,5 +72,4 @@ export function runPresenterFaultAction(app: App, id: PresenterFaultActionId): v
   const command = action.getCommand(app.session);
   if (command === null) return;
   app.controls.act(command);
-  app.controls.play();
 }

@@ -14,6 +14,7 @@ import { startBroadcastingNotes, getPresenterConnection } from './presenterWindo
 import { enterFullscreenOnNextInput } from './fullscreen';
 import { isLessonMode } from '../../state/modes/modeTransitions';
 import { setLessonLocation } from '../lesson/control/lessonMode';
+import { waitForSceneOpen } from '../lesson/control/waitForSceneOpen';
 
 interface SavedPresentation {
   readonly present: boolean;
@@ -55,25 +56,6 @@ export function savePresentationOnPageHide({ router }: App): void {
           };
     const saved: SavedPresentation = { present, sharing, lesson };
     savePresentationState(present || sharing !== null ? JSON.stringify(saved) : null);
-  });
-}
-
-/**
- * Resolves once the lesson scene has opened. Until then the page holds the previous run, which
- * could give away the answer to a question.
- */
-function waitForSceneOpen({ stores }: App): Promise<void> {
-  const isSceneOpen = (): boolean => {
-    const { active } = stores.lesson.getState();
-    return active?.phase !== 'opens' || isStudentHomework(active);
-  };
-  if (isSceneOpen()) return Promise.resolve();
-  return new Promise((resolve) => {
-    const unsubscribe = stores.lesson.subscribe(() => {
-      if (!isSceneOpen()) return;
-      unsubscribe();
-      resolve();
-    });
   });
 }
 

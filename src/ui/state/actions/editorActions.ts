@@ -36,6 +36,7 @@ export function closeProgramEditor({ router }: App): void {
 
 /** The lesson editor is not a mode, because it stays open while the author opens runs to add as scenes. */
 export function openLessonEditorPanel(app: App): void {
+  app.router.leaveBranch();
   closeProgramEditor(app);
   if (pageStore.getState().index !== null) void app.modes.showPage('simulate');
   app.router.apps.simulate.stores.lesson.setState({ writing: true });

@@ -18,6 +18,7 @@ import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';
 import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
 import { toggleEventHold } from './clusterShortcutHandlers';
 import type { PageActionTable } from './pageActionTypes';
+import { leaveBranchAtStart } from './branchActions';
 
 const getAtStartReason = ({ session }: App): string | null =>
   session.playhead.event === 0 ? 'time.atStart' : null;
@@ -81,7 +82,7 @@ export const PLAYBACK_PAGE_ACTIONS = {
     keys: ['Shift+ArrowLeft', 'PageUp'],
     icon: SkipBack,
     blocked: getAtStartReason,
-    go: ({ controls }) => controls.keyEventBack(),
+    go: (app) => void (leaveBranchAtStart(app) || app.controls.keyEventBack()),
   },
   keyEventForward: {
     group: 'time',

@@ -21,6 +21,7 @@ import { handleEscape, toggleActionHistoryPanel } from './clusterShortcutHandler
 import { openProgramEditor } from './editorActions';
 import { openGradingPage } from './openGradingPage';
 import type { PageActionTable } from './pageActionTypes';
+import { undoLastChange } from './branchActions';
 
 const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
   pageStore.setState({ dialog });
@@ -32,7 +33,7 @@ export const TOOL_PAGE_ACTIONS = {
     keys: ['u', '$mod+z'],
     icon: Undo2,
     blocked: ({ controls }) => (controls.canUndo() ? null : 'tools.nothingToUndo'),
-    go: ({ controls }) => controls.undo(),
+    go: undoLastChange,
   },
   redo: {
     group: 'page',
@@ -42,6 +43,13 @@ export const TOOL_PAGE_ACTIONS = {
     icon: Redo2,
     blocked: ({ controls }) => (controls.canRedo() ? null : 'tools.nothingToRedo'),
     go: ({ controls }) => controls.redo(),
+  },
+  leaveBranch: {
+    group: 'page',
+    words: 'Go back to where you went off script',
+    keys: ['Backspace'],
+    go: ({ router }) => void router.leaveBranch(),
+    unlisted: true,
   },
   done: {
     group: 'page',

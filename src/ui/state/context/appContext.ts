@@ -17,6 +17,7 @@ import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/createRunStores';
 import type { Router } from './routerTypes';
 import type { Route } from '../../lib/route';
+import type { RunBranch } from '../../../session/commands/branchRun';
 
 /**
  * Functions that enter and leave app modes such as lessons and presentations. The entry point
@@ -92,6 +93,8 @@ export interface ActiveComparison extends ClosableComparison {
   ) => boolean;
   /** Restarts the comparison with these settings of the first cluster. The others get its environment. */
   readonly changeSetup: (scenario: Scenario) => void;
+  /** Compares the branches of these clusters in `app`, which has the first one open. */
+  readonly showBranch: (app: App, runs: readonly RunBranch[]) => void;
   /** Ends the comparison and keeps the main run, including its actions. */
   readonly leave: () => void;
 }

@@ -11,12 +11,18 @@ import { useApp } from './appContext';
 const toPage = (index: IndexView | null, mode: Mode<unknown>): PageId =>
   index === null ? getModePage(mode) : getIndexPage(index);
 
-export const getCurrentPage = ({ mode }: App): PageId =>
-  toPage(pageStore.getState().index, mode.getState());
+/** A branch belongs to the page that it came from. */
+export function getPageApp(app: App): App {
+  const branch = app.stores.branch.getState();
+  return branch === null ? app : app.router.apps[branch.origin];
+}
+
+export const getCurrentPage = (app: App): PageId =>
+  toPage(pageStore.getState().index, getPageApp(app).mode.getState());
 
 export function useCurrentPage(): PageId {
   const index = useStore(pageStore, (state) => state.index);
-  return useStore(useApp().mode, (mode) => toPage(index, mode));
+  return useStore(getPageApp(useApp()).mode, (mode) => toPage(index, mode));
 }
 
 /** True on the lists, and on Code until a program runs. */

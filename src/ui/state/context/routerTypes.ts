@@ -2,9 +2,10 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { OpenCause } from '../modes/modeTransitions';
 import type { ActiveLesson, LessonInstance } from '../stores/lessonStore';
+import type { Branch } from '../stores/branchStore';
 
-/** The pages that own an `App`. That of Learn plays all lessons, including lectures and previews. */
-export type AppId = 'simulate' | 'learn' | 'code';
+/** Three pages and the branch each own an `App`. That of Learn plays all lessons, including lectures and previews. */
+export type AppId = Branch['origin'] | 'branch';
 
 /** Shows what has been loaded, in one synchronous step. */
 export type Commit<T = unknown> = () => T;
@@ -13,6 +14,8 @@ export type Commit<T = unknown> = () => T;
 export interface HistoryEntry {
   /** A program's run has the same URL on Simulate and on Code. */
   readonly showsCode?: boolean;
+  /** Set if the URL is that of a branch. */
+  readonly branch?: Branch;
   /** The title of the lesson. */
   readonly lesson?: string;
   readonly practice?: Pick<ActiveLesson, 'at' | 'tried'> &
@@ -26,6 +29,10 @@ export interface Router<App> {
   readonly open: <T>(load: (signal: AbortSignal) => Promise<Commit<T>>) => Promise<T | null>;
   /** Shows an `App` at once, and aborts what is loading. Pass `cause` if a run has just opened in it. */
   readonly show: (id: AppId, cause?: OpenCause) => void;
+  /** Covers the shown `App` with that of the branch, which has its run already. */
+  readonly showBranch: (details: Pick<Branch, 'start' | 'undetecting'>) => void;
+  /** Uncovers the `App` that the branch came from. Returns false outside a branch. */
+  readonly leaveBranch: () => boolean;
   /** Shows the run that Simulate has, and puts it back into the URL. */
   readonly returnToSimulate: () => void;
   /** Gives an `App` the default run. */

@@ -14,7 +14,7 @@ import type { OpenCause } from '../modes/modeTransitions';
 import { getModeComparison } from '../modes/modeTransitions';
 import { getNonDefaultViewSettings } from '../stores/scenarioViewSettings';
 import { findLabOfRun } from '../programs/assignmentLink';
-import { getShownApp } from '../context/currentMode';
+import { getPageApp, getShownApp } from '../context/currentMode';
 import type { RunCommit } from './openRuns';
 import { linkCodec, loadAtPosition, loadLinkCodec, loadRunLink, loadScenario } from './openRuns';
 import { runFragments } from '../actions/replaceRun';
@@ -64,7 +64,8 @@ export function createRunOpenSaveApi(
     },
     getUrlFragmentSync: (withPosition = true, isNew = false) => {
       if (linkCodec === null) return null;
-      const { session, mode } = getApp();
+      const { session } = getApp();
+      const { mode } = getPageApp(getApp());
       const run = content(withPosition);
       const previous = isNew ? undefined : runFragments.get(session);
       const fragment = linkCodec.getUrlFragmentForRun(run, previous ?? '');

@@ -56,6 +56,7 @@ export interface RunControls {
   /**
    * Issues a command at the playhead and then calls the `then` callback. If no callback is given, a
    * paused run steps past the command's immediate effects, and a lesson task resumes playback.
+   * The command may start a branch, so continue with `getActiveApp()`.
    */
   act(command: CommandAction, then?: () => void): UserActionResult | null;
   intervene(what: QuickAction, node: NodeId | null): UserActionResult | null;
@@ -98,6 +99,8 @@ export interface RunControlsDependencies {
   readonly address: UrlSync;
   /** Reopens the scenario with a change applied, loading any code that it needs. */
   readonly edit: (change: ScenarioEdit) => Promise<void>;
+  /** Returns the controls that take the command instead, if it starts a branch. */
+  readonly redirect?: (command: CommandAction) => RunControls | undefined;
   /** Returns a random seed. */
   readonly drawSeed: () => string;
   /** Called when undo or redo has brought back another scenario. */
@@ -137,6 +140,8 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     }
   };
   const runCommand = (command: CommandAction, then?: () => void): UserActionResult | null => {
+    const branch = ports.redirect?.(command);
+    if (branch !== undefined) return branch.act(command, then);
     const acted = session.act(command);
     undoManager.recordRunChange();
     if (then !== undefined) then();

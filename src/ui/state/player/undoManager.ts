@@ -62,9 +62,9 @@ export function createUndoManager({
     stores.player.setState({ playing: false });
     onChange();
   };
-  /** Undo stops at the start of a lesson scene. */
+  /** Undo stops at the start of a lesson scene or a branch. */
   const isAtSceneStart = (): boolean =>
-    stores.lesson.getState().active !== null && history.hasJustOpened;
+    (stores.lesson.getState().active ?? stores.branch.getState()) !== null && history.hasJustOpened;
   const canUndo = (): boolean =>
     isAtSceneStart() ? history.hasJustMoved : session.canUndo || history.canUndo;
   return {

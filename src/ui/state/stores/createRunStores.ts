@@ -13,6 +13,7 @@ import { createLessonStore } from './lessonStore';
 import { INITIAL_LEADER_BAR_SPAN_US } from '../../../drawing/leader-bar/leaderBarLayout';
 import { createTimeNavigationStore } from './timeNavigationStore';
 import { createTimelineStore } from './timelineStore';
+import { createBranchStore } from './branchStore';
 
 export type RunStores = ReturnType<typeof createRunStores>;
 
@@ -32,5 +33,6 @@ export function createRunStores() {
     span: createStore(() => ({ opened: -1, us: INITIAL_LEADER_BAR_SPAN_US })),
     timeline: createTimelineStore(),
     lesson: createLessonStore(),
+    branch: createBranchStore(),
   };
 }

@@ -10,6 +10,7 @@ import { createHomeworkDraft, lessonToDraft } from '../drafts/lessonDraft';
 import { draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
 import { exportPanelStore } from '../drafts/pickerStore';
 import { openLessonEditorPanel } from '../../../state/actions/editorActions';
+import { getPageApp } from '../../../state/context/currentMode';
 
 const isEditorShown = ({ stores: { lesson, view } }: App): boolean =>
   isEditingLesson(lesson.getState()) && view.getState().panel === null;
@@ -19,7 +20,7 @@ export function toggleLessonEditor(app: App): void {
   const { lesson, view } = app.router.apps.simulate.stores;
   const isOpen = isEditorShown(app);
   markSuggestionDone('lesson');
-  const { active } = app.stores.lesson.getState();
+  const { active } = getPageApp(app).stores.lesson.getState();
   if (active !== null) {
     app.router.returnToSimulate();
     if (!isKeyWithheld(active)) offerCopy(active);

@@ -26,6 +26,7 @@ import {
 } from './sceneDisplayRules';
 import { updateLessonProgress } from './sceneProgress';
 import { enterLessonMode } from './lessonMode';
+import { canBranch, openBranch } from '../../../state/actions/branchActions';
 
 /** Opens a lesson at scene `at`, in the `App` of Learn. */
 export function openLesson(
@@ -253,6 +254,20 @@ export async function playSceneWithoutAnswering(app: App): Promise<boolean> {
   const { run } = active;
   if (run === null || run.from === null) return false;
   return loadSceneRun(app, { ...active, run, phase: 'plays' }, run.from, run.until, 'keep');
+}
+
+/**
+ * Shows the scene's run with all controls, as a branch that plays past the scene's end. A task is
+ * solved in the scene's own run, so it only gets the controls, as graded work does.
+ */
+export function exploreScene(app: App): void {
+  const { lesson } = app.stores;
+  if (!canBranch(app) || lesson.getState().active?.run?.scene.scene.task !== undefined)
+    return lesson.setState({ isExploring: true });
+  openBranch(app, ({ session }) => {
+    const { untilMs: _end, ...scenario } = session.toScenario();
+    return { scenario, playhead: session.playhead, hasNoDetection: false };
+  });
 }
 
 export function setAnswerRevealed({ stores }: App, revealed: boolean): void {

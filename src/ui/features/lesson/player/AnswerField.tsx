@@ -8,6 +8,7 @@ import { getOptionLetter } from '../../../../lessons/answerOptionLetters';
 import { LessonText } from './LessonText';
 import { Checkbox } from '../../../components/forms/Checkbox';
 import { TextField } from '../../../components/forms/TextField';
+import { useKeptState } from '../../../lib/useKeptState';
 import './answerField.css';
 
 interface Props {
@@ -26,13 +27,19 @@ export function AnswerField(props: Props): ReactNode {
   return <Field {...props} />;
 }
 
+const typedTexts = new WeakMap<object, string>();
+
 function NumberField({ run, value, onChange }: Props): ReactNode {
   const { t } = useTranslation();
-  const [text, setText] = useState(value?.type === 'number' ? String(value.value) : '');
+  const [text, setText] = useKeptState(
+    typedTexts,
+    run,
+    value?.type === 'number' ? String(value.value) : '',
+  );
   const parsed = parseResponse(text, run.scene);
   // The answer can also change in another tab.
   const number = value?.type === 'number' ? value.value : null;
-  const [lastNumber, setLastNumber] = useState(number);
+  const [lastNumber, setLastNumber] = useState<number | null>();
   if (number !== lastNumber) {
     setLastNumber(number);
     if (number !== (parsed.ok ? parsed.value.value : null)) setText(String(number ?? ''));

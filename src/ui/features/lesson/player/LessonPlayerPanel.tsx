@@ -17,7 +17,7 @@ import { Button } from '../../../components/Button';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { PresentedLesson } from './PresentationLessonView';
-import { answerQuestion, goToLessonScene } from '../control/lessonController';
+import { answerQuestion, exploreScene, goToLessonScene } from '../control/lessonController';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { LessonLoading } from './LessonLoading';
@@ -139,11 +139,11 @@ function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTML
  * header switches back.
  */
 export function ExploreButton(): ReactNode {
-  const { stores } = useApp();
+  const app = useApp();
   const { t } = useTranslation();
   if (useLessonLayout() !== 'focused') return null;
   const explore = (): void => {
-    flushSync(() => stores.lesson.setState({ isExploring: true }));
+    flushSync(() => exploreScene(app));
     document.querySelector<HTMLElement>('.title-row__lesson')?.focus();
   };
   return (

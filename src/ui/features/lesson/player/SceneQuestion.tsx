@@ -28,6 +28,7 @@ import { PlaySceneButton, scrollLessonTo } from './PlaySceneButton';
 import { LessonText } from './LessonText';
 import { getOptionLetter, listOptionKeys } from '../../../../lessons/answerOptionLetters';
 import { AnswerVerdict } from './AnswerVerdict';
+import { useKeptState } from '../../../lib/useKeptState';
 
 export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
@@ -120,10 +121,12 @@ export function CheckAnswerButton(): ReactNode {
   );
 }
 
+const draftAnswers = new WeakMap<object, QuestionResponse | null>();
+
 function AnswerForm({ activeLesson, run, ask }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const [value, setValue] = useState<QuestionResponse | null>(null);
+  const [value, setValue] = useKeptState(draftAnswers, run, null);
   const [isMissing, setMissing] = useState(false);
   return (
     <form

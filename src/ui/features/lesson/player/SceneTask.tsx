@@ -4,7 +4,7 @@
  */
 import { Lightbulb } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, LessonTask } from '../../../../lessons';
 import { openGradingPage } from '../../../state/actions/openGradingPage';
@@ -24,6 +24,7 @@ import { scrollLessonTo } from './PlaySceneButton';
 import { isHomework, isVaryingScene } from '../control/sceneDisplayRules';
 import { AnswerVerdict } from './AnswerVerdict';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
+import { useKeptState } from '../../../lib/useKeptState';
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -31,11 +32,14 @@ interface Props {
   readonly task: LessonTask;
 }
 
+const openHints = new WeakMap<object, boolean>();
+const openSubmissions = new WeakMap<object, boolean>();
+
 export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const [isHinted, setHinted] = useState(false);
-  const [isSubmitting, setSubmitting] = useState(false);
+  const [isHinted, setHinted] = useKeptState(openHints, run, false);
+  const [isSubmitting, setSubmitting] = useKeptState(openSubmissions, run, false);
   useSessionTick();
   useLayoutFlag('task-controls');
   const { acts: count = 0, met = false } = getLessonTaskState(app) ?? {};

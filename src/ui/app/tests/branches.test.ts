@@ -1,0 +1,131 @@
+/** Tests when a fault starts a branch, and the ways out of one. */
+import { describe, expect, it } from 'vitest';
+import { exploreScene, goToLessonScene } from '../../features/lesson/control/lessonController';
+import { describeBranch } from '../../features/branch/describeBranch';
+import { narrationTexts } from '../../../narration/narrationTexts';
+import type { PageActionId } from '../../state/actions/pageActions';
+import { getPageAction } from '../../state/actions/pageActions';
+import { getActiveApp, getCurrentPage } from '../../state/context/currentMode';
+import { initPageTranslations } from '../startup/i18nSetup';
+import type { Tab } from '../testing/appInFakeBrowser';
+import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import {
+  describeShown,
+  isInBranch,
+  listSessions,
+  partition,
+  partitionAndPlayOn,
+} from '../testing/branchChecks';
+import {
+  COMPARED_SCENE,
+  COUNTEREXAMPLE,
+  createLessonLink,
+  EXERCISE,
+  HOMEWORK,
+  LESSON,
+  RUN,
+} from '../testing/modeWalkMaterial';
+import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
+
+installFakeSite({});
+initPageTranslations(narrationTexts);
+
+async function press(tab: Tab, ...actions: PageActionId[]): Promise<Tab> {
+  for (const action of actions) {
+    getPageAction(action).go(getActiveApp(tab.app), '');
+    await settle();
+  }
+  return tab;
+}
+
+const listHashes = (tab: Tab): string[] => listSessions(tab).map((run) => run.hashAt());
+const openAtEnd = async (id: string): Promise<Tab> =>
+  press(await openTab(`#scenario=${id}`), 'toEnd', 'toEnd');
+
+async function openScene(at: number): Promise<Tab> {
+  const tab = await openTab(createLessonLink(LESSON));
+  goToLessonScene(tab.app, at);
+  await settle();
+  return tab;
+}
+
+describe.each<[string, string, () => Promise<Tab>]>([
+  ['a lesson', 'lesson', () => openScene(0)],
+  ['a compared scene', 'lesson', () => openScene(COMPARED_SCENE)],
+  ['an exercise', 'exercise', async () => openTab(await createRunLink(EXERCISE))],
+  ['a counterexample', 'counterexample', async () => openTab(await createRunLink(COUNTEREXAMPLE))],
+  ['the end of bully/cs425', 'exercise', () => openAtEnd('bully/cs425')],
+  ['the end of zookeeper/typical', 'scenario', () => openAtEnd('zookeeper/typical')],
+])('a branch of %s', (_, origin, open) => {
+  it('returns with Backspace, Undo, Page Up and the Back button of the browser', async () => {
+    const tab = await open();
+    const before = describeShown(tab);
+    for (const way of ['leaveBranch', 'undo', 'keyEventBack', null] as const) {
+      partitionAndPlayOn(tab, 0);
+      await settle();
+      expect(describeBranch(tab.app)?.backLabel).toBe(`Back to ${origin}`);
+      await (way === null ? tab.goBack() : press(tab, way));
+      expect(describeShown(tab), String(way)).toEqual(before);
+    }
+  });
+
+  it('survives a reload, and replays from its link', async () => {
+    let tab = await open();
+    const before = listHashes(tab);
+    partitionAndPlayOn(tab, 100_000);
+    await press(tab, 'heal');
+    const [hashes, link] = [listHashes(tab), location.hash];
+    tab = await tab.load();
+    expect([isInBranch(tab), listHashes(tab)]).toEqual([true, hashes]);
+    expect(listHashes(await press(tab, 'leaveBranch'))).toEqual(before);
+    tab.close();
+    tab = await openTab(link);
+    expect([isInBranch(tab), listHashes(tab)]).toEqual([false, hashes]);
+  });
+});
+
+it('a run with time left takes a fault itself', async () => {
+  const tab = await openTab(await createRunLink(RUN));
+  partition(tab);
+  expect([isInBranch(tab), tab.app.session.world.groups.length]).toEqual([false, 2]);
+});
+
+it('homework has no branches', async () => {
+  const tab = await openTab(createLessonLink(HOMEWORK));
+  const { instance, id } = tab.app.stores.lesson.getState().active!;
+  await Promise.all([
+    openLessonInstance(tab.app, { ...instance!, key: 'ada' }, { id, at: 0, tried: {} }),
+    settle(),
+  ]);
+  expect(tab.app.stores.lesson.getState().active?.phase).toBe('stands');
+  tab.app.controls.act({ do: 'crash', node: 'leader' });
+  exploreScene(tab.app);
+  expect(isInBranch(tab)).toBe(false);
+});
+
+it('exploring a scene plays past its end', async () => {
+  const tab = await openScene(0);
+  const before = describeShown(tab);
+  const laterUs = 2000 * tab.app.session.scenario.untilMs!;
+  exploreScene(tab.app);
+  tab.app.session.seekUs(laterUs);
+  expect(tab.app.session.playhead.us).toBe(laterUs);
+  partitionAndPlayOn(tab, 1000);
+  expect(describeShown(await press(tab, 'leaveBranch'))).toEqual(before);
+});
+
+it('a branch belongs to its page, and ends with it', async () => {
+  const tab = await openScene(1);
+  partition(tab);
+  expect(getCurrentPage(tab.app)).toBe('learn');
+  await tab.app.modes.showPage('simulate');
+  expect(tab.app.router.leaveBranch()).toBe(false);
+  await tab.app.modes.showPage('learn').then(settle);
+  expect(tab.app.stores.lesson.getState().active?.at).toBe(1);
+});
+
+it('says that an algorithm has no failure detection', async () => {
+  const tab = await openTab('#learn=franklin');
+  partition(tab);
+  expect(describeBranch(tab.app)?.warning).toMatch(/^Franklin.* has no failure detection/);
+});

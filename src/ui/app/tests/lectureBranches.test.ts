@@ -1,0 +1,52 @@
+/**
+ * Partitions the network at the start, middle and end of every scene of the ready lectures.
+ *
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import { LECTURES } from '../../../lessons/syllabus';
+import {
+  goToLessonScene,
+  playSceneWithoutAnswering,
+} from '../../features/lesson/control/lessonController';
+import { updateLessonProgress } from '../../features/lesson/control/sceneProgress';
+import { runClickerAction } from '../../features/present/runClickerAction';
+import { getActiveApp } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { describeShown, isInBranch, partition, partitionAndPlayOn } from '../testing/branchChecks';
+
+installFakeSite({});
+
+it.each(LECTURES)('a partition leaves every scene of "$title" unchanged', async ({ id }) => {
+  const tab = await openTab(`#lecture=${id}`);
+  pageStore.setState({ present: true });
+  const { lesson } = tab.app.stores;
+  for (const [at, { title, task }] of lesson.getState().active!.loaded.lesson.scenes.entries()) {
+    goToLessonScene(tab.app, at);
+    await settle();
+    const fromUs = tab.app.session.playhead.us;
+    for (const share of [0, 0.5, 1]) {
+      if (share > 0) {
+        await Promise.all([playSceneWithoutAnswering(tab.app), settle()]);
+        const { session } = getActiveApp(tab.app);
+        session.seekUs(Math.round(fromUs + share * (session.scenario.untilMs! * 1000 - fromUs)));
+        updateLessonProgress(getActiveApp(tab.app));
+      }
+      const before = describeShown(tab);
+      if (task !== undefined && share < 1) {
+        // A task asks for faults, so they stay in its own run.
+        partition(tab);
+        expect([isInBranch(tab), tab.app.session.world.groups.length], title).toEqual([false, 2]);
+        getActiveApp(tab.app).controls.undo();
+      } else {
+        partitionAndPlayOn(tab, tab.app.session.scenario.timing ? 50_000 : 2_000_000);
+        await settle();
+        runClickerAction(getActiveApp(tab.app), 'return');
+      }
+      await settle();
+      expect(describeShown(tab), `${title} at ${share}`).toEqual(before);
+      expect(location.hash).toBe(`#lecture=${id}`);
+    }
+  }
+});

@@ -1,0 +1,46 @@
+/** Describes where a branch came from, and the way back. */
+import i18next from 'i18next';
+import { branchTexts } from '../../../i18n/en/branch';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { getAlgorithmName } from '../../state/context/algorithmName';
+import type { App } from '../../state/context/appContext';
+import { getComparison } from '../../state/context/currentMode';
+import { isLessonMode } from '../../state/modes/modeTransitions';
+
+registerUiTranslations(branchTexts);
+
+interface BranchDescription {
+  readonly title: string;
+  readonly origin: string;
+  readonly backLabel: string;
+  /** Names the algorithms that have no failure detection. Empty if all have one. */
+  readonly warning: string;
+}
+
+function describeOrigin(origin: App): string {
+  const { scenario } = origin.session;
+  const { active } = origin.stores.lesson.getState();
+  if (active === null)
+    return scenario.name ?? getComparison(origin)?.getTitle() ?? getAlgorithmName(scenario);
+  const { title: name, scenes } = active.loaded.lesson;
+  const title = scenes[active.at]?.title;
+  return title ? i18next.t('branch.scene', { name, number: active.at + 1, title }) : name;
+}
+
+/** Returns null outside a branch. */
+export function describeBranch(app: App): BranchDescription | null {
+  const branch = app.stores.branch.getState();
+  if (branch === null) return null;
+  const origin = app.router.apps[branch.origin];
+  const mode = origin.mode.getState();
+  const kind = !isLessonMode(mode) ? mode.kind : mode.page === 'teach' ? 'lecture' : 'lesson';
+  const names = branch.undetecting.map(
+    (index) => getComparison(origin)?.sides[index]?.name ?? getAlgorithmName(app.session.scenario),
+  );
+  return {
+    title: i18next.t('branch.title'),
+    origin: describeOrigin(origin),
+    backLabel: i18next.t(`branch.back.${kind}`),
+    warning: names.map((name) => i18next.t('branch.noDetection', { name })).join(' '),
+  };
+}

@@ -1,0 +1,96 @@
+/** Decides when a command leaves the script, and copies the run into the branch's `App` for it. */
+import type { CommandAction } from '../../../engine/protocol';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
+import type { RunBranch } from '../../../session/commands/branchRun';
+import { branchRun } from '../../../session/commands/branchRun';
+import { getDetectionUs } from '../../../session/detectionTime';
+import { isScormPackage } from '../../lib/detectHosting';
+import type { App } from '../context/appContext';
+import { getActiveApp, getComparison, getShownApp } from '../context/currentMode';
+import { pageStore } from '../stores/globalUiStore';
+import { selectNode } from '../stores/selectionStore';
+import { replaceRun } from './replaceRun';
+
+/** Graded work has no branches. A scene that is still opening is about to replace the run. */
+export function canBranch({ stores }: App): boolean {
+  const { instance, phase } = stores.lesson.getState().active ?? {};
+  const isGraded = instance?.purpose === 'homework' || instance?.purpose === 'preview';
+  return !isScormPackage && !isGraded && phase !== 'opens';
+}
+
+/** True if the run has no room for a fault at the playhead. */
+function isOffScript({ session, stores, mode }: App): boolean {
+  const { scenario, playhead } = session;
+  const branch = stores.branch.getState();
+  if (branch !== null) return playhead.event < (branch.start?.event ?? Infinity);
+  const leftUs = (getRunEndUs(scenario) ?? Infinity) - playhead.us;
+  if (leftUs <= 0) return true;
+  const { active, writing } = stores.lesson.getState();
+  if (active !== null)
+    return active.phase === 'seen' || active.loaded.lesson.scenes[active.at]?.task === undefined;
+  const { kind } = mode.getState();
+  // An author's faults become part of the scene, and a programmer's are repeated with the next code.
+  if (writing || kind === 'program' || scenario.branch !== undefined) return false;
+  return (
+    scenario.timing === 'textbook' ||
+    (kind === 'counterexample' && stores.view.getState().panel === 'violation') ||
+    // A failover takes a detection and an election.
+    leftUs < (pageStore.getState().present ? Infinity : 2 * getDetectionUs(session))
+  );
+}
+
+/** Shows the run that `derive` makes of each cluster, and returns the clusters' new `App`s. */
+export function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly App[] {
+  const { router, session, stores } = from;
+  const app = router.apps.branch;
+  const comparison = getComparison(from);
+  const runs = listClusters(from).map(derive);
+  const { scenario, playhead } = runs[0]!;
+  const { messages, positions, zoom, panel, timeline } = stores.view.getState();
+  const { pace, playing } = getActiveApp(from).stores.player.getState();
+  const { node } = stores.selection.getState();
+  replaceRun(app, { scenario, algorithm: session.algorithm }, 'open', playhead.event);
+  app.session.advanceTo(playhead.us, 0);
+  app.stores.view.setState({ messages, positions, zoom, timeline });
+  app.stores.view.setState({ panel: panel === 'violation' ? null : panel });
+  app.stores.player.setState({ pace });
+  selectNode(app.stores.selection, node);
+  comparison?.showBranch(app, runs);
+  router.showBranch({
+    start: scenario.branch === undefined ? null : playhead,
+    undetecting: runs.flatMap(({ hasNoDetection }, index) => (hasNoDetection ? [index] : [])),
+  });
+  getActiveApp(app).stores.player.setState({ playing });
+  return listClusters(app);
+}
+
+const listClusters = (app: App): readonly App[] =>
+  getComparison(app)?.sides.map((side) => side.app) ?? [app];
+
+/**
+ * Starts a branch if the command needs one, and returns the clusters to act on instead.
+ * `isRefused` is true if `app` cannot take the command for a reason of its own.
+ */
+export function branchForCommand(
+  app: App,
+  command: CommandAction,
+  isRefused = false,
+): readonly App[] | null {
+  // Choosing the order of events is not a fault.
+  if (['hold', 'choose', 'unhold'].includes(command.do) || app !== getShownApp(app)) return null;
+  if (!canBranch(app) || !(isRefused || isOffScript(app))) return null;
+  return openBranch(app, ({ session }) => branchRun(session));
+}
+
+/** Stepping back past a branch's first fault leaves the branch. Returns true if it did. */
+export function leaveBranchAtStart(app: App): boolean {
+  const isAtStart = app.session.playhead.us <= (app.stores.branch.getState()?.start?.us ?? -1);
+  return isAtStart && app.router.leaveBranch();
+}
+
+/** Undoing a branch's first fault leaves the branch. */
+export function undoLastChange(app: App): void {
+  if (!app.controls.canUndo()) return;
+  app.controls.undo();
+  if (!app.controls.canUndo()) leaveBranchAtStart(app);
+}
