@@ -12,6 +12,7 @@ import type {
   RoleGlyph,
   Micros,
 } from '../engine/protocol';
+import type { ClusterStatus } from '../measure/clusterStatus';
 import type { LogCell } from '../session/logs/logGrid';
 import type { NodeLabelFormat } from './nodes/labelSizes';
 import type { NodeLayoutChooser } from './layout/nodeLayout';
@@ -49,6 +50,8 @@ export interface StageViewOptions {
   readonly plainLabels?: boolean;
   /** True in presentation mode, where the circle is stretched to use the width. */
   readonly present?: boolean;
+  /** The status that decides the crowns, if not the one at the playhead. */
+  readonly status?: ClusterStatus | undefined;
   /** Draws only nodes, lines and messages, for one of many clusters side by side. */
   readonly isBare?: boolean;
   /** Replaces the usual layout. Lessons pass theirs, which keeps it out of the first load. */

@@ -39,7 +39,7 @@ type Decorator = Method<
 
 /** `WorkloadPresentation` documents the hooks. Those for candidates receive the state of the workload's layer. */
 export interface WorkloadPresentationOptions
-  extends StyleOptions, Pick<WorkloadPresentation, 'routine'> {
+  extends StyleOptions, Pick<WorkloadPresentation, 'routine' | 'stops'> {
   readonly onCandidate: Decorator;
   readonly decorations: Decorator;
   readonly underLeader?: Method<
@@ -91,7 +91,8 @@ function buildPresentation({
   const prefix = `${id}.`;
   // i18next treats a colon as a namespace separator.
   const toKey = (key: string): string => prefix + key.replace('app:', '');
-  const { timers: _, getCaptionValues, texts, ...hooks } = presentation;
+  const { timers: _, getCaptionValues, texts, stops, ...hooks } = presentation;
+  const toKeys = (names: readonly string[] = []) => names.map((name) => toKey(`say.${name}`));
   const layers = [candidateLayer, ...Object.values(nodeKinds).map(({ layer }) => layer)];
   const styles = buildStyles(presentation, { layers, prefix });
   const captions = mapValues(
@@ -110,6 +111,7 @@ function buildPresentation({
     ...styles,
     // The algorithm's badge cannot read the state of a workload's node.
     kinds: mapValues(styles.kinds, (style) => ({ badge: () => null, ...style })),
+    ...(stops && { stops: { first: toKeys(stops.first), each: toKeys(stops.each) } }),
     sentences: restrictToOwnSteps(captions),
     texts: {
       en: {

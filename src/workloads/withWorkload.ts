@@ -91,6 +91,7 @@ function mergePresentations(
         : presentation.routine(message),
     waits: { ...presentation.waits, ...own.waits },
     sentences: mergeByRule(presentation.sentences, own.sentences, kinds),
+    ...(own.stops && { stops: own.stops }),
     decorations: (state, world, node) => {
       const { kind, candidate } = world.node(node);
       if (isOwnKind(kind)) return own.decorations(state, world, node);

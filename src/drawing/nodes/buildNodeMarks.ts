@@ -271,8 +271,8 @@ function countSupport(
 }
 
 /** True if the node gets a solid crown: it can act, and it is established, working or one of two active leaders. */
-export function isShownAsLeader(run: RunView, id: NodeId): boolean {
-  const { working, conflicting, stale } = getStatus(run);
+export function isShownAsLeader(run: RunView, id: NodeId, status = getStatus(run)): boolean {
+  const { working, conflicting, stale } = status;
   if (stale.includes(id) || !run.world.node(id).candidate) return false;
   return (
     id === working ||
@@ -353,9 +353,9 @@ export function buildNodeDrawingData(
 ): NodeDrawingData {
   const badge = formatBadge(context, node, view);
   const ring = buildNodeTimerOrVoteRing(context, node, decorations);
-  const { conflicting, stale } = getStatus(context.run);
+  const { conflicting, stale } = view.status ?? getStatus(context.run);
   const claims = node.belief.leader === node.id;
-  const seated = claims && isShownAsLeader(context.run, node.id);
+  const seated = claims && isShownAsLeader(context.run, node.id, view.status);
   const elected =
     claims &&
     !seated &&

@@ -304,8 +304,6 @@ export interface Presentation {
    * gets the caption of the step that caused it.
    */
   readonly explainsLeaderChanges?: true;
-  /** True if "Next key event" also stops at each message, because each one decides something. */
-  readonly stopsAtEveryMessage?: true;
   /**
    * The few captions that together tell how an election works, as `RULE`, `RULE.variant` or a text key.
    * At automatic speed, playback waits once at each: at the start, after a script's first command,
@@ -314,8 +312,12 @@ export interface Presentation {
   readonly mainSteps?: readonly string[];
   /** Like `mainSteps`, for heartbeats and renewals. Playback waits at them only after an election. */
   readonly routineSteps?: readonly string[];
-  /** True if "Next key event" also stops at the main and routine steps, which it would otherwise miss. */
-  readonly stopsAtMainSteps?: true;
+  /**
+   * The captions at which a presentation stops besides key events, named as in `mainSteps`. After
+   * every fault, it stops once at those in `first`, and at every new sentence of those in `each`.
+   * Defaults to the main steps or, without them, to each message of the election.
+   */
+  readonly stops?: { readonly first: readonly string[]; readonly each?: readonly string[] };
   /**
    * Short descriptions of a step for the summary of a round, such as "forwards ID 24", by rule ID.
    * `RULE.variant` selects one variant of the rule's caption. A string is short for `{ text }`.

@@ -39,6 +39,8 @@ export interface WorkloadPresentation {
    * the prefix `app:`.
    */
   readonly sentences: Presentation['sentences'];
+  /** Replaces the algorithm's stops, so that a presentation follows the workload. */
+  readonly stops?: NonNullable<Presentation['stops']>;
   /**
    * Returns extra indicators to draw on a candidate node, beside those that the algorithm draws.
    */

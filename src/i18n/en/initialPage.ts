@@ -179,6 +179,7 @@ export const initialPageTexts = {
   'timeline.tab': 'Timeline',
 
   'caption.startRounds': 'Press Next round to start the election.',
+  'caption.startPresented': 'Press Page Down to start.',
   'caption.start': 'Press Play to start the simulation.',
   'caption.region': 'Caption',
 

@@ -8,7 +8,7 @@ import { describeInitiallyDown } from './initiallyDownCaption';
 import type { KeyEvent } from '../key-events/keyEvent';
 import { getKeyEvents, scenarioHighlightHooks } from '../key-events/keyEventList';
 import type { MainStep } from '../pacing/mainSteps';
-import { isMainStepInRun, isStopCaption } from '../pacing/mainSteps';
+import { isMainStepInRun } from '../pacing/mainSteps';
 import { getStartEvent } from '../rounds/rounds';
 import { getPlaybackCaption } from './playbackCaption';
 import {
@@ -117,8 +117,7 @@ export function formatCaptionText(
   const join = (first: string, second: string): string | undefined =>
     joinSentences(first, second, run.world.ids, maxLength);
   if (more !== null) return join(text, formatText(more)) ?? text;
-  const isNotable = (): boolean =>
-    isNotableEvent(run, run.playhead.event - 1) || isStopCaption(run, phrase);
+  const isNotable = (): boolean => isNotableEvent(run, run.playhead.event - 1);
   if (leaderConflict !== null) {
     const full = formatText(leaderConflict.full);
     if (!isNotable()) return join(text, full) ?? full;

@@ -26,7 +26,7 @@ export interface MainStep {
  * Each event must be replayed for its caption. After this many, only the notable events of an outage
  * are searched, because a lease can outlast thousands of heartbeats.
  */
-const MAX_SEARCHED_EVENTS = 2000;
+export const MAX_SEARCHED_EVENTS = 2000;
 
 interface Search {
   readonly revision: number;
@@ -42,20 +42,13 @@ const searches = new WeakMap<RunView, Search>();
 const hasMainSteps = (run: RunView): boolean =>
   run.algorithm.presentation.mainSteps !== undefined && !hasRounds(run);
 
-export const stopsAtMainSteps = (run: RunView): boolean =>
-  hasMainSteps(run) && run.algorithm.presentation.stopsAtMainSteps === true;
-
-function findStepName(names: readonly string[], phrase: TranslatablePhrase): string | undefined {
+/** Returns the first of the declared names that matches a caption. */
+export function findStepName(
+  names: readonly string[],
+  phrase: TranslatablePhrase,
+): string | undefined {
   const key = phrase.key.replace(/^say\./, '');
   return names.find((one) => `${key}.`.startsWith(`${one}.`));
-}
-
-/** True if a clicker can stop at a step with this caption, so that it must not be left out. */
-export function isStopCaption(run: RunView, phrase: TranslatablePhrase): boolean {
-  const { mainSteps = [], routineSteps = [] } = run.algorithm.presentation;
-  return (
-    stopsAtMainSteps(run) && findStepName([...mainSteps, ...routineSteps], phrase) !== undefined
-  );
 }
 
 /** Returns the first main step among the simulated events [from, to), or null if there is none. */

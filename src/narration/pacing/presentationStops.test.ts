@@ -1,11 +1,27 @@
 /** Tests what a presenter sees when clicking through a failover. */
 import { expect, it } from 'vitest';
-import type { TranslatablePhrase } from '../../engine/protocol';
-import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
-import { formatCaptionText, getCurrentCaption } from '../captions/currentCaption';
+import { menuGroups } from '../../scenario/library/algorithmCatalog';
+import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
+import {
+  openScenarioDocument,
+  runScenarioDocument,
+} from '../../session/testing/runScenarioDocument';
+import type { RunView } from '../../session/types';
 import { formatPhrase } from '../phraseFormat';
-import { findNextStop, findPreviousStop } from './presentationStops';
 import { createTestTranslator } from '../testing/testTranslator';
+import { paceMove } from './movePacing';
+import { listStops } from './presentationStops';
+
+const CRASH = { do: 'crash', node: 'leader' };
+const PARTITION = { do: 'partition', groups: [['leader'], ['rest']] };
+
+/** Returns the captions of all stops, which must differ. */
+function tell(run: RunView): string {
+  const translate = createTestTranslator(run.algorithm.presentation.texts.en);
+  const captions = listStops(run).map(({ phrase }) => formatPhrase(phrase, translate));
+  expect(captions).toEqual([...new Set(captions)]);
+  return captions.join(' ');
+}
 
 it.each([
   ['successor-watch', {}, 'leader', /no reply from n5.*takes over.*n5, which went silent/],
@@ -13,6 +29,8 @@ it.each([
   ['successor-watch', { variant: 'majority' }, 'leader', /no reply from n5.*ACK.*COMMIT/],
   ['ring', { variant: 'highest-id' }, 'leader', /crashes.*skips.*announces/],
   ['chubby', { clients: 0 }, 'leader', /crashes.*has expired.*votes again.*lease is renewed/],
+  ['raft', {}, 'leader', /crashes.*starts an election.*votes for n.*is elected/],
+  ['zookeeper', {}, 'leader', /crashes.*expire the session.*watch fires.*becomes the leader/],
 ])('%s %j stops at the main steps after %s crashes', async (algorithm, params, node, story) => {
   const commands = [{ atMs: 1000, do: 'crash', node }];
   const run = await runScenarioDocument({
@@ -23,14 +41,54 @@ it.each([
     commands,
     untilMs: 7000,
   });
-  const translate = createTestTranslator(run.algorithm.presentation.texts.en);
-  const say = (phrase: TranslatablePhrase): string => formatPhrase(phrase, translate);
-  const captions: string[] = [];
-  run.seekEvent(0);
-  for (let stop = findNextStop(run, 0); stop !== null; stop = findNextStop(run, stop)) {
-    expect(findPreviousStop(run, stop)).toBe(run.playhead.event);
-    run.seekEvent(stop);
-    captions.push(formatCaptionText(run, getCurrentCaption(run, false, 'auto')!, say, 176));
-  }
-  expect(captions.join(' ')).toMatch(story);
+  expect(tell(run)).toMatch(story);
+});
+
+it.each(menuGroups[0]!.algorithms)(
+  'tells a failover of $name in 4 to 8 presses',
+  async ({ algorithm, params = {}, mixesIds }) => {
+    const nodes = mixesIds ? [1, 4, 2, 5, 3] : 5;
+    for (const fault of [CRASH, PARTITION])
+      for (let seed = 1; seed <= 6; seed++) {
+        const commands = [{ atMs: 2000, ...fault }];
+        const run = await runScenarioDocument({
+          algorithm,
+          params,
+          nodes,
+          seed: `${seed}`,
+          commands,
+          untilMs: 7000,
+        });
+        const { fromUs } = run.leadershipPeriods.find((period) => period.fromUs > 2_000_000)!;
+        const presses = listStops(run).filter(({ us }) => us > 2_000_000 && us <= fromUs).length;
+        const story = `seed ${seed}: ${tell(run)}`;
+        expect(presses, story).toBeGreaterThanOrEqual(4);
+        expect(presses, story).toBeLessThanOrEqual(8);
+      }
+  },
+);
+
+it.each([
+  ['payments/twice', /accepts the order.*n1 is paused.*b1 charges.*n1 resumes.*charged twice/],
+  ['orchestrator/worker', /n2 crashes.*tries to restart it.*n2 restarts.*a2 restarts/],
+])('follows the workload of %s, however the run is computed', async (id, story) => {
+  const loaded = (await findScenarioLibraryEntry(id))!.load();
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  const run = await runScenarioDocument(loaded.value.scenario);
+  expect(tell(run)).toMatch(story);
+  expect(tell(run)).not.toMatch(/heartbeats|has not voted/);
+  const stepped = await openScenarioDocument(loaded.value.scenario);
+  while (stepped.stepForward()) listStops(stepped);
+  expect(listStops(stepped)).toEqual(listStops(run));
+});
+
+it('plays through a lease in seconds, and slowly enough to see the watch fire', async () => {
+  const commands = [{ atMs: 5000, ...CRASH }];
+  const run = await runScenarioDocument({ algorithm: 'etcd', nodes: 3, commands, untilMs: 63_000 });
+  expect(tell(run)).toMatch(/crashes.*expired lease.*watch.*fires.*becomes the leader/);
+  const [crash, expiry, watch] = listStops(run).slice(-4);
+  const { durationMs, getUs } = paceMove([run], crash!.us, watch!.us);
+  expect(durationMs).toBeLessThanOrEqual(3200);
+  expect(getUs(0)).toBe(crash!.us);
+  expect(getUs(1 - 500 / durationMs)).toBeGreaterThan(expiry!.us);
 });

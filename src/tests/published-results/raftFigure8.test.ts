@@ -7,7 +7,7 @@ import {
   HIGHLIGHT_PHRASE_KEY,
   scenarioHighlightHooks,
 } from '../../narration/key-events/keyEventList';
-import { findNextStop } from '../../narration/pacing/presentationStops';
+import { findNextStop } from '../../narration/key-events/keyEventStepping';
 import { enableScenarioHighlights } from '../../narration/key-events/scenarioHighlight';
 import { loadProperties } from '../../properties/registry';
 import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';

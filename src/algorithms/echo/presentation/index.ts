@@ -28,7 +28,6 @@ export const presentation: PresentationOptions<State, Params> = {
     LEADER: ({ leader }) => ({ carries: String(leader), shape: 'announce', color: 'lead' }),
   },
   timers: { initiate: INITIATE_TIMER },
-  stopsAtEveryMessage: true,
   keyVariables: ['wave', 'parent'],
   treeParent: ({ parent }) => parent,
   decorations: ({ wave }) =>

@@ -21,7 +21,6 @@ export const presentation: PresentationOptions<State, Params> = {
   },
   messages: { MAX: ({ id }) => ({ carries: Number(id) }) },
   timers: { round: { arc: false, deadlineRule: 'FM5' } },
-  stopsAtEveryMessage: true,
   keyVariables: ['maxId', 'rounds'],
   decorations: ({ maxId }) => [{ kind: 'token', label: 'token.max', value: maxId }],
   roundClauses: {

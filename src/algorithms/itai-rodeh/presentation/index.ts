@@ -17,7 +17,6 @@ export const about: About = {
 
 export const presentation: PresentationOptions<State, Params> = {
   layout: 'ring',
-  stopsAtEveryMessage: true,
   roles: { candidate: { label: 'active' }, passive: { glyph: 'waiting' } },
   messages: {
     ELECTION: ({ number, dirty }) =>

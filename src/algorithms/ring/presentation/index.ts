@@ -114,7 +114,6 @@ const shared: PresentationOptions = {
   },
   getCaptionValues,
   joinReason: 'asked',
-  stopsAtEveryMessage: true,
   roundClauses: {
     CR2: 'round.forwards',
     CR3: 'round.replaces',
@@ -148,6 +147,7 @@ const shared: PresentationOptions = {
 
 export const changRobertsPresentation: PresentationOptions = {
   ...shared,
+  stops: { first: ['SU1', 'PA3'], each: ['CR2', 'CR3', 'CR4', 'CR5', 'CR6', 'CR7', 'CR8', 'CR9'] },
   mainSteps: ['ST1', 'SU1', 'CR2', 'CR3', 'CR4', 'CR5', 'CR7', 'PA3'],
   routineSteps: ['PI1'],
   messages: {
@@ -174,8 +174,8 @@ function describeElection({ candidates, node }: WorldView): TranslatablePhrase |
 
 export const highestIdPresentation: PresentationOptions = {
   ...changRobertsPresentation,
+  stops: { first: ['SU1', 'HI2', 'HI3', 'HI4', 'HI5.false', 'HI7', 'PA3', 'PA6'] },
   mainSteps: ['ST1', 'SU1', 'HI2', 'HI3', 'HI4', 'HI5', 'HI7', 'PA3', 'PA6'],
-  stopsAtMainSteps: true,
   roles: {
     ...shared.roles,
     running: { label: 'initiator', glyph: 'hand' },

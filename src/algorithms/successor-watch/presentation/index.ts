@@ -29,7 +29,6 @@ const common: PresentationOptions = {
   chain: listAscending,
   centerText: { title: 'center.title', detail: 'center.detail' },
   hasCountdowns: true,
-  stopsAtMainSteps: true,
   keyVariables: ['watches'],
   getCaptionValues,
   explainNoLeader,

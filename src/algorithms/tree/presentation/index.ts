@@ -26,7 +26,6 @@ export const presentation: PresentationOptions<State, Params> = {
     TOKEN: ({ id }) => ({ carries: Number(id), shape: 'answer', color: 'quiet' }),
   },
   timers: { initiate: INITIATE_TIMER },
-  stopsAtEveryMessage: true,
   keyVariables: ['highest', 'parent'],
   treeParent: ({ parent }) => parent,
   decorations: ({ role, highest }) =>

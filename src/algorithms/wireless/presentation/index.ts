@@ -38,7 +38,6 @@ export const presentation: PresentationOptions<State, Params> = {
     LEADER: ({ leader }) => ({ carries: String(leader), shape: 'announce', color: 'lead' }),
   },
   timers: { initiate: INITIATE_TIMER },
-  stopsAtEveryMessage: true,
   keyVariables: ['capacity', 'parent', 'best'],
   treeParent: ({ parent }) => parent,
   decorations: ({ capacity }) => [{ kind: 'token', value: capacity, label: 'token.capacity' }],

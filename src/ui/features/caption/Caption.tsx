@@ -34,7 +34,7 @@ export interface CaptionProps {
 export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
-  const { text, when, aloud } = content;
+  const { text, prompt, when, aloud } = content;
   const now = useTimeFormatter().instant(session.playhead.us);
   useHighlightCaptionNodes(content);
   // Playback does not wait for a caption to be read during a comparison, because all compared
@@ -60,12 +60,13 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
           text={text}
           renderPlain={(part) => emphasizeNodeNames(part, session.world.ids)}
         />
+        {prompt !== undefined && <b className="caption__prompt"> {prompt}</b>}
       </p>
       {waitMs > 0 && (
         <span key={text} className="caption__wait" style={{ animationDuration: `${waitMs}ms` }} />
       )}
       <ScreenReaderAnnouncer
-        text={aloud ? [speaker, text].filter(Boolean).join(': ') : null}
+        text={aloud ? [speaker && `${speaker}:`, text, prompt].filter(Boolean).join(' ') : null}
         playing={playing}
       />
       <GlossaryCardHost />

@@ -7,6 +7,7 @@ import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckCluste
 import { getCurrentCaption, formatCaptionText } from '../../../narration/captions/currentCaption';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
@@ -31,6 +32,8 @@ const MAX_CHARS_BESIDE_TIMELINE = 68;
 
 export interface CaptionContent {
   readonly text: string;
+  /** A question to the class, on a line of its own. */
+  readonly prompt?: string | undefined;
   readonly when: string;
   readonly end: StuckClusterDiagnosis | null;
   /**
@@ -57,6 +60,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   useSessionTick();
   const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
   const present = useStore(pageStore, (state) => state.present);
+  const presented = useStore(presentedRunStore)?.getCaption(session, stores);
   const timeline = useStore(stores.view, (state) => state.timeline);
   const getRoundCaption = useRoundCaption(session);
   const stopped = useBreakpointMessage();
@@ -73,6 +77,10 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const silent = { when: '', end, aloud: true, keyEvent: null };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
+  if (presented !== undefined) {
+    const { phrase, us, prompt } = presented;
+    return { ...silent, text: say(phrase), prompt, when: times.instant(us), end: null };
+  }
   const isNarrow = present || isSmallPage();
   const layoutLimit =
     timeline && isLandscapePhone()
@@ -88,7 +96,13 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
   }
   const caption = getCurrentCaption(session, playing, pace, mainStep);
-  const hint = t(hasRounds(session) ? 'caption.startRounds' : 'caption.start');
+  const hint = t(
+    present
+      ? 'caption.startPresented'
+      : hasRounds(session)
+        ? 'caption.startRounds'
+        : 'caption.start',
+  );
   if (caption === null) return { ...silent, text: hint };
   const { us, keyEvent } = caption;
   const text = `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim();

@@ -12,6 +12,7 @@ import {
   formatElectionCost,
   formatOutcome,
 } from '../../../session/exercises/describeAnswer';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
 import { getExerciseProgress, isExercise } from '../../../session/exercises/exerciseAnswer';
 import { listExerciseDifferences } from '../../../session/exercises/exerciseDifferences';
 import { findViolatedProperty, findViolationSoFar } from '../../../session/safetyViolations';
@@ -24,8 +25,13 @@ function describeRule(t: TFunction, run: RunView): string {
   return run.algorithm.ranksNodes ? t('compare.rule.none') : '';
 }
 
-function describeNodes(t: TFunction, run: RunView, times: TimeFormatter): string {
-  const { working, conflicting, stale } = getStatus(run);
+function describeNodes(
+  t: TFunction,
+  run: RunView,
+  times: TimeFormatter,
+  status: ClusterStatus,
+): string {
+  const { working, conflicting, stale } = status;
   const name = (key: string, ids: readonly string[]): string =>
     t(`compare.line.${key}`, { nodes: formatFullList(ids), count: ids.length });
   if (conflicting.length > 0) return name(conflicting.length > 2 ? 'all' : 'both', conflicting);
@@ -44,8 +50,13 @@ function describeNodes(t: TFunction, run: RunView, times: TimeFormatter): string
   );
 }
 
-function describeStatus(t: TFunction, run: RunView, times: TimeFormatter): ClusterHeading {
-  const { working, conflicting } = getStatus(run);
+function describeStatus(
+  t: TFunction,
+  run: RunView,
+  times: TimeFormatter,
+  status: ClusterStatus,
+): ClusterHeading {
+  const { working, conflicting } = status;
   const isSplit = conflicting.length > 0;
   // Two active leaders violate a property too, which the table already shows.
   const violated = hasHadConflict(run) ? undefined : findViolatedProperty(run);
@@ -54,7 +65,9 @@ function describeStatus(t: TFunction, run: RunView, times: TimeFormatter): Clust
     tone: isSplit ? 'bad' : working === null ? 'idle' : 'good',
     heading: isSplit ? METRICS.twoActiveLeadersMs.name : (outage ?? t('compare.one')),
     rule: describeRule(t, run),
-    line: violated ? t('compare.violated', { id: violated.id }) : describeNodes(t, run, times),
+    line: violated
+      ? t('compare.violated', { id: violated.id })
+      : describeNodes(t, run, times, status),
     isLineAlarming: isSplit || violated !== undefined,
   };
 }
@@ -127,12 +140,15 @@ export function describeClusters(
   t: TFunction,
   runs: readonly RunView[],
   times: TimeFormatter,
+  getShownStatus = getStatus,
 ): readonly ClusterHeading[] {
   const first = runs[0]!;
   return (
     describeBugTwins(t, runs) ??
     runs.map((run) =>
-      isExercise(first.scenario) ? describeExercise(t, run, first) : describeStatus(t, run, times),
+      isExercise(first.scenario)
+        ? describeExercise(t, run, first)
+        : describeStatus(t, run, times, getShownStatus(run)),
     )
   );
 }

@@ -7,6 +7,7 @@ import type { CommandAction, Micros } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { UserActionResult, Session } from '../../../session/types';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { shouldPlayAfterCommand } from '../../state/stores/lessonStore';
@@ -92,6 +93,7 @@ export function createComparisonControls(
       showNotice({ key: 'compare.unlike', values: {}, tone: 'info', way: null });
       return null;
     }
+    if (pageStore.getState().present) stores.player.setState({ playing: false });
     if (then !== undefined) then();
     else if (!stores.player.getState().playing) {
       for (const [index, one] of together.runs.entries()) {

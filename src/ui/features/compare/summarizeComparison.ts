@@ -16,6 +16,7 @@ import { isExercise } from '../../../session/exercises/exerciseAnswer';
 import type { RunView } from '../../../session/types';
 import { capitalizeCommand, describeCommand } from '../../../session/commands/describeCommand';
 import { describeNetworkLinkSettings } from '../actions/describeLinkSettings';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
 import { describeClusters, groupHeadings } from './clusterHeadings';
 import { findFirstFaultUs, listAnswers, listStatistics, listTotals } from './comparisonTotals';
 import { RUN_COUNT, findManyRuns } from './manyRuns';
@@ -83,11 +84,14 @@ function describeSettings(t: TFunction, runs: readonly RunView[]): string {
   ].join(' · ');
 }
 
-export function summarizeComparison(runs: readonly RunView[]): ComparisonSummary {
+export function summarizeComparison(
+  runs: readonly RunView[],
+  getShownStatus?: (run: RunView) => ClusterStatus,
+): ComparisonSummary {
   const { t } = i18next;
   const first = runs[0]!;
   const times = getTimeFormatter(first.scenario);
-  const clusters = describeClusters(t, runs, times);
+  const clusters = describeClusters(t, runs, times, getShownStatus);
   const faultUs = findFirstFaultUs(runs);
   const range = {
     from: times.instant(faultUs ?? 0),

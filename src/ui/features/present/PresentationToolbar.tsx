@@ -22,9 +22,9 @@ import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import type { RunStores } from '../../state/stores/createRunStores';
 import type { ClickerAction } from './clickerKeys';
 import { listenForClickerKeys } from './clickerKeys';
-import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import { ExerciseBoard } from './ExerciseBoard';
 import { isPlainExercise } from './exerciseRounds';
+import { startPresenting } from './startPresenting';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
 import { openPresenterWindow } from './presenterWindowConnection';
@@ -72,25 +72,16 @@ export function openPresenterNotes(app: App): void {
   openPresenterWindow(app);
 }
 
-/**
- * Handles a presentation remote's key in a lesson, an exercise or a scenario with steps.
- * Otherwise, the key is left to the
- * global shortcuts.
- */
+/** Handles a presentation remote's key, or leaves it to the global shortcuts. */
 function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { stores } = app;
   const { tool, moving } = stores.tool.getState();
   if (pageStore.getState().dialog !== null) return false;
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
-  const isDriven =
-    isPlainExercise(app) ||
-    (app.mode.getState().kind === 'run' && app.session.scenario.point?.steps !== undefined) ||
-    isLessonPanelOpen(stores.lesson.getState()) ||
-    presentationStore.getState().dark;
   // While the Partition tool is active or a node is being moved, the arrow keys and Enter control
   // that instead.
   const isFree = tool !== 'knife' && moving === null;
-  if (click !== 'dark' && click !== 'start' && !(isDriven && isFree)) return false;
+  if (click !== 'dark' && click !== 'start' && !isFree) return false;
   if (click !== 'start') runClickerAction(app, click);
   return true;
 }
@@ -103,11 +94,7 @@ function usePresentationMode(): void {
     // A presenter need not answer.
     for (const { id, key } of noticeStore.getState().notices)
       if (key === 'time.atQuestion') closeNotice(id);
-    // The lecturer has usually looked at the answer before.
-    if (isPlainExercise(app) && isAnswerReached(app.session)) app.controls.toStart();
-    // Nodes take on a figure's logs and terms only when they start up.
-    if (app.session.scenario.point?.steps && app.session.playhead.event === 0)
-      app.controls.seekUs(0);
+    startPresenting(app);
     const onExitFullscreen = (): void => pageStore.setState({ present: false });
     const cleanups = [
       scaleTextToScreen(),

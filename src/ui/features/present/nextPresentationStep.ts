@@ -6,7 +6,7 @@ import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 
 /**
- * `wait`: the scene is still opening. `play`: play to the next key event. `hurry`: jump there.
+ * `wait`: the scene is still opening. `play`: play to the next stop. `hurry`: jump there.
  * `reveal`: show the correct answer. `scene`: open the next scene. `end`: show the summary. `stay`:
  * the lesson is over.
  */
@@ -16,21 +16,24 @@ export interface ScenePlaybackState {
   readonly playing: boolean;
   /** True if the playhead is at the end of the lesson scene. */
   readonly over: boolean;
+  /** True if the presenter has issued a command in this scene. */
+  readonly hasActed: boolean;
 }
 
 export function getNextPresentationStep(
   activeLesson: ActiveLesson,
-  { playing, over }: ScenePlaybackState,
+  { playing, over, hasActed }: ScenePlaybackState,
 ): PresentationStep {
   const { phase, loaded, at, run, revealed } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   if (scene === undefined) return 'stay';
   if (phase === 'opens') return 'wait';
   const advance = at === loaded.scenes.length - 1 ? 'end' : 'scene';
-  // Skip a lesson scene that failed to open or has no end, because it cannot be played through.
-  if (phase === 'failed' || run === null || run.until === null) return advance;
+  if (phase === 'failed' || run === null) return advance;
   if (playing) return 'hurry';
-  if (scene.task !== undefined) return advance;
+  if (scene.task !== undefined) return hasActed && !over && phase !== 'seen' ? 'play' : advance;
+  // A scene without an end cannot be played through.
+  if (run.until === null) return advance;
   if (!over || isAwaitingAnswer(activeLesson)) return 'play';
   return scene.ask !== undefined && !revealed ? 'reveal' : advance;
 }

@@ -10,11 +10,12 @@ import { presentationStore } from './presentationStore';
 
 export function runClickerAction(app: App, click: ClickerAction): void {
   const { stores, controls } = app;
-  const { playing } = stores.player.getState();
+  const { playing, moving } = stores.player.getState();
   const isPlainRun = stores.lesson.getState().active === null;
   if (click === 'return' && app.router.leaveBranch()) return;
   if (click === 'dark') toggleBlackScreen(app);
   else if (click === 'back' || click === 'return') stepPresentationBack(app);
+  else if (click === 'pause' && moving) controls.pause();
   else if (click === 'pause' && (playing || isPlainRun) && !presentationStore.getState().dark)
     controls.toggle();
   else if (click !== 'start') void advancePresentation(app);

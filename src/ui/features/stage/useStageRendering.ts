@@ -15,7 +15,7 @@ import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { getLessonLayout } from '../../state/context/lessonLayout';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
-import type { RunStores } from '../../state/stores/createRunStores';
+import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import type { StageHandle } from '../../state/context/gestureState';
 import { StageRenderer } from './stageRenderer';
 import type { StageRendererOptions } from './stageRenderer';
@@ -81,7 +81,7 @@ interface MutableStageState {
 }
 
 function getCurrentView(
-  stores: RunStores,
+  { session, stores }: App,
   mutable: MutableStageState,
   words: StageViewOptions['words'],
 ): StageRendererOptions {
@@ -100,6 +100,7 @@ function getCurrentView(
     zoom,
     named: a === undefined || b !== undefined ? named : [...named, a],
     present: present && !mutable.isBare,
+    status: presentedRunStore.getState()?.getHeldStatus(session, stores),
     isBare: mutable.isBare,
     chooseLayout: getLessonLayout(stores) && stores.lesson.getState().active?.chooseLayout,
     selected: node,
@@ -153,7 +154,7 @@ function startPainting(
   const off = frames.on(
     'picture',
     ({ wallMs }) => {
-      const again = renderer.paint(session, getCurrentView(stores, mutable, words), wallMs);
+      const again = renderer.paint(session, getCurrentView(app, mutable, words), wallMs);
       const isPublishPending = renderer.scene !== null && publishThrottled(renderer.scene, wallMs);
       return again || isPublishPending;
     },

@@ -53,7 +53,7 @@ export type RunCommit = Commit<App | null>;
 
 /** An exercise opens paused, so that it does not give its answer away. */
 const shouldPlay = ({ timing }: Scenario): boolean =>
-  timing !== 'textbook' && !prefersReducedMotion();
+  timing !== 'textbook' && !prefersReducedMotion() && !pageStore.getState().present;
 
 /** Learn keeps its scenes, and Code its programs and revisions. Every other run belongs to Simulate. */
 function chooseApp(

@@ -14,10 +14,11 @@ import { getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
 import { seekToStart, skipStartupEvents } from './seekToStart';
+import { createSteadyMovement } from './stepAnimation';
 import { stepToExerciseEnd } from './stepToExerciseEnd';
 import { isAtRunEnd } from './isAtRunEnd';
 import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
-import { findNextStop, findPreviousStop } from '../../../narration/pacing/presentationStops';
+import { findNextStop, findPreviousStop } from '../../../narration/key-events/keyEventStepping';
 import {
   getRoundEndUs,
   getRoundNumber,
@@ -122,6 +123,8 @@ export function createPlaybackControls({
       else if (isAtFrontier && hasRounds(session)) pauseAndMove(() => stepToExerciseEnd(session));
       else pauseAndMove(() => session.seekUs(frontier.us));
     },
+    animate: (movement) => pauseAndMove(() => player.animate(movement)),
+    finishAnimation: () => player.finishAnimation(),
     seekUs: seekAsync,
     seekEvent: (event) => pauseAndMove(() => session.seekEvent(event)),
     setPace: (pace) => stores.player.setState({ pace }),
@@ -188,12 +191,14 @@ function createSearchControls(
       return next;
     };
   };
+  const animateTo = (us: Micros, event?: number): void =>
+    player.animate(createSteadyMovement(session, us, event));
   const stepToRound: RunControls['stepToRound'] = (chooseRound) => {
     player.finishAnimation();
     pauseAndMove(() => {
       const round = chooseRound(session);
-      if (round === 0) player.animateTo(0, getStartEvent(session));
-      else if (round !== null) player.animateTo(getRoundEndUs(round));
+      if (round === 0) animateTo(0, getStartEvent(session));
+      else if (round !== null) animateTo(getRoundEndUs(round));
     });
   };
   // At the end of a round, the next microsecond already belongs to the following round.
@@ -205,7 +210,7 @@ function createSearchControls(
   const moveToStop = (event: number): void => {
     if (!hasRounds(session)) session.seekEvent(event);
     else
-      player.animateTo(
+      animateTo(
         event === 0 ? 0 : session.trace.timeUs(event - 1),
         Math.max(event, getStartEvent(session)),
       );

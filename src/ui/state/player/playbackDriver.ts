@@ -22,6 +22,7 @@ import { createMainStepPauses } from './mainStepPauses';
 import { createLoopController } from './playbackLoopController';
 import { roundSpeedForDisplay } from './playbackSpeed';
 import { hasRounds } from '../../../narration/rounds/rounds';
+import type { Movement } from './stepAnimation';
 import { createStepAnimation } from './stepAnimation';
 
 /** The number of events that take about 6 ms to simulate with all properties checked. */
@@ -48,11 +49,8 @@ export interface PlaybackDriver {
    * yet, the playhead waits until it has.
    */
   seekUs(us: Micros): void;
-  /**
-   * Moves the playhead smoothly, forward or backward, while playback stays paused. `event` is the
-   * event count to stop at, if that is not the last event at `us`.
-   */
-  animateTo(us: Micros, event?: number): void;
+  /** Moves the playhead smoothly, forward or backward, while playback stays paused. */
+  animate(movement: Movement): void;
   /** Jumps to the end of the current animation, if there is one. */
   finishAnimation(): void;
   cancelSeek(): void;
@@ -175,8 +173,8 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
       goalUs = Math.max(0, Math.floor(us));
       frames.invalidate();
     },
-    animateTo(us, event) {
-      animation.start(us, event);
+    animate(movement) {
+      animation.start(movement);
       frames.invalidate();
     },
     finishAnimation: animation.finish,

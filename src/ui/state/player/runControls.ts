@@ -11,6 +11,7 @@ import type {
 } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { UserActionResult, Session } from '../../../session/types';
+import { pageStore } from '../stores/globalUiStore';
 import { showNotice } from '../stores/noticeStore';
 import type { PlaybackSpeed } from '../stores/playerStore';
 import type { FrameLoop } from '../../lib/frameLoop';
@@ -22,6 +23,7 @@ import { stepThroughImmediateEffects } from './stepThroughImmediateEffects';
 import type { ScenarioEdit } from './editScenario';
 import type { PlaybackDriver } from './playbackDriver';
 import { createPlaybackControls } from './playbackControls';
+import type { Movement } from './stepAnimation';
 import { createUndoManager } from './undoManager';
 
 export interface RunControls {
@@ -50,6 +52,9 @@ export interface RunControls {
    */
   seekUs(us: Micros): void;
   seekEvent(event: number): void;
+  /** Pauses, and moves the playhead smoothly. */
+  animate(movement: Movement): void;
+  finishAnimation(): void;
   setPace(pace: PlaybackSpeed): void;
   faster(): void;
   slower(): void;
@@ -144,6 +149,8 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     if (branch !== undefined) return branch.act(command, then);
     const acted = session.act(command);
     undoManager.recordRunChange();
+    // The class predicts what the command will cause.
+    if (pageStore.getState().present) stores.player.setState({ playing: false });
     if (then !== undefined) then();
     else if (!stores.player.getState().playing) stepThroughImmediateEffects(session, acted.index);
     ports.player.cancelSeek();

@@ -10,6 +10,7 @@ import type { Scenario } from '../../../scenario/types';
 import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
 import type { Playhead } from '../../../session/types';
 import type { FirstAnswerCorrectness } from './lessonProgress';
+import { pageStore } from './globalUiStore';
 
 /**
  * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to
@@ -144,7 +145,8 @@ const PAUSING_COMMANDS: readonly CommandAction['do'][] = ['hold', 'choose'];
  * Play.
  */
 export function shouldPlayAfterCommand({ active }: LessonState, command: CommandAction): boolean {
-  if (active === null || PAUSING_COMMANDS.includes(command.do)) return false;
+  if (active === null || pageStore.getState().present || PAUSING_COMMANDS.includes(command.do))
+    return false;
   const { phase, loaded, at } = active;
   return phase !== 'seen' && loaded.lesson.scenes[at]?.task !== undefined;
 }

@@ -11,6 +11,8 @@ export type PlaybackSpeed = 'auto' | number;
 
 export interface PlayerState {
   readonly playing: boolean;
+  /** True while a step is animated. Playback then counts as paused. */
+  readonly moving: boolean;
   readonly pace: PlaybackSpeed;
   /**
    * The current automatic playback speed, rounded for display, and a key that identifies the reason
@@ -39,6 +41,7 @@ export type PlayerStore = StoreApi<PlayerState>;
 export function createPlayerStore(): PlayerStore {
   return createStore<PlayerState>(() => ({
     playing: false,
+    moving: false,
     pace: 'auto',
     auto: { msPerSecond: 50, why: 'default' },
     readingPause: null,

@@ -91,8 +91,6 @@ export const voting: SpecialCaseDefinition = {
     timers: { ...shared.timers, wait: { label: 'restart wait' } },
     routine: isRoutine,
     bookkeeping,
-    stopsAtEveryMessage: true,
-    stopsAtMainSteps: true,
     mainSteps: [
       'PR1',
       'EL1',
@@ -105,6 +103,7 @@ export const voting: SpecialCaseDefinition = {
       'LE1',
       'quiet.word.RENEW',
     ],
+    stops: { first: ['PR1', 'EL1', 'VR2', 'VR1', 'VO3', 'RN2.true', 'RN1', 'RN3.false', 'LE1'] },
     roundClauses,
     explainNoLeader: describeElection,
     underLeader: describeLease,

@@ -1,0 +1,66 @@
+/** Paces the move to a presentation's next stop: slowly while messages travel, and quickly through waits. */
+import type { Micros } from '../../engine/protocol';
+import type { RunView } from '../../session/types';
+import { hasNotableMessageInFlight } from '../key-events/notableEvents';
+import { MAX_MESSAGE_DELAYS_IN_SLOW_MOTION } from './autoPlaybackSpeed';
+
+/** Wall-clock ms for each message delay, and at most for all such stretches of one move. */
+const TRAVEL = { perDelayMs: 900, maxMs: 2000 };
+const WAIT = { perDelayMs: 120, maxMs: 1200 };
+const MIN_MOVE_MS = 400;
+/** Anything before this many events of a run counts as waiting. */
+const MAX_PACED_EVENTS = 300;
+
+export interface MovePacing {
+  readonly durationMs: number;
+  /** Returns the time to show once this share of the duration has passed. */
+  readonly getUs: (share: number) => Micros;
+}
+
+/** The runs must have been simulated up to `toUs`. */
+export function paceMove(runs: readonly RunView[], fromUs: Micros, toUs: Micros): MovePacing {
+  const delayUs = Math.max(1, ...runs.map((run) => run.delayUs.mean));
+  const times = new Set([fromUs]);
+  // The message that causes the stop matters even if it is routine.
+  let causeUs = toUs;
+  for (const { trace } of runs) {
+    const end = trace.countAt(toUs);
+    for (
+      let event = Math.max(trace.countAt(fromUs), end - MAX_PACED_EVENTS);
+      event < end;
+      event++
+    ) {
+      const [us, sent] = [trace.timeUs(event), trace.messageOf(event)];
+      if (us < toUs) times.add(us);
+      else if (sent >= 0) causeUs = Math.min(causeUs, trace.timeUs(trace.sent(sent).sentBy));
+    }
+  }
+  const slowUs = MAX_MESSAGE_DELAYS_IN_SLOW_MOTION * delayUs;
+  const stretches = [...times]
+    .sort((a, b) => a - b)
+    .map((us, index, all) => {
+      const spanUs = (all[index + 1] ?? toUs) - us;
+      const isTravel =
+        spanUs <= slowUs &&
+        (us >= causeUs || runs.some((run) => hasNotableMessageInFlight(run, us, slowUs)));
+      return { us, spanUs, kind: isTravel ? TRAVEL : WAIT, ms: 0 };
+    });
+  for (const kind of [TRAVEL, WAIT]) {
+    const own = stretches.filter((one) => one.kind === kind);
+    const totalUs = own.reduce((sum, { spanUs }) => sum + spanUs, 0);
+    const msPerUs = Math.min(kind.perDelayMs / delayUs, kind.maxMs / totalUs);
+    for (const one of own) one.ms = one.spanUs * msPerUs;
+  }
+  const totalMs = stretches.reduce((sum, { ms }) => sum + ms, 0);
+  return {
+    durationMs: Math.max(MIN_MOVE_MS, totalMs),
+    getUs(share) {
+      let leftMs = share * totalMs;
+      for (const { us, spanUs, ms } of stretches) {
+        if (leftMs < ms) return Math.floor(us + (spanUs * leftMs) / ms);
+        leftMs -= ms;
+      }
+      return toUs;
+    },
+  };
+}

@@ -1,0 +1,58 @@
+/** What a presented run says at its stops, and what it holds back while the class predicts. */
+import i18next from 'i18next';
+import { getStatusAfter } from '../../../measure/statusHistory';
+import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
+import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
+import type { KeyEvent } from '../../../narration/key-events/keyEvent';
+import { listStops } from '../../../narration/pacing/presentationStops';
+import { hasRounds } from '../../../narration/rounds/rounds';
+import type { RunView } from '../../../session/types';
+import type { RunStores } from '../../state/stores/createRunStores';
+import type { PresentedRun } from '../../state/stores/presentedRunStore';
+
+/** Returns the faults and repairs that have only just happened. A lesson or an exercise asks its own questions. */
+function listFreshFaults(
+  run: RunView,
+  { player, lesson }: RunStores,
+  { event, us } = run.playhead,
+): readonly KeyEvent[] {
+  if (player.getState().playing) return [];
+  const asksAboutScript = us > 0 && lesson.getState().active === null && !hasRounds(run);
+  const now = getKeyEvents(run).all.filter((one) => one.us === us && one.until <= event);
+  if (now.some(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY)) return [];
+  const faults = now.filter(
+    (one) =>
+      KEY_EVENT_KINDS[one.kind].isClusterChange &&
+      run.commands.some(
+        ({ origin, outcome }) =>
+          outcome?.event === one.event && (origin === 'hand' || asksAboutScript),
+      ),
+  );
+  const last = faults.at(-1);
+  if (last === undefined || hasRounds(run)) return faults;
+  return listStops(run).some((stop) => stop.event > last.until && stop.event <= event)
+    ? []
+    : faults;
+}
+
+export const presentedRun: PresentedRun = {
+  getCaption(run, stores) {
+    const { playing, moving } = stores.player.getState();
+    if (playing) return undefined;
+    const { event, us } = run.playhead;
+    const stop = hasRounds(run) ? undefined : listStops(run).findLast((one) => one.event <= event);
+    // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
+    const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
+    if (fault === undefined) return moving || stop?.us === us ? stop : undefined;
+    // That the leader loses its majority is for the class to find out.
+    const phrase = { ...fault.phrase, key: fault.phrase.key.replace(/Robs$/, '') };
+    return { phrase, us: fault.us, prompt: i18next.t('present.predict') };
+  },
+  getHeldStatus(run, stores) {
+    const [fault] = listFreshFaults(run, stores);
+    if (fault === undefined) return undefined;
+    const status = getStatusAfter(run.statusChanges, fault.event);
+    // Everybody can see that a crashed node no longer leads.
+    return status.working !== null && run.world.node(status.working).up ? status : undefined;
+  },
+};

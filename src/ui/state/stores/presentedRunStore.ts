@@ -1,0 +1,23 @@
+/** Lets presentation mode, which loads lazily, decide what the views of a paused run say. */
+import { createStore } from 'zustand/vanilla';
+import type { Micros, TranslatablePhrase } from '../../../engine/protocol';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
+import type { RunView } from '../../../session/types';
+import type { RunStores } from './createRunStores';
+
+export interface PresentedCaption {
+  readonly phrase: TranslatablePhrase;
+  readonly us: Micros;
+  /** The question that follows a fault. */
+  readonly prompt?: string;
+}
+
+export interface PresentedRun {
+  /** Returns undefined where the ordinary caption applies. */
+  readonly getCaption: (run: RunView, stores: RunStores) => PresentedCaption | undefined;
+  /** While the class predicts the effect of a fault, returns the status from before the fault. */
+  readonly getHeldStatus: (run: RunView, stores: RunStores) => ClusterStatus | undefined;
+}
+
+/** Null outside presentation mode. */
+export const presentedRunStore = createStore<PresentedRun | null>(() => null);
