@@ -49,6 +49,7 @@ const SCENE_KEYS: Readonly<Record<keyof LessonScene, true>> = {
   from: true,
   until: true,
   say: true,
+  shortSay: true,
   ask: true,
   task: true,
   notes: true,

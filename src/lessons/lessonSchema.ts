@@ -173,6 +173,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     from: optionalKey(moment),
     until: optionalKey(moment),
     say: optionalKey(prose),
+    shortSay: optionalKey(prose),
     ask: optionalKey(createQuestionSchema(object, condition)),
     task: optionalKey(
       object({

@@ -40,6 +40,7 @@ class SceneChecker {
       this.found.add([...path, 'until'], problem, 'Set "until" to a later time than "from".');
     }
     this.text(say, [...path, 'say']);
+    this.text(scene.shortSay, [...path, 'shortSay']);
     this.text(notes, [...path, 'notes']);
     if (ask) this.question(ask, scene, [...path, 'ask']);
     if (scene.vary) validateTemplate(scene.vary, this.run, [...path, 'vary'], this.found);
@@ -65,8 +66,10 @@ class SceneChecker {
 
   private question(ask: LessonQuestion, scene: LessonScene, path: Path): void {
     this.text(ask.text, [...path, 'text']);
+    this.text(ask.shortText, [...path, 'shortText']);
     if (ask.answer !== undefined) {
       this.text(ask.because, [...path, 'because']);
+      this.text(ask.shortBecause, [...path, 'shortBecause']);
       validateAnswerSpec(ask.answer, scene, this.run, [...path, 'answer'], this.found);
       if (ask.answer.type === 'nodes' && ask.answer.candidate !== undefined)
         this.goals.node(ask.answer.candidate, [...path, 'answer', 'candidate']);
@@ -81,7 +84,9 @@ class SceneChecker {
     for (const [at, option] of options.entries()) {
       const here = [...path, 'options', at];
       this.text(option.text, [...here, 'text']);
+      this.text(option.shortText, [...here, 'shortText']);
       this.text(option.because, [...here, 'because']);
+      this.text(option.shortBecause, [...here, 'shortBecause']);
       if (typeof option.right !== 'boolean') this.goals.goal(option.right, [...here, 'right']);
       const { see } = option;
       if (see === undefined || this.titles.includes(see)) continue;

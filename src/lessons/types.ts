@@ -62,6 +62,8 @@ export interface LessonScene {
    */
   readonly until?: SceneBoundary;
   readonly say?: string;
+  /** Replaces `say`, an exercise's givens and a bug's banner in presentation mode. */
+  readonly shortSay?: string;
   readonly ask?: LessonQuestion;
   readonly task?: LessonTask;
   /** Instructor notes, never shown to the class. */
@@ -110,6 +112,8 @@ export type LessonQuestion = ChoiceQuestion | ComputedQuestion;
 
 export interface ChoiceQuestion {
   readonly text: string;
+  /** Replaces `text` in presentation mode. */
+  readonly shortText?: string;
   /** Defaults to 1. */
   readonly points?: number;
   readonly options: readonly AnswerOption[];
@@ -119,11 +123,15 @@ export interface ChoiceQuestion {
 /** A question whose answer is a number, a node or a set of nodes, computed from the run. */
 export interface ComputedQuestion {
   readonly text: string;
+  /** Replaces `text` in presentation mode. */
+  readonly shortText?: string;
   /** Defaults to 1. */
   readonly points?: number;
   readonly answer: AnswerSpec;
   /** Explanation shown after the answer is revealed. */
   readonly because?: string;
+  /** Replaces `because` in presentation mode. */
+  readonly shortBecause?: string;
   readonly options?: never;
 }
 
@@ -165,6 +173,8 @@ export type QuestionType = QuestionResponse['type'];
 
 export interface AnswerOption {
   readonly text: string;
+  /** Replaces `text` in presentation mode. */
+  readonly shortText?: string;
   /**
    * The option is correct if this goal holds between `from` and `until`, or if the author set
    * `true`. Exactly one option must be correct.
@@ -172,6 +182,8 @@ export interface AnswerOption {
   readonly right: Goal | boolean;
   /** Explanation shown after the answer is revealed. */
   readonly because?: string;
+  /** Replaces `because` in presentation mode. */
+  readonly shortBecause?: string;
   /** The title of the lesson step that explains this answer. */
   readonly see?: string;
 }

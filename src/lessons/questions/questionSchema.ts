@@ -68,16 +68,32 @@ export function createQuestionSchema(
   const text = multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS);
   const points = optionalKey(pointsSchema);
   const because = optionalKey(text);
+  const [shortText, shortBecause] = [optionalKey(text), optionalKey(text)];
   const right = selectSchemaByValue<Goal | boolean>((value) =>
     typeof value === 'boolean' ? booleanSchema : condition,
   );
-  const option = object({ text, right, because, see: optionalKey(singleLineTextSchema()) });
+  const option = object({
+    text,
+    shortText,
+    right,
+    because,
+    shortBecause,
+    see: optionalKey(singleLineTextSchema()),
+  });
   const choice = object({
     text,
+    shortText,
     points,
     options: listSchema(option, 2, MAX_ANSWER_OPTIONS, 'answers'),
   });
-  const computed = object({ text, points, answer: createAnswerSchema(object), because });
+  const computed = object({
+    text,
+    shortText,
+    points,
+    answer: createAnswerSchema(object),
+    because,
+    shortBecause,
+  });
   return selectSchemaByValue<LessonQuestion>((value, report) => {
     if (getKey(value, 'answer') === undefined) return choice;
     if (getKey(value, 'options') === undefined) return computed;

@@ -68,7 +68,9 @@ describe('a draft lesson', () => {
     const slots = run.ok ? getAvailablePlaceholderNames(run.value) : [];
     const option = () => ({
       text: text(2000),
+      shortText: text(2000),
       because: text(2000),
+      shortBecause: text(2000),
       right: { when: 'seated' } as const,
       see: one(['', 'Scene 1', 'Who leads?', '👑'.repeat(80)]),
     });
@@ -78,6 +80,7 @@ describe('a draft lesson', () => {
       title: line(),
       part: line(),
       say: text(2000),
+      shortSay: text(2000),
       notes: text(10_000),
       ...(random.between(0, 1) === 0 && {
         ask: { text: text(2000), options: Array.from({ length: random.between(2, 8) }, option) },

@@ -107,15 +107,17 @@ function finalizeQuestion(ask: LessonQuestion, say: TextTransform): LessonQuesti
   if (!isQuestionComplete(ask)) return null;
   const text = say(ask.text);
   if (ask.options === undefined) {
-    const { because, ...question } = ask;
-    return { ...question, text, ...nonEmpty({ because }, say) };
+    const { because, shortText, shortBecause, ...question } = ask;
+    return { ...question, text, ...nonEmpty({ because, shortText, shortBecause }, say) };
   }
-  const options = ask.options.filter(isFilledIn).map((option) => ({
+  const options = ask.options.filter(isFilledIn).map(({ shortText, shortBecause, ...option }) => ({
     ...option,
     text: say(option.text),
     ...(option.because !== undefined && { because: say(option.because) }),
+    ...nonEmpty({ shortText, shortBecause }, say),
   }));
-  return { ...ask, text, options };
+  const { shortText, ...question } = ask;
+  return { ...question, text, options, ...nonEmpty({ shortText }, say) };
 }
 
 function finalizeTask(
@@ -171,7 +173,19 @@ export function draftToLesson(
   const titles = getUniqueSceneTitles(draft, names);
   const scenes = draft.scenes.map(
     (
-      { key, previousEnd: _, origin: _origin, sourceKey, say, notes, ask, task, part, ...scene },
+      {
+        key,
+        previousEnd: _,
+        origin: _origin,
+        sourceKey,
+        say,
+        shortSay,
+        notes,
+        ask,
+        task,
+        part,
+        ...scene
+      },
       at,
     ): LessonScene => {
       const known = slots.get(key) ?? [];
@@ -195,7 +209,7 @@ export function draftToLesson(
         title: titles[at] as string,
         ...(sameRunAs !== undefined && { sameRunAs }),
         ...nonEmpty({ part }, sanitizeLabel),
-        ...nonEmpty({ say }, prose),
+        ...nonEmpty({ say, shortSay }, prose),
         ...(withValidReferences && { ask: withValidReferences }),
         ...(finalTask && { task: finalTask }),
         ...nonEmpty({ notes }, (text) =>

@@ -24,6 +24,7 @@ import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
 import { buildLessonDocument } from '../drafts/buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
 import { SceneRangeSection } from './SceneTimeRangeSection';
+import { ShortTextFields } from './ShortTextFields';
 import { LessonTaskForm } from './TaskForm';
 import { ShowSceneButton } from './OpenSceneRunButton';
 import { isPreviewReady, useScenePreview } from './useScenePreview';
@@ -129,6 +130,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         </details>
       ) : (
         <>
+          <ShortTextFields key={key} scene={scene} />
           {range}
           <LessonLinkSection
             label={t('writing.linkOne')}

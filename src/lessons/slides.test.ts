@@ -1,0 +1,79 @@
+/** Tests what an audience sees of a scene, and counts the words of every slide of the ready lectures. */
+import { expect, it } from 'vitest';
+import { countWords, takeSentences } from '../lib/wordLimit';
+import { createSession } from '../session/createSession';
+import { loadBuiltInLesson } from '.';
+import type { LoadedLessonScene } from './readLesson';
+import type { SceneDryRun } from './sceneDryRun';
+import { finishSceneDryRun } from './sceneDryRun';
+import { buildAnswerSlide, buildOpeningSlide, buildSolvedSlide, countSlideWords } from './slides';
+import { LECTURES } from './syllabus';
+import { listProblems, loadScene } from './testing/loadTestLesson';
+
+const play = (loaded: LoadedLessonScene): SceneDryRun =>
+  finishSceneDryRun(loaded, createSession(loaded.scenario, loaded.algorithm));
+
+it.each(LECTURES.flatMap(({ lessons }) => lessons))(
+  '%s shows at most 30 words below a short title',
+  async (id) => {
+    for (const loaded of (await loadBuiltInLesson(id)).scenes) {
+      const { title, ask, task, shortSay, vary } = loaded.scene;
+      const run = play(loaded);
+      const slides = [
+        buildOpeningSlide(loaded.scene, (text) => run.fill(text)),
+        ...(ask ? [buildAnswerSlide(run)] : []),
+        ...(task ? [buildSolvedSlide('Done.', run.fill(task.done ?? ''))] : []),
+      ];
+      for (const slide of slides)
+        expect.soft(countSlideWords(slide), JSON.stringify(slide)).toBeLessThanOrEqual(30);
+      expect.soft(countWords(title), title).toBeLessThanOrEqual(8);
+      // Otherwise the givens or the bug's banner would add words.
+      if (loaded.scenario.timing === 'textbook' || vary || loaded.algorithm.bug)
+        expect.soft(shortSay, title).toBeDefined();
+    }
+  },
+);
+
+it.each([
+  ['It took 2.5 s. n2 won. Done.', 6, 'It took 2.5 s. n2 won.'],
+  ['The first sentence is always kept. Not this.', 2, 'The first sentence is always kept.'],
+  ['Some, e.g. Raft, vote. Others do not.', 3, 'Some, e.g. Raft, vote.'],
+  ['**One. Two.** Three.', 1, '**One. Two.**'],
+  ['No period', 30, 'No period'],
+])('shortens “%s” to whole sentences', (text, limit, expected) => {
+  expect(takeSentences(text, limit)).toBe(expected);
+});
+
+const LONG = 'This sentence has exactly six words. '.repeat(8).trim();
+const createQuestion = (short: object = {}): object => ({
+  text: 'Who wins?',
+  options: [
+    { text: 'Nobody', right: false },
+    { text: 'The highest ID', right: true, because: LONG, ...short },
+  ],
+});
+
+it('cuts a long text or explanation, but never the facts of a question', async () => {
+  expect(countSlideWords(buildOpeningSlide({ say: LONG }, String))).toBe(30);
+  const loaded = await loadScene({ say: LONG, ask: createQuestion() });
+  expect(buildOpeningSlide(loaded.scene, String).say).toBe(LONG);
+  expect(countSlideWords(buildAnswerSlide(play(loaded)))).toBe(29);
+});
+
+it('prefers the short texts, which change no hash', async () => {
+  const plain = await loadScene({ say: LONG, ask: createQuestion() });
+  const ask = createQuestion({ shortText: 'Highest', shortBecause: 'It took {{messages}}.' });
+  const short = await loadScene({ say: LONG, shortSay: 'Brief.', ask });
+  expect(buildOpeningSlide(short.scene, String)).toMatchObject({
+    say: 'Brief.',
+    options: ['Nobody', 'Highest'],
+    answer: '',
+  });
+  expect(buildAnswerSlide(play(short))).toMatchObject({
+    answer: 'Highest',
+    answerIndex: 1,
+    explanation: 'It took 15.',
+  });
+  expect(short.instanceHash).toBe(plain.instanceHash);
+  expect(await listProblems({ shortSay: '{{nothing}}' })).toContain('shortSay');
+});

@@ -1,0 +1,75 @@
+/** Decides which of a scene's texts an audience sees at each moment. The speaker notes have them in full. */
+import { countWords, MAX_PRESENTED_WORDS, takeSentences } from '../lib/wordLimit';
+import { computeCorrectResponse } from './questions/computeCorrectResponse';
+import { describeAnswer } from './questions/describeAnswer';
+import type { SceneDryRun } from './sceneDryRun';
+import type { LessonScene } from './types';
+
+/** The texts below a presented scene's title, in order. An empty text is not shown. */
+export interface Slide {
+  readonly say: string;
+  readonly question: string;
+  readonly options: readonly string[];
+  readonly answer: string;
+  /** The position of `answer` among the question's options. */
+  readonly answerIndex?: number;
+  readonly explanation: string;
+  readonly task: string;
+}
+
+const EMPTY: Slide = { say: '', question: '', options: [], answer: '', explanation: '', task: '' };
+
+export function countSlideWords({
+  say,
+  question,
+  options,
+  answer,
+  explanation,
+  task,
+}: Slide): number {
+  return countWords(say, question, ...options, answer, explanation, task);
+}
+
+export function buildOpeningSlide(
+  { say = '', shortSay, ask, task }: Pick<LessonScene, 'say' | 'shortSay' | 'ask' | 'task'>,
+  fill: (text: string) => string,
+): Slide {
+  return {
+    ...EMPTY,
+    // Only the author knows which facts a question or a task needs.
+    say: shortSay || ask || task ? fill(shortSay || say) : takeSentences(fill(say)),
+    question: ask ? fill(ask.shortText || ask.text) : '',
+    options: ask?.options?.map(({ text, shortText }) => fill(shortText || text)) ?? [],
+    task: fill(task?.text ?? ''),
+  };
+}
+
+export function buildAnswerSlide(run: SceneDryRun): Slide {
+  const { scene } = run.scene;
+  const opening = buildOpeningSlide(scene, (text) => run.fill(text));
+  const correct = computeCorrectResponse(run);
+  if (correct === null || scene.ask === undefined) return opening;
+  const { question, options, task } = opening;
+  const { text, because, steps } = describeAnswer(run, correct, true);
+  const index = correct.type === 'choice' ? correct.value : -1;
+  const answer = options[index] ?? text;
+  const short = (scene.ask.options ? scene.ask.options[index] : scene.ask)?.shortBecause;
+  const wordsLeft = MAX_PRESENTED_WORDS - countWords(question, answer, task);
+  const explanation = short
+    ? run.fill(short)
+    : takeSentences([because, ...steps].join(' ').trim(), wordsLeft);
+  return {
+    ...EMPTY,
+    question,
+    answer,
+    ...(index >= 0 && { answerIndex: index }),
+    explanation,
+    task,
+  };
+}
+
+/** `done` is the task's closing text, with the placeholders filled in from the presenter's run. */
+export function buildSolvedSlide(verdict: string, done: string): Slide {
+  const explanation = takeSentences(done, MAX_PRESENTED_WORDS - countWords(verdict));
+  return { ...EMPTY, answer: verdict, explanation };
+}
