@@ -53,9 +53,12 @@ for (const engine of ['standard', 'WebKit']) {
     const bar = new LeaderBar(conclave);
     await presentation.enter();
 
-    await test.step('a tooltip appears above its trigger', async () => {
+    await test.step('a tooltip appears in the bar', async () => {
       await bar.tooltipTriggers.first().hover();
-      await expectJustAbove(bar.tooltip, bar.tooltipTriggers.first());
+      await expect(presentation.tooltip).toHaveText(
+        (await bar.tooltipTriggers.first().getAttribute('data-tip'))!,
+      );
+      await expect(bar.tooltip).toHaveCount(0);
     });
 
     await test.step('a definition appears above its term', async () => {
@@ -77,7 +80,7 @@ for (const engine of ['standard', 'WebKit']) {
 
     await test.step("the timeline's divider stays under the pointer", async () => {
       const { divider } = new TimelinePage(conclave);
-      await presentation.timeline.click();
+      await presentation.choose('Timeline');
       await divider.hover();
       const { y } = await getBox(divider);
       await dragElement(divider, 0, -60);

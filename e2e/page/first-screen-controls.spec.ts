@@ -7,6 +7,7 @@ import { getOverflow } from '../support/geometry';
 import { openRaftRun, openRun } from '../support/openRun';
 import { BreakpointsDialog } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
 import { LAPTOP, PHONE } from '../support/screens';
 import { TextAlternativePage } from '../support/textAlternativePageObject';
 
@@ -50,13 +51,8 @@ for (const { device, viewport, limit } of [
       await new TeachPage(conclave).open();
       labels.push(...(await screen.listControls()), ...(await screen.listMenuItems()));
       await conclave.goToPage('Simulate');
-      await conclave.chooseFromMenu('Present');
-      await expect(conclave.button('Exit presentation mode')).toBeAttached();
-      labels.push(
-        ...(await page
-          .locator('.present-bar button')
-          .evaluateAll((all) => all.map((one) => one.ariaLabel ?? ''))),
-      );
+      await new PresentationPage(conclave).enterFromMenu();
+      labels.push(...(await screen.listMenuItems()));
       await page.keyboard.press('f');
       const expected = pageActionList
         .filter(({ unlisted }) => unlisted !== true)

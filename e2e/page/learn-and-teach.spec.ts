@@ -10,6 +10,7 @@ import { openRun } from '../support/openRun';
 import { setUrlFragment } from '../support/openRunInPlace';
 import { OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
 import { PHONE } from '../support/screens';
 
 test('each page has its URL and title, and keeps what it had open', async ({ page }) => {
@@ -139,13 +140,13 @@ test(
     const [teach, lesson] = [await new TeachPage(conclave).open(), new LessonPage(conclave)];
     // Going back ends a presentation, so that the next one can start.
     await teach.press('Present', 'Raft');
-    await expect(conclave.button('Exit presentation mode')).toBeAttached();
+    await expect(new PresentationPage(conclave).toolbar).toBeAttached();
     await page.goBack();
     await teach.press('Present', 'Rings and Bully');
-    await expect(conclave.button('Exit presentation mode')).toBeAttached();
+    await expect(new PresentationPage(conclave).toolbar).toBeAttached();
     await expect(page).toHaveURL(/#lecture=2$/);
     await page.keyboard.press('f');
-    await expect(conclave.button('Exit presentation mode')).toHaveCount(0);
+    await expect(new PresentationPage(conclave).toolbar).toHaveCount(0);
     await expect(async () => {
       // With the focus in the lesson's text, the key would scroll it.
       await clearFocus(page);

@@ -64,6 +64,9 @@ test(
     await lesson.openBySearch('ring election chang-roberts');
     const notes = await presentation.openSpeakerNotes();
     await presentation.enter();
+    await expect(lesson.panel).toContainText('n2 sends its ID to its successor');
+    await expect(lesson.panel).not.toContainText('Five nodes form a ring');
+    await expect(notes.content).toContainText('Five nodes form a ring');
     const seen = await presentToEnd(lesson, notes);
     expect(seen.filter((one) => seen.includes(formatAnswerLabel(one)))).toHaveLength(3);
     await expect(lesson.panel).toContainText(LESSON_END_HEADING);

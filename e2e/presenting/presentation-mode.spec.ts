@@ -5,16 +5,15 @@ import { ClusterAppearance } from '../support/clusterAppearance';
 import { ClusterView } from '../support/clusterViewPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { FirstScreen } from '../support/firstScreenPageObject';
 import { getBox, getGap, waitForPaint } from '../support/geometry';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
-import { DESKTOP, formatScreen, FULL_HD } from '../support/screens';
+import { DESKTOP, formatScreen, FULL_HD, PHONE } from '../support/screens';
 
-const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
+const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 28 };
 
 const isName = (text: string): boolean => /^RequestVote(Reply)?$/.test(text);
 
@@ -73,18 +72,18 @@ test(
     const presentation = new PresentationPage(conclave);
     const [algorithm, caption] = [getAlgorithmPicker(page), new Caption(conclave).text];
 
-    await test.step('shows the cluster view, legend, caption and leader bar until Esc or F exits', async () => {
+    await test.step('shows the cluster view, caption and leader bar until Esc or F exits', async () => {
       await presentation.enterFromMenu();
       await expect(algorithm).toBeHidden();
-      await expect(new FirstScreen(conclave).partition).toBeHidden();
+      await expect(conclave.button('More faults')).toBeHidden();
       await expect(conclave.nodes).toHaveCount(5);
       await expect(conclave.leaderBar).toBeVisible();
-      await expect(new ClusterView(conclave).legend).toBeVisible();
+      await expect(new ClusterView(conclave).legend).toBeHidden();
       await expect(caption).toBeVisible();
       await expect(conclave.details).toHaveCount(0);
-      await presentation.why.click();
+      await presentation.choose('Why');
       await expect(conclave.details, 'the panel opens without leaving the mode').toBeVisible();
-      await presentation.timeline.click();
+      await presentation.choose('Timeline');
       await expect(conclave.details).toHaveCount(0);
       await expect(algorithm).toBeHidden();
       await page.keyboard.press('Escape');
@@ -129,6 +128,34 @@ test(
   },
 );
 
+test('the cluster, the caption and the bar each have their own space', FULL, async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#scenario=payments/twice');
+  const conclave = new ConclavePage(page);
+  const [presentation, { text }] = [new PresentationPage(conclave), new Caption(conclave)];
+  await expect(conclave.node('n1')).toBeVisible();
+  await presentation.enter();
+  await expect(text, 'the description').toContainText('n1 checks that it is the leader');
+  await expect(text).toHaveCSS('font-size', /^28(\.0\d*)?px$/);
+  await expect(page.locator('.notice:visible')).toHaveCount(0);
+  const [stage, caption] = [await getBox(conclave.stage), await getBox(text)];
+  expect(stage.height).toBeGreaterThan(0.75 * 768);
+  expect(stage.y + stage.height).toBeLessThanOrEqual(caption.y);
+  expect(caption.y + caption.height).toBeLessThanOrEqual((await getBox(presentation.toolbar)).y);
+
+  await test.step('a phone has the faults in the menu', async () => {
+    await presentation.leave();
+    await expect.poll(() => presentation.isFullscreen()).toBe(false);
+    await page.setViewportSize(PHONE);
+    await presentation.enter();
+    await expect(presentation.partition).toBeHidden();
+    await presentation.choose('Partition');
+    await presentation.more.click();
+    await expect(conclave.menuItem('Heal')).toBeVisible();
+  });
+});
+
 test.describe('with a fake clock', () => {
   test.use({ isolatedContext: true });
 
@@ -152,14 +179,10 @@ test.describe('with a fake clock', () => {
       }
     });
 
-    await test.step('the cursor and toolbar are hidden while the pointer rests', async () => {
+    await test.step('the cursor is hidden while the pointer rests', async () => {
       await page.mouse.move(300, 300);
-      await expect(presentation.toolbarFrame).toHaveCSS('opacity', '1');
       await page.clock.fastForward(3000);
-      await expect(presentation.toolbarFrame).toHaveCSS('opacity', '0');
       await presentation.expectCursorHidden();
-      await page.mouse.move(320, 320);
-      await expect(presentation.toolbarFrame).toHaveCSS('opacity', '1');
     });
 
     await test.step('leaving fullscreen ends the mode, which also works without it', async () => {
@@ -170,7 +193,7 @@ test.describe('with a fake clock', () => {
       });
       await presentation.enter();
       expect(await presentation.isFullscreen()).toBe(false);
-      await presentation.exit.click();
+      await presentation.choose('Exit presentation mode');
       await expect(getAlgorithmPicker(page)).toBeVisible();
     });
   });

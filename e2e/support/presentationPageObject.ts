@@ -5,26 +5,21 @@ import { expect } from './playwrightFixtures';
 
 export class PresentationPage {
   readonly toolbar: Locator;
-  /** The element around the toolbar, which fades out when the pointer rests. */
-  readonly toolbarFrame: Locator;
-  readonly why: Locator;
-  readonly timeline: Locator;
+  readonly more: Locator;
+  readonly tooltip: Locator;
   readonly crashLeader: Locator;
   readonly partition: Locator;
   readonly heal: Locator;
-  readonly exit: Locator;
   readonly blackout: Locator;
 
   constructor(readonly conclave: ConclavePage) {
     const { page } = conclave;
     this.toolbar = page.getByRole('toolbar', { name: 'Presentation mode' });
-    this.toolbarFrame = this.toolbar.locator('xpath=..');
-    this.why = conclave.button('Why');
-    this.timeline = conclave.button('Timeline');
-    this.crashLeader = conclave.button('Crash the leader');
-    this.partition = conclave.button('Partition the network');
-    this.heal = conclave.button('Heal the network');
-    this.exit = conclave.button('Exit presentation mode');
+    this.more = conclave.button('More options');
+    this.tooltip = this.toolbar.locator('[data-tooltip-dock]');
+    this.crashLeader = conclave.button('Crash leader');
+    this.partition = conclave.button('Partition');
+    this.heal = conclave.button('Heal');
     this.blackout = page.getByRole('status', { name: /^The screen is blacked out/ });
   }
 
@@ -36,6 +31,11 @@ export class PresentationPage {
   async enterFromMenu(): Promise<void> {
     await this.conclave.chooseFromMenu('Present');
     await expect(this.toolbar).toBeVisible();
+  }
+
+  async choose(item: string): Promise<void> {
+    await this.more.click();
+    await this.conclave.menuItem(item).click();
   }
 
   async leave(): Promise<void> {

@@ -1,11 +1,13 @@
 /**
  * Shows a tooltip for any element with a `data-tip` attribute, on hover or keyboard focus. Render it once per page.
+ * If the page has a `data-tooltip-dock` element, the text appears there and covers nothing.
  *
  * Events are delegated instead of using React Aria's `TooltipTrigger`, which needs a focusable trigger (SVG marks and table
  * cells are not) and consumes the Escape key that should also close a menu or panel.
  */
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { getZoomCorrectedBoundingRect } from '../lib/cssZoom';
 import { createLazyComponent } from './createLazyComponent';
 import { LazyBoundary } from './LazyBoundary';
@@ -20,6 +22,7 @@ const HOVER_DELAY_MS = 450;
 interface Tip {
   readonly text: string;
   readonly rect: DOMRect;
+  readonly dock: Element | null;
 }
 
 function findTrigger({ target }: Event): Element | null {
@@ -42,7 +45,10 @@ export function Tooltips(): ReactNode {
     };
     const show = (trigger: Element): void => {
       const text = trigger.getAttribute('data-tip');
-      if (text) setTip({ text, rect: getZoomCorrectedBoundingRect(trigger) });
+      const dock = trigger.closest('dialog, [role=dialog]')
+        ? null
+        : document.querySelector('[data-tooltip-dock]');
+      if (text) setTip({ text, dock, rect: getZoomCorrectedBoundingRect(trigger) });
     };
     const onPointerOver = (event: PointerEvent): void => {
       const trigger = findTrigger(event);
@@ -85,6 +91,7 @@ export function Tooltips(): ReactNode {
   }, []);
 
   if (tip === null) return null;
+  if (tip.dock !== null) return createPortal(<span aria-hidden>{tip.text}</span>, tip.dock);
   return (
     <LazyBoundary>
       <LazyTooltipBubble

@@ -2,7 +2,9 @@
 export const presentationModeTexts = {
   'present.bar': 'Presentation mode',
   'present.leave': 'Exit presentation mode',
-  'present.paused': 'Paused. Press Space to continue.',
+  'present.paused': 'Paused',
+  'present.playing': 'Playing',
+  'present.hide': 'Hide {{what}}',
   'present.on': 'Next',
   'present.back': 'Back',
   'present.crash': 'Crash the leader',
@@ -31,6 +33,7 @@ export const presentationModeTexts = {
   'notes.end': 'End of the lesson',
   'notes.none': 'No notes for this scene.',
   'notes.noneOfRun': 'This run has no notes.',
+  'notes.fullText': 'Full text',
   'notes.ask': 'Question',
   'notes.right': 'Correct answer:',
   'notes.task': 'Task',

@@ -183,6 +183,8 @@ function SingleRunLayout({
 
 function Playback({ children }: { readonly children?: ReactNode }): ReactNode {
   const { t } = useTranslation();
+  // A presentation has its own bar.
+  if (useStore(pageStore, (state) => state.present)) return null;
   return (
     <section className="page__time" aria-label={t('app.time')}>
       <SectionBoundary name="transport">

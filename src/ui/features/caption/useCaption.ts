@@ -60,7 +60,8 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   useSessionTick();
   const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
   const present = useStore(pageStore, (state) => state.present);
-  const presented = useStore(presentedRunStore)?.getCaption(session, stores);
+  const presentedRun = useStore(presentedRunStore);
+  const presented = presentedRun?.getCaption(session, stores);
   const timeline = useStore(stores.view, (state) => state.timeline);
   const getRoundCaption = useRoundCaption(session);
   const stopped = useBreakpointMessage();
@@ -81,6 +82,8 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     const { phrase, us, prompt } = presented;
     return { ...silent, text: say(phrase), prompt, when: times.instant(us), end: null };
   }
+  const opening = presentedRun?.getOpening(session, stores);
+  if (opening) return { ...silent, text: opening };
   const isNarrow = present || isSmallPage();
   const layoutLimit =
     timeline && isLandscapePhone()

@@ -87,16 +87,20 @@ export function ComparisonPage({
       </main>
       <section className="page__time" aria-label={t('app.time')}>
         <SectionBoundary name="transport">
-          <div className="transport card">
-            <PlaybackButtons />
-            <div className="visually-hidden">
-              <PlaybackClock />
-            </div>
-            <SpeedControl />
-            <span className="compare__everywhere">{t('compare.faults')}</span>
-            <FaultButtons offersRestart isCompared />
+          {present ? (
             <PlaybackDialogHost />
-          </div>
+          ) : (
+            <div className="transport card">
+              <PlaybackButtons />
+              <div className="visually-hidden">
+                <PlaybackClock />
+              </div>
+              <SpeedControl />
+              <span className="compare__everywhere">{t('compare.faults')}</span>
+              <FaultButtons offersRestart isCompared />
+              <PlaybackDialogHost />
+            </div>
+          )}
         </SectionBoundary>
       </section>
       {presentationControls}

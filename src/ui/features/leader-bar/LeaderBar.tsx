@@ -32,7 +32,7 @@ import {
 const getCompactBreakpointPx = (isMeasured: boolean): number =>
   isMeasured && !isSmallPage() ? 300 : 400;
 
-export function LeaderBar(): ReactNode {
+export function LeaderBar({ isCompact = false }: { readonly isCompact?: boolean }): ReactNode {
   const { t } = useTranslation();
   const { session, frames } = useApp();
   const root = useRef<HTMLDivElement>(null);
@@ -41,7 +41,7 @@ export function LeaderBar(): ReactNode {
   // Fall back to the window width, so that the height does not change when the bar is first
   // measured.
   const rows =
-    (widthPx || window.innerWidth) < getCompactBreakpointPx(widthPx > 0)
+    isCompact || (widthPx || window.innerWidth) < getCompactBreakpointPx(widthPx > 0)
       ? COMPACT_LEADER_BAR_ROWS
       : TALL_LEADER_BAR_ROWS;
   const runs = useMemo(() => [session], [session]);

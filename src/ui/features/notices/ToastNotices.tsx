@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
@@ -21,10 +22,16 @@ const INFO_MS = 12_000;
  */
 const NARROW_PAGE_PX = 1024;
 
-export function ToastNotices(): ReactNode {
+/** During a presentation, only the instance in its bar, which `isPresented`, shows the notices. */
+export function ToastNotices({
+  isPresented = false,
+}: {
+  readonly isPresented?: boolean;
+}): ReactNode {
   const { t } = useTranslation();
   const notices = useStore(noticeStore, (state) => state.notices);
   useLayoutFlag('notice', notices.length > 0);
+  if (useStore(pageStore, (state) => state.present) !== isPresented) return null;
   return (
     <div className="notices" role="log" aria-label={t('notice.region')}>
       {notices.map((notice) => (

@@ -49,7 +49,7 @@ export function PlaybackBar({ leaderBar, children }: PlaybackBarProps): ReactNod
   );
 }
 
-function PlaybackDialogHost(): ReactNode {
+export function PlaybackDialogHost(): ReactNode {
   const { stores } = useApp();
   const dialog = useStore(stores.time, (state) => state.sheet);
   if (dialog === null) return null;

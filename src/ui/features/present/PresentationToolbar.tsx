@@ -1,24 +1,18 @@
 /**
  * Presentation mode shows the cluster or a lesson enlarged for an audience, in fullscreen where
- * allowed. Keyboard shortcuts and clickers work, and the toolbar appears only while the pointer
- * moves.
+ * allowed. Keyboard shortcuts and clickers work.
  */
-import { ChevronLeft, ChevronRight, Minimize, NotebookText, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { useApp, useSessionTick } from '../../state/context/appContext';
-import { ActionButton } from '../actions/ActionButton';
-import { Button } from '../../components/Button';
+import { useApp } from '../../state/context/appContext';
 import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
-import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import type { RunStores } from '../../state/stores/createRunStores';
 import type { ClickerAction } from './clickerKeys';
 import { listenForClickerKeys } from './clickerKeys';
@@ -28,17 +22,7 @@ import { startPresenting } from './startPresenting';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
 import { openPresenterWindow } from './presenterWindowConnection';
-import {
-  PRESENTATION_PANELS,
-  getOpenPresentationPanel,
-  togglePresentationPanel,
-} from './presentationDetailPanels';
-import { stepPresentationBack, advancePresentation } from './presentationNavigation';
-import {
-  PRESENTER_FAULT_ACTIONS,
-  getPresenterActionBlockReason,
-  runPresenterFaultAction,
-} from './presenterFaultActions';
+import { PresentationBar } from './PresentationBar';
 import { presentationStore } from './presentationStore';
 import {
   scaleTextToScreen,
@@ -52,7 +36,7 @@ export { restorePresentation } from './restoreAfterReload';
 
 registerUiTranslations(presentationModeTexts);
 
-/** The pointer and toolbar are hidden after this much wall-clock time without movement. */
+/** The pointer is hidden after this much wall-clock time without movement. */
 const POINTER_IDLE_MS = 3000;
 
 export function togglePresentationMode(stores: RunStores): void {
@@ -127,16 +111,10 @@ function useHidePointerWhenIdle(): void {
   useEffect(() => {
     const { dataset } = document.documentElement;
     let timer = 0;
-    let clicked: HTMLElement | null = null;
     const rest = (): void => {
-      // Focus keeps the toolbar visible, which only a keyboard user needs.
-      clicked?.blur();
-      clicked = null;
       dataset['resting'] = '';
     };
-    const wake = (event?: Event): void => {
-      if (event?.type === 'pointerdown' && event.target instanceof Element)
-        clicked = event.target.closest('.present-bar button');
+    const wake = (): void => {
       delete dataset['resting'];
       window.clearTimeout(timer);
       timer = window.setTimeout(rest, POINTER_IDLE_MS);
@@ -160,112 +138,11 @@ export function PresentationToolbar(): ReactNode {
   return (
     <>
       <ExerciseBoard />
-      <header className="floating present-bar" data-dark={dark}>
+      <header className="present-bar">
         <h1 className="visually-hidden">{t('app.name')}</h1>
-        <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
-          <StepButtons />
-          <FaultButtons />
-          <DetailViewButtons />
-          <ActionButton action="scenarios" />
-          <ActionButton action="share" />
-          <ActionButton action="notes" icon={NotebookText} />
-          <ActionButton action="present" label={t('present.leave')} icon={Minimize} />
-        </div>
+        <PresentationBar />
         {dark && <div className="present-dark" role="status" aria-label={t('present.dark')} />}
       </header>
-      <IdleStatus />
     </>
-  );
-}
-
-/**
- * Replaces the hidden toolbar with the scenario's name and a "paused" hint. Lessons and exercises show their own
- * status.
- */
-function IdleStatus(): ReactNode {
-  const app = useApp();
-  const { session, stores } = app;
-  const { t } = useTranslation();
-  const playing = useStore(stores.player, (state) => state.playing);
-  const inLesson = useStore(stores.lesson, isLessonPanelOpen);
-  useSessionTick();
-  if (inLesson || isPlainExercise(app)) return null;
-  return (
-    <p className="present-cue" aria-hidden="true">
-      <b dir="auto">{session.scenario.name}</b>
-      {!playing && !isAtRunEnd(session) && !session.scenario.point?.steps && (
-        <span>{t('present.paused')}</span>
-      )}
-    </p>
-  );
-}
-
-function StepButtons(): ReactNode {
-  const app = useApp();
-  const { t } = useTranslation();
-  const playing = useStore(app.stores.player, (state) => state.playing);
-  return (
-    <>
-      <Button
-        label={t('present.back')}
-        icon={ChevronLeft}
-        shortcut={formatShortcut({ keys: ['PageUp'] })}
-        onPress={() => stepPresentationBack(app)}
-      />
-      <ActionButton
-        action="toggle"
-        label={t(playing ? 'time.pause' : 'time.play')}
-        icon={playing ? Pause : Play}
-        disabledReason={null}
-      />
-      <Button
-        label={t('present.on')}
-        icon={ChevronRight}
-        shortcut={formatShortcut({ keys: ['PageDown'] })}
-        onPress={() => void advancePresentation(app)}
-      />
-    </>
-  );
-}
-
-/** Buttons that crash the leader, partition the network or heal it. */
-function FaultButtons(): ReactNode {
-  const app = useApp();
-  const { t } = useTranslation();
-  useSessionTick();
-  return (
-    <span className="present-bar__group">
-      {PRESENTER_FAULT_ACTIONS.map((action) => {
-        const why = getPresenterActionBlockReason(app, action);
-        return (
-          <Button
-            key={action.id}
-            label={t(`present.${action.id}`)}
-            icon={action.icon}
-            disabledReason={why === null ? null : t(why)}
-            onPress={() => runPresenterFaultAction(app, action.id)}
-          />
-        );
-      })}
-    </span>
-  );
-}
-
-function DetailViewButtons(): ReactNode {
-  const { stores } = useApp();
-  const { t } = useTranslation();
-  const now = useStore(stores.view, () => getOpenPresentationPanel(stores));
-  return (
-    <span className="present-bar__group">
-      {PRESENTATION_PANELS.map(({ id, icon, label }) => (
-        <Button
-          key={id}
-          label={t(label)}
-          icon={icon}
-          pressed={now === id}
-          onPress={() => togglePresentationPanel(stores, id)}
-        />
-      ))}
-    </span>
   );
 }

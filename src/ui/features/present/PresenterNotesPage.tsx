@@ -129,7 +129,7 @@ function NotesHeader({
 }
 
 function SceneNotes({
-  notes: { title, scenes, at, notes, ask, task },
+  notes: { title, scenes, at, notes, fullText, ask, task },
 }: {
   readonly notes: PresenterNotes;
 }) {
@@ -148,6 +148,16 @@ function SceneNotes({
           </p>
         )
       ) : null}
+      {fullText.length > 0 && (
+        <section aria-label={t('notes.fullText')}>
+          <h2>{t('notes.fullText')}</h2>
+          {fullText.map((text, index) => (
+            <p dir="auto" key={index}>
+              <BoldText text={text} />
+            </p>
+          ))}
+        </section>
+      )}
       {ask !== null && (
         <section aria-label={t('notes.ask')}>
           <h2 dir="auto">
@@ -184,6 +194,11 @@ function SceneNotes({
             <BoldText text={task.text} />
           </h2>
           {task.hint !== '' && <p>{t('notes.hint', { hint: task.hint })}</p>}
+          {task.done !== '' && (
+            <p dir="auto">
+              <BoldText text={task.done} />
+            </p>
+          )}
         </section>
       )}
     </>

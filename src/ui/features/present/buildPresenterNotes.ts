@@ -1,10 +1,10 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
 import type { LessonQuestion, SceneDryRun } from '../../../lessons';
-import { computeCorrectResponse } from '../../../lessons';
+import { computeCorrectResponse, describeInstance } from '../../../lessons';
 import type { App } from '../../state/context/appContext';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
-import { isStudentHomework } from '../lesson/control/sceneDisplayRules';
+import { isStudentHomework, needsGivens } from '../lesson/control/sceneDisplayRules';
 import { isPlainExercise } from './exerciseRounds';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
 import { getPendingPresentationStep } from './presentationNavigation';
@@ -31,6 +31,15 @@ function listAnswers(
   return [{ text, because: [because, ...steps].join(' ').trim(), right: true }];
 }
 
+/** Describing a scene simulates it, and the notes are rebuilt during playback. */
+const givensByRun = new WeakMap<SceneDryRun, readonly string[]>();
+
+function getGivens(run: SceneDryRun): readonly string[] {
+  const givens = givensByRun.get(run) ?? describeInstance(run.scene);
+  givensByRun.set(run, givens);
+  return givens;
+}
+
 export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
@@ -49,7 +58,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     blocked: blocked as PresenterNotes['blocked'],
   } as const;
   if (active === null) {
-    const { name, notes = '' } = session.scenario;
+    const { name, notes = '', about = '' } = session.scenario;
     const algorithm = getAlgorithmName(session.scenario);
     return {
       ...common,
@@ -57,13 +66,19 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
       scenes: [],
       at: 0,
       notes,
+      fullText: about.split('\n').filter(Boolean),
       ask: null,
       task: null,
     };
   }
   const { loaded, at, run } = active;
   const { title, scenes } = loaded.lesson;
-  const { notes = '', ask, task } = (isStudentHomework(active) ? undefined : scenes[at]) ?? {};
+  const {
+    notes = '',
+    say = '',
+    ask,
+    task,
+  } = (isStudentHomework(active) ? undefined : scenes[at]) ?? {};
   const fill = (text: string): string => run?.fill(text) ?? text;
   return {
     ...common,
@@ -71,6 +86,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     at,
     scenes: scenes.map((scene) => scene.title),
     notes: fill(notes),
+    fullText: [fill(say), ...(run && needsGivens(active) ? getGivens(run) : [])].filter(Boolean),
     ask:
       ask === undefined
         ? null
@@ -78,6 +94,9 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
             text: fill(ask.text),
             options: listAnswers(ask, run),
           },
-    task: task === undefined ? null : { text: fill(task.text), hint: fill(task.hint ?? '') },
+    task:
+      task === undefined
+        ? null
+        : { text: fill(task.text), hint: fill(task.hint ?? ''), done: active.solved ?? '' },
   };
 }

@@ -1,5 +1,7 @@
 /** What a presented run says at its stops, and what it holds back while the class predicts. */
 import i18next from 'i18next';
+import { countStartupEvents } from '../../../lib/countStartupEvents';
+import { takeSentences } from '../../../lib/wordLimit';
 import { getStatusAfter } from '../../../measure/statusHistory';
 import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
@@ -9,6 +11,9 @@ import { hasRounds } from '../../../narration/rounds/rounds';
 import type { RunView } from '../../../session/types';
 import type { RunStores } from '../../state/stores/createRunStores';
 import type { PresentedRun } from '../../state/stores/presentedRunStore';
+
+/** About two lines of a caption. */
+const MAX_OPENING_WORDS = 24;
 
 /** Returns the faults and repairs that have only just happened. A lesson or an exercise asks its own questions. */
 function listFreshFaults(
@@ -47,6 +52,13 @@ export const presentedRun: PresentedRun = {
     // That the leader loses its majority is for the class to find out.
     const phrase = { ...fault.phrase, key: fault.phrase.key.replace(/Robs$/, '') };
     return { phrase, us: fault.us, prompt: i18next.t('present.predict') };
+  },
+  getOpening(run, { player, lesson }) {
+    const { us, event } = run.playhead;
+    if (us > 0 || event > countStartupEvents(run) || player.getState().playing) return undefined;
+    // In a lesson or an exercise, the description could give the answer away.
+    if (lesson.getState().active !== null || hasRounds(run)) return undefined;
+    return takeSentences(run.scenario.about ?? '', MAX_OPENING_WORDS);
   },
   getHeldStatus(run, stores) {
     const [fault] = listFreshFaults(run, stores);

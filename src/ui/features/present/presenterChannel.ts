@@ -17,8 +17,10 @@ export interface PresenterNotes {
   /** Index of the current scene. Equals the number of scenes at the end of the lesson. */
   readonly at: number;
   readonly notes: string;
+  /** The paragraphs that the audience may see only in short: a scene's text and givens, or a run's description. */
+  readonly fullText: readonly string[];
   readonly ask: { readonly text: string; readonly options: readonly PresenterNotesOption[] } | null;
-  readonly task: { readonly text: string; readonly hint: string } | null;
+  readonly task: { readonly text: string; readonly hint: string; readonly done: string } | null;
   /** What the next click does. `keyEvent` steps to the next key event of a single run. */
   readonly next: PresentationStep | 'keyEvent' | 'round';
   readonly playing: boolean;

@@ -15,6 +15,8 @@ export interface PresentedCaption {
 export interface PresentedRun {
   /** Returns undefined where the ordinary caption applies. */
   readonly getCaption: (run: RunView, stores: RunStores) => PresentedCaption | undefined;
+  /** Before anything has happened, returns the beginning of the scenario's description. */
+  readonly getOpening: (run: RunView, stores: RunStores) => string | undefined;
   /** While the class predicts the effect of a fault, returns the status from before the fault. */
   readonly getHeldStatus: (run: RunView, stores: RunStores) => ClusterStatus | undefined;
 }

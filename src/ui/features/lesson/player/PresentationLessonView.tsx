@@ -6,11 +6,16 @@ import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LessonQuestion, SceneDryRun } from '../../../../lessons';
-import { computeCorrectResponse } from '../../../../lessons';
+import { useStore } from 'zustand';
+import type { Slide } from '../../../../lessons/slides';
+import {
+  buildAnswerSlide,
+  buildOpeningSlide,
+  buildSolvedSlide,
+  countSlideWords,
+} from '../../../../lessons/slides';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { describeAnswer } from '../../../../lessons/questions/describeAnswer';
 import { needsGivens } from '../control/sceneDisplayRules';
 import { SceneGivens } from './SceneGivens';
 import { getSectionTitleAt } from '../control/lessonSections';
@@ -22,6 +27,12 @@ import './presentedLesson.css';
 
 /** A summary with more characters than this does not fit beside the cluster view on a small projector. */
 const MAX_SIDE_SUMMARY_LENGTH = 500;
+
+/** A scene with more words than this gets a wider column. */
+const MAX_NARROW_WORDS = 45;
+
+const showsGivens = (active: ActiveLesson): boolean =>
+  needsGivens(active) && !active.loaded.lesson.scenes[active.at]?.shortSay;
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -36,6 +47,13 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const part = getSectionTitleAt(scenes, at);
   const isWide = scene === undefined && end.length > MAX_SIDE_SUMMARY_LENGTH;
   useLayoutFlag('wide-summary', isWide);
+  const isBrief =
+    scene !== undefined &&
+    !showsGivens(activeLesson) &&
+    countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS;
+  const isCovered = useStore(useApp().stores.view, ({ panel }) => panel !== null);
+  useLayoutFlag('brief-slide', isBrief && !isCovered);
+  useLayoutFlag('short-say', Boolean(scene?.shortSay));
   return (
     <section className="room" data-wide={isWide} aria-labelledby="room-title">
       <p className="room__place">
@@ -74,108 +92,74 @@ function LessonSummary({ activeLesson }: Props): ReactNode {
 function SceneText({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
   const { phase, run, revealed, solved } = activeLesson;
+  const slide = useMemo(() => {
+    if (run === null || phase === 'opens' || phase === 'failed') return null;
+    const { scene } = run.scene;
+    if (scene.task && phase === 'seen') return buildSolvedSlide(t('lesson.done'), solved ?? '');
+    return revealed ? buildAnswerSlide(run) : buildOpeningSlide(scene, (text) => run.fill(text));
+  }, [run, phase, revealed, solved, t]);
   if (phase === 'failed') return <p role="alert">{t('lesson.failed')}</p>;
-  if (run === null || phase === 'opens') return null;
-  const { say, ask, task } = run.scene.scene;
+  if (run === null || slide === null) return null;
   return (
     <>
-      {/* Hide the lesson text once the answer is revealed, because the audience has read it and the answer needs the space. */}
-      {say !== undefined && !revealed && (
-        <p dir="auto">
-          <LessonText noGlossary text={run.fill(say)} />
-        </p>
-      )}
-      {ask !== undefined && <PresentedQuestion run={run} ask={ask} revealed={revealed} />}
-      {needsGivens(activeLesson) && !revealed && (
-        <SceneGivens scene={run.scene} hasFigure={false} />
-      )}
-      {task !== undefined && (
-        <>
-          <p dir="auto" className="room__ask">
-            <LessonText noGlossary text={run.fill(task.text)} />
-          </p>
-          <div role="status">
-            {phase === 'seen' && (
-              <p className="room__right">
-                <Check aria-hidden />
-                <span dir="auto">
-                  {solved === null ? t('lesson.done') : <LessonText noGlossary text={solved} />}
-                </span>
-              </p>
-            )}
-          </div>
-        </>
-      )}
-    </>
-  );
-}
-
-interface PresentedQuestionProps {
-  readonly run: SceneDryRun;
-  readonly ask: LessonQuestion;
-  readonly revealed: boolean;
-}
-
-/**
- * Shows the question. The correct answer and its explanation appear only when `revealed` is set.
- */
-function PresentedQuestion({
-  run,
-  ask: { text, options },
-  revealed,
-}: PresentedQuestionProps): ReactNode {
-  const { t } = useTranslation();
-  const { session } = useApp();
-  useSessionTick();
-  const isChanged = session.commands.some(({ origin }) => origin === 'hand');
-  const correct = useMemo(() => (revealed ? computeCorrectResponse(run) : null), [run, revealed]);
-  const correctIndex = correct?.type === 'choice' ? correct.value : -1;
-  const answer = correct && describeAnswer(run, correct, true);
-  return (
-    <>
-      <p dir="auto" className="room__ask" id="room-ask">
-        <LessonText noGlossary text={run.fill(text)} />
-      </p>
-      {options !== undefined && (
+      <Paragraph text={slide.say} />
+      <Paragraph text={slide.question} className="room__ask" id="room-ask" />
+      {slide.options.length > 0 && (
         <ol className="room__options" aria-labelledby="room-ask">
-          {options.map((option, index) => (
-            <li key={index} data-right={revealed ? index === correctIndex : undefined}>
+          {slide.options.map((option, index) => (
+            <li key={index}>
               <span className="room__letter" aria-hidden>
-                {index === correctIndex ? <Check /> : getOptionLetter(index)}
+                {getOptionLetter(index)}
               </span>
-              <span dir="auto">
-                {index === correctIndex && (
-                  <span className="visually-hidden" dir="ltr">
-                    {t('lesson.right')}{' '}
-                  </span>
-                )}
-                <LessonText noGlossary text={run.fill(option.text)} />
-              </span>
+              <Paragraph text={option} />
             </li>
           ))}
         </ol>
       )}
-      <div role="status">
-        {answer !== null && options === undefined && (
-          <p className="room__right">
-            <Check aria-hidden />
-            <span dir="auto">
-              {t('lesson.correctAnswer')} {answer.text}
-            </span>
-          </p>
-        )}
-        {answer !== null && answer.because !== '' && (
-          <p dir="auto">
-            <LessonText noGlossary text={answer.because} />
-          </p>
-        )}
-        {answer !== null && answer.steps.length > 0 && (
-          <p dir="auto" className="room__details">
-            {answer.steps.join(' ')}
-          </p>
-        )}
-        {answer !== null && isChanged && <p>{t('lesson.changed')}</p>}
-      </div>
+      {showsGivens(activeLesson) && slide.answer === '' && (
+        <SceneGivens scene={run.scene} hasFigure={false} />
+      )}
+      <div role="status">{slide.answer !== '' && <Answer slide={slide} />}</div>
+      <Paragraph text={slide.task} className="room__ask" />
+    </>
+  );
+}
+
+interface ParagraphProps {
+  readonly text: string;
+  readonly className?: string;
+  readonly id?: string;
+}
+
+function Paragraph({ text, ...attributes }: ParagraphProps): ReactNode {
+  if (text === '') return null;
+  return (
+    <p dir="auto" {...attributes}>
+      <LessonText noGlossary text={text} />
+    </p>
+  );
+}
+
+function Answer({ slide }: { readonly slide: Slide }): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  useSessionTick();
+  const { question, answer, answerIndex, explanation } = slide;
+  const isChanged = session.commands.some(({ origin }) => origin === 'hand');
+  return (
+    <>
+      <ul className="room__options">
+        <li data-right>
+          {question !== '' && <span className="visually-hidden">{t('lesson.right')} </span>}
+          {answerIndex !== undefined && (
+            <span className="room__letter">{getOptionLetter(answerIndex)}</span>
+          )}
+          <Paragraph text={answer} />
+          <Check aria-hidden />
+        </li>
+      </ul>
+      <Paragraph text={explanation} />
+      {question !== '' && isChanged && <p>{t('lesson.changed')}</p>}
     </>
   );
 }

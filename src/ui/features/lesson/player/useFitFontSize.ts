@@ -10,6 +10,8 @@ import { useLayoutEffect, useRef } from 'react';
  * smaller text is unreadable from a distance.
  */
 const MAX_REM = 2;
+/** A larger font would leave too few words on a line. */
+const MIN_LINE_EM = 10.6;
 const MIN_REM = 1.125;
 const STEP_REM = 0.0625;
 
@@ -23,7 +25,7 @@ export function useFitFontSize(contentKey: string): RefObject<HTMLDivElement | n
     if (element === null) return;
     const fit = (): void => {
       for (let size = MAX_REM; size >= MIN_REM; size -= STEP_REM) {
-        element.style.fontSize = `${size}rem`;
+        element.style.fontSize = `min(${size}rem, ${element.clientWidth / MIN_LINE_EM}px)`;
         if (element.scrollHeight <= element.clientHeight) return;
       }
     };

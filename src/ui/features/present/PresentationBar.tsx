@@ -1,0 +1,85 @@
+/** The bar below a presentation. It holds every control, tooltip and notice, so that none covers the picture. */
+import { Pause, Play, StepBack, StepForward } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { Button } from '../../components/Button';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
+import { ActionButton } from '../actions/ActionButton';
+import { LeaderBar } from '../leader-bar/LeaderBar';
+import { ToastNotices } from '../notices/ToastNotices';
+import { PlaybackClock, PlaybackDialogHost } from '../playback/PlaybackBar';
+import { isPlainExercise } from './exerciseRounds';
+import { PresentationMenu } from './PresentationMenu';
+import { advancePresentation, stepPresentationBack } from './presentationNavigation';
+import { usePresenterFaults } from './usePresenterFaults';
+import './presentationBar.css';
+
+export function PresentationBar(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const playing = useStore(app.stores.player, (state) => state.playing);
+  const isCompared = useComparison() !== null;
+  useSessionTick();
+  return (
+    <>
+      <ToastNotices isPresented />
+      <div className="present-bar__controls card" role="toolbar" aria-label={t('present.bar')}>
+        <div className="present-bar__steps">
+          <Button
+            label={t('present.back')}
+            icon={StepBack}
+            shortcut={formatShortcut({ keys: ['PageUp'] })}
+            onPress={() => stepPresentationBack(app)}
+          />
+          <ActionButton
+            action="toggle"
+            variant="primary"
+            className="button--play"
+            label={t(playing ? 'time.pause' : 'time.play')}
+            icon={playing ? Pause : Play}
+            disabledReason={null}
+          />
+          <Button
+            label={t('present.on')}
+            icon={StepForward}
+            shortcut={formatShortcut({ keys: ['PageDown'] })}
+            onPress={() => void advancePresentation(app)}
+          />
+        </div>
+        <div className="present-bar__status">
+          <b>{t(playing ? 'present.playing' : 'present.paused')}</b>
+          <PlaybackClock />
+        </div>
+        {!isCompared && !isPlainExercise(app) && (
+          <div className="present-bar__leaders">
+            <SectionBoundary name="strip">
+              <LeaderBar isCompact />
+            </SectionBoundary>
+          </div>
+        )}
+        <FaultButtons />
+        <PresentationMenu />
+        <div className="present-bar__tip" data-tooltip-dock />
+      </div>
+      {!isCompared && <PlaybackDialogHost />}
+    </>
+  );
+}
+
+function FaultButtons(): ReactNode {
+  return (
+    <div className="present-bar__faults">
+      {/* The index is the key, so that Partition keeps the focus when it becomes Heal. */}
+      {usePresenterFaults().map(({ run, label, ...fault }, index) => (
+        <Button key={index} {...fault} onPress={run}>
+          {label}
+        </Button>
+      ))}
+      <ActionButton action="undo" showLabel />
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+/** The overflow menu of the presentation's bar. */
+import { Ellipsis, Minimize, NotebookText } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { DropdownButton, MenuItem } from '../../components/Menu';
+import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
+import { useApp } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
+import { PageActionMenuItem } from '../menus/pageMenuItems';
+import {
+  PRESENTATION_PANELS,
+  getOpenPresentationPanel,
+  togglePresentationPanel,
+} from './presentationDetailPanels';
+import { usePresenterFaults } from './usePresenterFaults';
+
+/** Below this page width, presentationBar.css hides the fault buttons. */
+const FAULT_BUTTONS_MIN_PX = 880;
+
+export function PresentationMenu(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <DropdownButton
+      className="present-bar__more"
+      label={t('title.more')}
+      icon={Ellipsis}
+      items={<Items />}
+    />
+  );
+}
+
+function Items(): ReactNode {
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  const faults = usePresenterFaults();
+  const panels = useComparison() === null ? PRESENTATION_PANELS : [];
+  const open = getOpenPresentationPanel(stores);
+  return (
+    <>
+      {getPageWidthAdjustedForTextSize() < FAULT_BUTTONS_MIN_PX && (
+        <>
+          {faults.map(({ run, ...fault }) => (
+            <MenuItem key={fault.label} {...fault} onAction={run} />
+          ))}
+          <PageActionMenuItem action="undo" />
+        </>
+      )}
+      {panels.map(({ id, icon, label }) => (
+        <MenuItem
+          key={id}
+          label={open === id ? t('present.hide', { what: t(label) }) : t(label)}
+          icon={icon}
+          onAction={() => togglePresentationPanel(stores, id)}
+        />
+      ))}
+      <PageActionMenuItem action="scenarios" />
+      <PageActionMenuItem action="share" />
+      <PageActionMenuItem action="notes" icon={NotebookText} />
+      <PageActionMenuItem action="present" label={t('present.leave')} icon={Minimize} />
+    </>
+  );
+}

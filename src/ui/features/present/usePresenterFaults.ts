@@ -1,0 +1,35 @@
+/** The faults that the presentation's bar offers: Crash leader, and either Partition or Heal. */
+import type { LucideIcon } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { hasCutLinksOrBlockedMessages } from '../../state/player/quickNodeActions';
+import {
+  PRESENTER_FAULT_ACTIONS,
+  getPresenterActionBlockReason,
+  runPresenterFaultAction,
+} from './presenterFaultActions';
+
+const LABEL_KEYS = { crash: 'faults.crash', cut: 'faults.partition', heal: 'button.heal' } as const;
+
+interface OfferedFault {
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly disabledReason: string | null;
+  readonly run: () => void;
+}
+
+export function usePresenterFaults(): readonly OfferedFault[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  useSessionTick();
+  const omitted = hasCutLinksOrBlockedMessages(app.session) ? 'cut' : 'heal';
+  return PRESENTER_FAULT_ACTIONS.filter(({ id }) => id !== omitted).map((action) => {
+    const reason = getPresenterActionBlockReason(app, action);
+    return {
+      label: t(LABEL_KEYS[action.id]),
+      icon: action.icon,
+      disabledReason: reason === null ? null : t(reason),
+      run: () => void runPresenterFaultAction(app, action.id),
+    };
+  });
+}
