@@ -8,7 +8,7 @@ import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { formatShortcut } from '../../src/ui/lib/keyboardShortcuts';
 import { TIMELINE_KEYS } from '../../src/ui/features/timeline/timelineKeyboardInput';
 import { ClusterAppearance } from '../support/clusterAppearance';
-import { ClusterView, PartitionTool } from '../support/clusterViewPageObject';
+import { ClusterView, PartitionControls } from '../support/clusterViewPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
 import { MessageCard, PendingEvents } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -216,12 +216,6 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'Escape');
     await expect(card).toHaveCount(0);
   },
-  knife: async (conclave, page) => {
-    await press(page, 'k');
-    await expect(new PartitionTool(conclave).cancel).toBeVisible();
-    await press(page, 'k');
-    await expect(new PartitionTool(conclave).partition).toBeVisible();
-  },
   ...Object.fromEntries(
     DIGITS.map((digit): [string, ShortcutCheck] => [
       `gather${digit}`,
@@ -234,17 +228,15 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
       },
     ]),
   ),
-  cut: async (conclave, page) => {
+  partition: async (conclave, page) => {
     await press(page, 'Shift+Digit1');
     await press(page, 'Shift+Digit2');
     await press(page, 'k');
-    await clearFocus(page);
-    await press(page, 'Enter');
-    await expect(new PartitionTool(conclave).heal).toBeEnabled();
+    await expect(new PartitionControls(conclave).heal).toBeEnabled();
   },
   heal: async (conclave, page) => {
     await press(page, 'h');
-    await expect(new PartitionTool(conclave).heal).toBeHidden();
+    await expect(new PartitionControls(conclave).heal).toBeHidden();
   },
 };
 

@@ -1,6 +1,6 @@
 /** Tests playback and the movement of nodes with and without reduced motion. */
 import { ClusterAppearance } from '../support/clusterAppearance';
-import { PartitionTool } from '../support/clusterViewPageObject';
+import { PartitionControls } from '../support/clusterViewPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
 import { openRaftRun, openRun } from '../support/openRun';
 import { stopClock } from '../support/pageClock';
@@ -13,12 +13,12 @@ test.beforeEach(({ page }) => page.clock.install());
 /** Partitions the network, and returns how many positions n2 has, including its first. */
 async function countPositionsDuringPartition(conclave: ConclavePage): Promise<number> {
   const { page } = conclave;
-  const [tool, appearance] = [new PartitionTool(conclave), new ClusterAppearance(conclave)];
-  for (const key of ['Shift+Digit1', 'Shift+Digit3', 'k']) await page.keyboard.press(key);
+  const [tool, appearance] = [new PartitionControls(conclave), new ClusterAppearance(conclave)];
+  for (const key of ['Shift+Digit1', 'Shift+Digit3']) await page.keyboard.press(key);
   await expect(tool.prompt).toBeVisible();
   await stopClock(page);
   const positions = new Set([await appearance.getNodePosition('n2')]);
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('k');
   for (let frame = 0; frame < 12; frame += 1) {
     await page.clock.runFor(20);
     positions.add(await appearance.getNodePosition('n2'));

@@ -2,7 +2,7 @@
 import type { Locator } from 'playwright/test';
 import { Caption } from '../support/captionPageObject';
 import { ClusterAppearance } from '../support/clusterAppearance';
-import { ClusterView, PartitionTool } from '../support/clusterViewPageObject';
+import { ClusterView, PartitionControls } from '../support/clusterViewPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { PendingEvents } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -76,9 +76,8 @@ test.describe('on a phone', () => {
 
     await test.step('draws a line between the leader and the center', async () => {
       await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
-      const tool = new PartitionTool(conclave);
+      const tool = new PartitionControls(conclave);
       const node = await conclave.getNodeCenter(await conclave.leader());
-      await tool.select();
       const center = getCenter(await getBox(conclave.stage));
       const getEnd = (side: number) => ({
         x: (node.x + center.x) / 2 - side * (node.y - center.y),
@@ -87,6 +86,9 @@ test.describe('on a phone', () => {
       await (await TouchInput.of(page)).swipe([getEnd(-1.2)], [getEnd(1.2)]);
       await conclave.expectNoLeader();
       await expect(tool.heal).toBeEnabled();
+      const { x, y } = await tool.findGap();
+      await page.touchscreen.tap(x, y);
+      await expect(tool.heal).toBeHidden();
     });
 
     await test.step('taps the leader bar', async () => {
@@ -258,8 +260,8 @@ test('on a tablet, nothing is off the screen or covered', FULL, async ({ page })
   await expect(conclave.notices).toContainText('What it is about');
   expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
   expect(await findCoveredElements(page)).toEqual([]);
-  for (const key of ['Shift+Digit1', 'k', 'Enter']) await page.keyboard.press(key);
-  await expect(new PartitionTool(conclave).heal).toBeEnabled();
+  for (const key of ['Shift+Digit1', 'k']) await page.keyboard.press(key);
+  await expect(new PartitionControls(conclave).heal).toBeEnabled();
   expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
   expect(await findCoveredElements(page)).toEqual([]);
 });

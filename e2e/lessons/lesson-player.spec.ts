@@ -129,8 +129,7 @@ test(
     await page.keyboard.press('Enter');
     await expect(panel).toContainText('Mouse and touch');
     await expect(panel).toContainText('Actions used: 0 of 1');
-    for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter'])
-      await page.keyboard.press(key);
+    for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k']) await page.keyboard.press(key);
     await expect(panel).toContainText('Actions used: 1 of 1');
     // Playback resumes automatically after the action.
     await expect(panel).toContainText('Done.', PLAYBACK);

@@ -1,8 +1,8 @@
-/** The page objects for the cluster view and its Partition tool. */
+/** The page objects for the cluster view and its partitions. */
 import type { JSHandle, Locator, Page } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import type { Box, Point } from './geometry';
-import { getBoxes } from './geometry';
+import { getBox, getBoxes, getCenter } from './geometry';
 import { drag } from './gestures';
 import { getMenuItem, openNodeMenuByKeyboard } from './menuHelpers';
 import { expect } from './playwrightFixtures';
@@ -154,27 +154,24 @@ export class ClusterView {
   }
 }
 
-export class PartitionTool {
-  /** Shown while the tool is off. */
+export class PartitionControls {
   readonly partition: Locator;
-  /** Shown while the tool is on. */
-  readonly cancel: Locator;
   readonly heal: Locator;
   /** What the line that is being drawn would cut. */
   readonly preview: Locator;
-  /** What Enter would do. */
+  /** What K would do. */
   readonly prompt: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
     this.partition = conclave.button('Partition');
-    this.cancel = conclave.button('Cancel drawing');
     this.heal = conclave.button('Heal');
-    this.preview = conclave.page.getByText(/\d+ links?, \d+ groups?/);
-    this.prompt = conclave.page.getByText(/Press Enter to separate /);
+    this.preview = conclave.page.getByText(/Release to cut /);
+    this.prompt = conclave.page.getByText(/Press K to cut off /);
   }
 
-  async select(): Promise<void> {
-    await this.conclave.chooseFromMenu('Draw a partition');
+  /** Returns a point in the gap between two sides. */
+  async findGap(): Promise<Point> {
+    return getCenter(await getBox(this.conclave.stage.locator('.stage-gap')));
   }
 
   /** Drags a line between a node and the cluster's center, without releasing the mouse button. */

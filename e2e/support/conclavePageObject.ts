@@ -21,7 +21,7 @@ const MENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
     'Breakpoints and loop',
     'Worked solution',
   ],
-  'More faults': ['Draw a partition', 'Actions for all links', 'Choose what happens next'],
+  'More faults': ['Actions for all links', 'Choose what happens next'],
   Speed: ['Playback'],
   Playback: [
     'Skip to the next leader',

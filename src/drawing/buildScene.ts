@@ -36,7 +36,8 @@ import {
 import type { NodeDrawingContext } from './nodes/buildNodeMarks';
 import { hasEdges, interpolateNodePositions } from './layout/nodeLayout';
 import type { NodeLayoutTopology, NodeLayout } from './layout/nodeLayout';
-import { previewPartitionStroke } from './network/partitionToolGeometry';
+import { getPartitionBorder } from './network/partitionBorder';
+import { previewPartitionStroke } from './network/partitionStroke';
 import type {
   LogGridLayout,
   NetworkLinkMark,
@@ -364,6 +365,7 @@ export function buildStageScene(
       ...plan.partitionGap,
       width: plan.partitionGap.width * (view.glide?.progress ?? 1),
     },
+    partitionBorder: getPartitionBorder(plan),
     grounds: buildGroupTints(topology, plan, positions),
     links: getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
     ring:

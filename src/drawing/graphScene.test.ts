@@ -1,5 +1,5 @@
 /**
- * The cluster view of a topology: its edges, its spanning tree and the Partition tool.
+ * The cluster view of a topology: its edges, its spanning tree and a stroke.
  *
  * @module-tag full
  */
@@ -13,7 +13,7 @@ import type { Scenario } from '../scenario/types';
 import { buildStageLegend } from './legend/buildLegend';
 import { buildStageScene, createStageSceneCache } from './buildScene';
 import { doBoxesOverlap } from './geometry';
-import { previewPartitionStroke } from './network/partitionToolGeometry';
+import { previewPartitionStroke } from './network/partitionStroke';
 import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
@@ -67,7 +67,7 @@ it('grows the spanning tree, with arrows toward the root', async () => {
   expect(buildStageLegend(buildStageScene(run, VIEW)).legend).toContain('parent');
 });
 
-it('lets the Partition tool cut only edges', async () => {
+it('lets a stroke cut only edges', async () => {
   const run = await createGrid();
   const positions = new Map(buildStageScene(run, VIEW).nodes.map((node) => [node.id, node]));
   const stroke = [0, VIEW.height].map((y) => ({ x: VIEW.width / 2 + 1, y }));

@@ -1,5 +1,5 @@
 /**
- * Finds the node, message or link under the pointer in the cluster view. The nearest node within 44
+ * Finds the node, message, link or partition under the pointer in the cluster view. The nearest node within 44
  * px is hit. Nodes are drawn above messages, so they take priority.
  */
 import type { NodeId } from '../engine/protocol';
@@ -70,6 +70,17 @@ export function findLinkAtPoint(scene: StageScene, point: Point): NetworkLinkMar
     best = link;
   }
   return best;
+}
+
+/** True if the point is on the gap or the border between the sides of a partition. */
+export function isPointOnPartition(
+  { partitionGap, partitionBorder }: StageScene,
+  point: Point,
+): boolean {
+  const reach = Math.max(LINK_HIT_DISTANCE, (partitionGap?.width ?? 0) / 2 + 6);
+  return (partitionGap?.lines ?? partitionBorder).some(
+    ([a, b]) => distanceToSegment(point, a, b) <= reach,
+  );
 }
 
 /** Returns the largest radius around a node within which a click always selects that node. */

@@ -76,7 +76,7 @@ export interface StageViewOptions {
    * animation is running.
    */
   readonly glide: { readonly from: ReadonlyMap<NodeId, Point>; readonly progress: number } | null;
-  /** The points drawn so far with the partition tool, or null if no stroke is in progress. */
+  /** The points of the stroke that the user is drawing across the cluster, or null. */
   readonly stroke: readonly Point[] | null;
   /** Translates one of the algorithm's text keys. */
   readonly words: (key: string, values?: { readonly [name: string]: string | number }) => string;
@@ -465,7 +465,7 @@ export interface InFlightMessageCounts {
   readonly ticks: number;
 }
 
-/** The line that the user is drawing with the partition tool, and the links that it would cut. */
+/** The line that the user is drawing across the cluster, and the links that it would cut. */
 export interface PartitionStrokePreview {
   readonly points: readonly Point[];
   /** The node pairs whose links the stroke would cut. */
@@ -475,6 +475,8 @@ export interface PartitionStrokePreview {
    * split the cluster.
    */
   readonly groups: readonly (readonly NodeId[])[] | null;
+  /** The nodes of the new groups, except the largest. */
+  readonly separated: readonly NodeId[];
 }
 
 /** The servers' logs. The point is the top-left corner of the first cell, and the names start at `left`. */
@@ -540,6 +542,8 @@ export interface StageScene {
   /** Null for rings and graphs, which draw their edges instead. */
   readonly paper: PaperMark | null;
   readonly partitionGap: PartitionGapMark | null;
+  /** The lines between the sides of a partition whose nodes do not move apart. */
+  readonly partitionBorder: PartitionGapMark['lines'];
   readonly grounds: readonly PartitionTintMark[];
   readonly links: readonly NetworkLinkMark[];
   readonly ring: readonly RingSuccessorArrow[];

@@ -3,10 +3,11 @@
  * the same state share one SVG path, which is rewritten only when the links change.
  */
 import { getMessageLaneNormal } from '../drawing/messages/messagePaths';
+import { buildJaggedLine } from '../drawing/network/partitionGapGeometry';
 import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
-import { buildPolylinePath, buildPartitionGapPaths } from './stageSvgPaths';
+import { buildCirclePath, buildPolylinePath, buildPartitionGapPaths } from './stageSvgPaths';
 
 interface TintElement {
   readonly root: CachedSvgElement;
@@ -79,12 +80,16 @@ function buildCutDirectionPath(link: NetworkLinkMark): string {
   return buildCutLinkPath({ ...link, from: back.to, to: back.from });
 }
 
+/** Scissors, centered on the current point. */
+const SCISSORS_PATH = 'm8-8l-12 12a3 3 0 1 0 .1.1m11.9 3.9l-12-12a3 3 0 1 1 .1-.1';
+
 export class NetworkPainter {
   private readonly paper: CachedSvgElement;
   private readonly tints: SvgElementPool<TintElement>;
   private readonly gapFibers: CachedSvgElement;
   private readonly gapArea: CachedSvgElement;
   private readonly gapEdges: CachedSvgElement;
+  private readonly border: CachedSvgElement;
   private readonly idle: CachedSvgElement;
   private readonly altered: CachedSvgElement;
   private readonly picked: CachedSvgElement;
@@ -92,6 +97,9 @@ export class NetworkPainter {
   private readonly open: CachedSvgElement;
   private readonly crossed: CachedSvgElement;
   private readonly stroke: CachedSvgElement;
+  private readonly strokeStart: CachedSvgElement;
+  private readonly strokeEnd: CachedSvgElement;
+  private readonly scissors: CachedSvgElement;
   private links: readonly NetworkLinkMark[] | null = null;
   private gapKey = '';
 
@@ -100,6 +108,7 @@ export class NetworkPainter {
     this.gapFibers = appendSvgChild(make, under, 'path', 'stage-gap-fibers');
     this.gapEdges = appendSvgChild(make, under, 'path', 'stage-gap-edge');
     this.gapArea = appendSvgChild(make, under, 'path', 'stage-gap');
+    this.border = appendSvgChild(make, under, 'path', 'stage-border');
     const tints = appendSvgChild(make, under, 'g');
     this.tints = new SvgElementPool(() => ({ root: appendSvgChild(make, tints, 'circle') }));
     this.idle = appendSvgChild(make, under, 'path', 'stage-link stage-link--edge');
@@ -109,6 +118,9 @@ export class NetworkPainter {
     this.open = appendSvgChild(make, under, 'path', 'stage-link stage-link--open');
     this.crossed = appendSvgChild(make, under, 'path', 'stage-crossed');
     this.stroke = appendSvgChild(make, over, 'path', 'stage-stroke');
+    this.strokeStart = appendSvgChild(make, over, 'path', 'stage-stroke-start');
+    this.strokeEnd = appendSvgChild(make, over, 'path', 'stage-stroke-end');
+    this.scissors = appendSvgChild(make, over, 'path', 'stage-scissors');
   }
 
   paint(scene: StageScene): void {
@@ -144,14 +156,18 @@ export class NetworkPainter {
   }
 
   private paintPartitionLine(scene: StageScene): void {
-    const { partitionGap } = scene;
-    const key = JSON.stringify(partitionGap);
+    const { partitionGap, partitionBorder } = scene;
+    const key = JSON.stringify(partitionGap ?? partitionBorder);
     if (key === this.gapKey) return;
     this.gapKey = key;
     const outline =
       partitionGap === null
         ? { area: '', edges: '' }
         : buildPartitionGapPaths(partitionGap, scene.table);
+    const border = partitionBorder.map(([a, b]) =>
+      buildPolylinePath([a, ...buildJaggedLine(a, b, 5, 5).slice(1, -1), b]),
+    );
+    this.border.set('d', border.join(''));
     this.gapArea.set('d', outline.area);
     this.gapFibers.set('d', outline.edges);
     this.gapEdges.set('d', outline.edges);
@@ -181,21 +197,19 @@ export class NetworkPainter {
     this.open.set('d', open);
   }
 
-  private paintStroke(scene: StageScene): void {
-    const mark = scene.stroke;
-    if (mark === null) {
-      this.crossed.set('d', '');
-      this.stroke.set('d', '');
-      return;
-    }
-    const byId = new Map<string, NodeDrawingData>(scene.nodes.map((node) => [node.id, node]));
-    let d = '';
-    for (const [a, b] of mark.pairs) {
-      const from = byId.get(a);
-      const to = byId.get(b);
-      if (from !== undefined && to !== undefined) d += buildSegmentPath(from, to);
-    }
-    this.crossed.set('d', d);
-    this.stroke.set('d', buildPolylinePath(mark.points));
+  private paintStroke({ stroke, nodes }: StageScene): void {
+    const { points = [], pairs = [], separated = [] } = stroke ?? {};
+    const findNodes = (ids: readonly string[]): NodeDrawingData[] =>
+      nodes.filter(({ id }) => ids.includes(id));
+    const affected =
+      separated.length > 0
+        ? findNodes(separated).map((node) => buildCirclePath(node, node.radius * 1.2 + 7))
+        : pairs.map((pair) => buildPolylinePath(findNodes(pair)));
+    const [start, end] = [points[0], points.at(-1)];
+    this.crossed.set('d', affected.join(''));
+    this.stroke.set('d', buildPolylinePath(points));
+    this.strokeStart.set('d', start ? buildCirclePath(start, 6) : '');
+    this.strokeEnd.set('d', end ? buildCirclePath(end, 20) : '');
+    this.scissors.set('d', end ? buildPolylinePath([end]) + SCISSORS_PATH : '');
   }
 }

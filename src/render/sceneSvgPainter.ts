@@ -1,7 +1,7 @@
 /**
  * Paints the cluster view into an SVG element without React, reusing elements and writing only
  * changed attributes. The layers, bottom first, are: network, logs, card, connections, messages, nodes, dropped
- * messages, labels, partition tool.
+ * messages, labels, the user's stroke.
  */
 import type { StageScene } from '../drawing/types';
 import type { SvgElementFactory } from './cachedSvgElements';
@@ -53,7 +53,7 @@ export class StageSvgPainter {
     const breaks = layer('layer-breaks', true);
     const labels = layer('layer-words', true);
     this.tieLayer = ties;
-    const over = layer('layer-knife', true);
+    const over = layer('layer-stroke', true);
     this.network = new NetworkPainter(make, under, over);
     this.connections = new ConnectionPainter(make, ties);
     this.centerText = new TextMarkPainter(make, under);

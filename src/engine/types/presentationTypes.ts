@@ -278,6 +278,8 @@ export interface Presentation {
   ) => StrandedNodes | null;
   /** True if the nodes form a ring in which no message gets past a crashed node. */
   readonly needsIntactRing?: (world: WorldView) => boolean;
+  /** The actions in a node's first menu, such as resigning, each with the role that gets it there, or `any`. */
+  readonly mainActions?: { readonly [action: string]: string };
   /**
    * Leader actions that take another node's ID, such as adding or removing a member. Each predicate
    * says whether the action currently applies to that node.

@@ -2,7 +2,7 @@
 export const stageTexts = {
   'stage.name': 'Cluster view',
   'stage.keys':
-    'Use the arrow keys to move between nodes. Enter opens a node’s actions, Z zooms in, L lists its links, E lists messages in flight, and Escape closes the menu.',
+    'Use the arrow keys to move between nodes. Enter opens a node’s actions, Shift+Enter adds it to a group, K cuts the group off, H heals, Z zooms in, L lists its links, E lists messages in flight, and Escape closes the menu.',
   'stage.node': '{{node}}: {{role}}{{badge}}{{belief}}{{state}}',
   'stage.node.badge': ', {{badge}}',
   'stage.node.down': '{{node}}: crashed',
@@ -23,12 +23,13 @@ export const stageTexts = {
   'stage.toolbar': 'Actions for {{node}}',
   'menu.held': 'On hold at {{nodes}}',
   'stage.resetZoom': 'Reset zoom',
-  'stage.knife.count_one': '{{count}} link',
-  'stage.knife.count_other': '{{count}} links',
-  'stage.knife.groups': '{{links}}, {{groups}} groups',
-  'stage.knife.hint': 'Drag across links to cut them.',
-  'stage.knife.keys': 'Press Esc to cancel.',
-  'stage.knife.gathered': 'Press Enter to separate {{nodes}} from the other nodes.',
+  'stage.cut.hint': 'Drag across the cluster to partition it',
+  'stage.cut.links_one': 'Release to cut {{count}} link',
+  'stage.cut.links_other': 'Release to cut {{count}} links',
+  'stage.cut.nodes': 'Release to cut off {{nodes}}',
+  'stage.cut.group': 'Press K to cut off {{nodes}}',
+  'stage.cut.many': '{{count}} nodes',
+  'stage.heal': 'Click to heal the network',
   'stage.moving':
     'Use the arrow keys to move {{node}}, and hold Shift for larger steps. Press Enter to confirm or Esc to cancel.',
   'stage.card': 'Message {{name}}',

@@ -50,8 +50,10 @@ export const dialogTexts = {
   'hand.select': 'Select the node and show its actions',
   'hand.drag.how': 'Drag a node',
   'hand.drag': 'Move the node',
-  'hand.knife.how': 'Alt-drag, or Draw a partition',
-  'hand.knife': 'Cut every link that you drag across',
+  'hand.cut.how': 'Drag across the cluster or around nodes',
+  'hand.cut': 'Partition the network (Alt-drag while zoomed in)',
+  'hand.heal.how': 'Click or tap a partition',
+  'hand.heal': 'Heal the network',
   'hand.menu.how': 'Right-click or long-press',
   'hand.menu': 'Open the menu for a node or link',
   'hand.message.how': 'Click or tap a message',
@@ -77,7 +79,7 @@ export const dialogTexts = {
   'conclave.what':
     'Conclave is an interactive simulator of leader election: how a group of servers agrees on one leader, and replaces that leader after a failure.',
   'conclave.how':
-    'Choose an algorithm, then crash nodes or partition the network and see what happens. Click a node, a network link or a message for more faults.',
+    'Choose an algorithm, then crash nodes or drag across the cluster to partition it, and see what happens. Click a node, a network link or a message for more faults.',
   'conclave.runs':
     'The simulation runs in your browser. Every run is deterministic, so you can step through it in both directions or share it as a URL.',
 

@@ -75,13 +75,12 @@ export const initialPageTexts = {
   'faults.noLeader': 'There is no leader to crash right now.',
   'faults.partition': 'Partition',
   'faults.partitionTip':
-    'Split the network, with the leader in the minority. You can also draw a partition from More faults',
+    'Split the network, with the leader in the minority. To choose the sides, drag across the cluster',
   'faults.oneNode': 'A partition needs at least two nodes.',
-  'faults.stopDrawing': 'Cancel drawing',
   'faults.restart_one': 'Restart {{node}}',
   'faults.restart_other': 'Restart {{count}} nodes',
   'faults.more': 'More faults',
-  'faults.moreTip': 'More faults: draw a partition, lose messages, choose what happens next',
+  'faults.moreTip': 'More faults: lose messages, choose what happens next',
   'faults.healTip': 'Reconnect all network links',
 
   'choosing.show': 'Show pending events',

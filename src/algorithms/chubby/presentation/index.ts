@@ -182,6 +182,7 @@ export const presentation: PresentationOptions = {
     clientLease: { label: 'session lease' },
     grace: { label: 'grace period' },
   },
+  mainActions: { release: 'primary' },
   periods: ({ renewEveryUs, leaseUs, backoffUs }: Params) => ({
     routineUs: renewEveryUs,
     detectionUs: leaseUs + backoffUs[1],

@@ -216,6 +216,7 @@ export const presentation: PresentationOptions = {
     renew: { label: 'keep-alive timer' },
     expiry: { label: 'lease check timer' },
   },
+  mainActions: { resign: 'any' },
   periods: ({ keepAliveUs, ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax }: Params) => ({
     routineUs: keepAliveUs,
     detectionUs: Math.max(ttlUs, ttlLeastUs) + checkUs + electionTimeoutUsMax,

@@ -184,6 +184,7 @@ export const presentation: PresentationOptions = {
     call: { label: 'request timer' },
     renewDeadline: { label: 'renew deadline' },
   },
+  mainActions: { release: 'leader' },
   periods: (params: Params) => ({
     routineUs: params.retryPeriodUs,
     detectionUs: params.leaseUs + 2 * getMaxRetryInterval(params),

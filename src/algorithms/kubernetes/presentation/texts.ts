@@ -33,7 +33,7 @@ export const texts: Texts = {
   'doubt.retry':
     'client-go rejects these settings. renewDeadlineMs must be more than 1.2 times retryPeriodMs, or a single lost renewal makes the leader step down.',
 
-  'action.release': 'Shut down and release the lease',
+  'action.release': 'Release and exit',
 
   'why.started': 'it started',
   'why.acquired': 'it holds the lease',

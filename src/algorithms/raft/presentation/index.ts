@@ -91,6 +91,7 @@ export const presentation: PresentationOptions = {
     lease: { label: 'lease' },
     transfer: { arc: true, until: 'until.transfer' },
   },
+  mainActions: { transfer: 'leader' },
   periods: ({ heartbeatUs, electionTimeoutUsMax }: RaftParams) => ({
     routineUs: heartbeatUs,
     detectionUs: electionTimeoutUsMax,

@@ -42,7 +42,7 @@ export const texts: Texts = {
   'why.members': 'the membership changed',
   'why.removed': 'it is no longer a voter',
 
-  'action.transfer': 'transfer leadership',
+  'action.transfer': 'Transfer leadership',
   'action.add': 'add as a voter',
   'action.addLearner': 'add as a learner',
   'action.promote': 'promote to voter',

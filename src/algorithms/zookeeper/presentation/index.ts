@@ -214,6 +214,7 @@ export const presentation: PresentationOptions = {
     tick: { label: 'tick timer' },
     touch: { label: 'session report timer' },
   },
+  mainActions: { resign: 'any' },
   periods: ({ idleUs, sessionTimeoutUs, tickUs }: Params) => ({
     routineUs: idleUs,
     detectionUs: sessionTimeoutUs + tickUs,

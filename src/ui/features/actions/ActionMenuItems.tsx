@@ -101,15 +101,15 @@ export function ActionMenuItems(props: ActionMenuItemsProps): ReactNode {
   const { title, offers, icons, open, onOpen, onSelect } = props;
   const { t } = useTranslation();
   const labels = useActionLabels();
-  if (open !== null) {
-    return open.choices.map((choice) => (
+  const renderChoices = ({ act, choices }: AvailableAction): ReactNode =>
+    choices.map((choice) => (
       <MenuItem
         key={choice.id}
-        label={choice.words === null ? labels.action(open.act) : labels.choice(choice.words)}
+        label={choice.words === null ? labels.action(act) : labels.choice(choice.words)}
         onAction={() => onSelect(choice)}
       />
     ));
-  }
+  if (open !== null) return renderChoices(open);
   return (
     <>
       {icons.length > 0 && (
@@ -132,9 +132,13 @@ export function ActionMenuItems(props: ActionMenuItemsProps): ReactNode {
       )}
       {offers
         .filter((offer) => !icons.includes(offer))
-        .map((offer) => (
-          <ActionItem key={offer.act.id} offer={offer} onOpen={onOpen} onSelect={onSelect} />
-        ))}
+        .map((offer) =>
+          offer.act.isInline ? (
+            renderChoices(offer)
+          ) : (
+            <ActionItem key={offer.act.id} offer={offer} onOpen={onOpen} onSelect={onSelect} />
+          ),
+        )}
     </>
   );
 }

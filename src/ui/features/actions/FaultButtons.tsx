@@ -1,16 +1,14 @@
 /** The fault palette: the one-click faults, the buttons that repair them, the other faults, and undo. */
-import { Ellipsis, Power, PowerOff, Scissors, X } from 'lucide-react';
+import { Ellipsis, Power, PowerOff, Scissors } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
+import { partitionNetwork } from '../../state/actions/clusterShortcutHandlers';
 import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { chooseNodesToPartitionOff } from '../../state/player/chooseNodesToPartitionOff';
 import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { showNotice } from '../../state/stores/noticeStore';
-import { selectPointerTool } from '../../state/stores/pointerToolStore';
 import { MenuButton } from '../menus/MenuButton';
 import { ActionButton } from './ActionButton';
 
@@ -87,29 +85,19 @@ export function FaultButtons({ offersRestart, isCrashPrimary, isCompared }: Prop
   );
 }
 
-/**
- * Becomes the `heal` button while the network is partitioned. While the Partition tool is active, it
- * turns the tool off, because touch screens have no Esc key.
- */
+/** Becomes the `heal` button while the network is partitioned. */
 function PartitionButton({ heal }: { readonly heal: FaultButtonProps | null }): ReactNode {
   const { t } = useTranslation();
-  const { session, controls, stores } = useApp();
-  const isDrawing = useStore(stores.tool, ({ tool }) => tool === 'knife');
-  if (isDrawing) {
-    const stopDrawing = (): void => selectPointerTool(stores.tool, 'hand');
-    return <FaultButton label={t('faults.stopDrawing')} icon={X} onPress={stopDrawing} />;
-  }
+  const app = useApp();
   if (heal !== null) return <FaultButton {...heal} />;
-  const partition = (): void => {
-    controls.act({ do: 'partition', groups: [chooseNodesToPartitionOff(session), ['rest']] });
-  };
   return (
     <FaultButton
       label={t('faults.partition')}
       tip={t('faults.partitionTip')}
       icon={Scissors}
-      reasonKey={session.world.ids.length < 2 ? 'faults.oneNode' : null}
-      onPress={partition}
+      reasonKey={app.session.world.ids.length < 2 ? 'faults.oneNode' : null}
+      shortcut={getActionShortcut('partition')}
+      onPress={() => partitionNetwork(app, null)}
     />
   );
 }

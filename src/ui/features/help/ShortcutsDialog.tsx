@@ -20,7 +20,8 @@ const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline'
 const GESTURES = [
   'select',
   'drag',
-  'knife',
+  'cut',
+  'heal',
   'menu',
   'message',
   'wheel',

@@ -10,7 +10,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   delay: 'latency',
   join: 'join',
   copy: 'copy',
-  knife: 'cut split knife',
+  partition: 'cut split swipe draw',
   faster: 'speed',
   slower: 'speed',
   done: 'history edit',

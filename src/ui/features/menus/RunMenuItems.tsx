@@ -92,7 +92,6 @@ function ComparedFaultMenuItems(): ReactNode {
           onAction={() => controls.act({ do: 'resume', node: paused })}
         />
       )}
-      <PageActionMenuItem action="knife" />
       <PageActionMenuItem action="network" />
     </>
   );
@@ -106,7 +105,6 @@ export function FaultMenuItems(): ReactNode {
   if (useComparison() !== null) return <ComparedFaultMenuItems />;
   return (
     <>
-      <PageActionMenuItem action="knife" />
       <PageActionMenuItem action="network" />
       <PageMenuItem
         label={t('menus.allLinks')}

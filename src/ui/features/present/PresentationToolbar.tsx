@@ -59,12 +59,11 @@ export function openPresenterNotes(app: App): void {
 /** Handles a presentation remote's key, or leaves it to the global shortcuts. */
 function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { stores } = app;
-  const { tool, moving } = stores.tool.getState();
+  const { moving } = stores.tool.getState();
   if (pageStore.getState().dialog !== null) return false;
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
-  // While the Partition tool is active or a node is being moved, the arrow keys and Enter control
-  // that instead.
-  const isFree = tool !== 'knife' && moving === null;
+  // While a node is being moved, the arrow keys and Enter control that instead.
+  const isFree = moving === null;
   if (click !== 'dark' && click !== 'start' && !isFree) return false;
   if (click !== 'start') runClickerAction(app, click);
   return true;

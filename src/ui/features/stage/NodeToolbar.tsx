@@ -2,19 +2,25 @@
  * A toolbar of fault actions beside the selected node, navigable with the arrow keys. It is placed
  * so that it covers neither the node nor upcoming activity.
  */
+import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
-import { Ellipsis } from 'lucide-react';
+import { Ellipsis, LogOut } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { createNodePopoverAnchor, placePopover } from '../../../drawing/layout/popoverPlacement';
 import type { PopoverPosition } from '../../../drawing/layout/popoverPlacement';
 import type { StageScene } from '../../../drawing/types';
+import type { RunView } from '../../../session/types';
+import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
+import { listAlgorithmActions } from '../../state/actions/nodeActions';
 import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
 import { Toolbar } from '../../components/Toolbar';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import type { QuickAction } from '../../state/player/quickNodeActions';
 import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
+import { pageStore } from '../../state/stores/globalUiStore';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;
@@ -54,6 +60,8 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
   let best: (PopoverPosition & { readonly name: string }) | null = null;
   for (const { name, handicap } of LAYOUTS) {
     if (narrow && name !== 'is-icons') continue;
+    // An audience has to read what the presenter chooses.
+    if (name === 'is-icons' && best !== null && pageStore.getState().present) continue;
     bar.className = `floating node-toolbar ${name}`;
     const size = { w: bar.offsetWidth, h: bar.offsetHeight };
     if (size.w > bounds.width || size.h > bounds.height) continue;
@@ -77,6 +85,28 @@ function useCloseOnRegroup(groups: readonly (readonly NodeId[])[], onClose: () =
   }, [now, onClose]);
 }
 
+interface ToolbarAction extends Pick<QuickAction, 'icon' | 'byKeys' | 'createCommand'> {
+  readonly label: string;
+  /** True if the icon alone does not identify the action. */
+  readonly needsLabel?: boolean;
+}
+
+function listToolbarActions(run: RunView, node: NodeId, t: TFunction): readonly ToolbarAction[] {
+  const words = createAlgorithmTranslator(t, () => run.algorithm);
+  return [
+    ...QUICK_ACTIONS.filter((one) => one.appliesTo(run, node)).map((one) => ({
+      ...one,
+      label: t(one.labelKey),
+    })),
+    ...listAlgorithmActions(run, node, true).map((action): ToolbarAction => ({
+      label: words(`action.${action}`),
+      icon: LogOut,
+      needsLabel: true,
+      createCommand: () => ({ do: 'act', node, action }),
+    })),
+  ];
+}
+
 export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   const { node, scene, width, focus, onClose, onMore } = props;
   const { t } = useTranslation();
@@ -84,9 +114,7 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   useSessionTick();
   const bar = useRef<HTMLDivElement>(null);
   const [isColumn, setIsColumn] = useState(true);
-  const available = QUICK_ACTIONS.filter(
-    (one) => session.world.ids.includes(node) && one.appliesTo(session, node),
-  );
+  const available = session.world.ids.includes(node) ? listToolbarActions(session, node, t) : [];
   const count = available.length;
   const more = getActionShortcut('acts');
 
@@ -115,17 +143,17 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
         const keys = formatShortcutSequence(one);
         return (
           <Button
-            key={one.id}
-            label={t(one.labelKey)}
-            aria-label={t(one.labelKey)}
+            key={one.label}
+            label={one.label}
+            aria-label={one.label}
             icon={one.icon}
-            tip={keys === '' ? t(one.labelKey) : `${t(one.labelKey)} (${keys})`}
+            tip={keys === '' ? one.label : `${one.label} (${keys})`}
             onPress={() => {
-              controls.intervene(one, node);
+              controls.act(one.createCommand(session, node));
               onClose();
             }}
           >
-            <span>{t(one.labelKey)}</span>
+            <span data-needed={one.needsLabel}>{one.label}</span>
             {keys !== '' && <kbd aria-hidden>{keys}</kbd>}
           </Button>
         );

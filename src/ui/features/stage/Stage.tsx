@@ -7,9 +7,8 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
-import type { PartitionStrokePreview } from '../../../drawing/types';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
-import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
+import { selectNode } from '../../state/stores/selectionStore';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
@@ -21,6 +20,7 @@ import { useStageGestures } from './useStageGestures';
 import type { StageHandles } from './useStageRendering';
 import { useStage } from './useStageRendering';
 import { panNodeIntoView } from '../../state/actions/zoomGestures';
+import { StageHint } from './StageHint';
 import { StageLegend } from './StageLegend';
 import '../../../styles/stage.css';
 import '../../../styles/messages.css';
@@ -70,58 +70,6 @@ function useRovingTabIndex({ renderer, sceneStore }: StageHandles, selected: Nod
   }, [app, ids, selected, renderer]);
 }
 
-interface PartitionToolHintProps {
-  readonly stroke: PartitionStrokePreview | null;
-  readonly gathered: readonly NodeId[];
-}
-
-/**
- * Shows what the Partition tool will do: a usage hint, the selected nodes, or the links crossed by
- * the line being drawn.
- */
-function PartitionToolHint({ stroke, gathered }: PartitionToolHintProps): ReactNode {
-  const { t } = useTranslation();
-  if (stroke === null || stroke.points.length < 2) {
-    const nodes = gathered.join(', ');
-    return (
-      <p className="knife-line">
-        {t('stage.knife.hint')}{' '}
-        <span className="knife-line__keys" data-gathered={nodes !== ''}>
-          {nodes === '' ? t('stage.knife.keys') : t('stage.knife.gathered', { nodes })}
-        </span>
-      </p>
-    );
-  }
-  const links = t('stage.knife.count', { count: stroke.pairs.length });
-  const { groups } = stroke;
-  return (
-    <p className="knife-line is-alarmed">
-      {groups === null ? links : t('stage.knife.groups', { links, groups: groups.length })}
-    </p>
-  );
-}
-
-/** Explains the arrow keys while a node is moved by keyboard. */
-function MoveNodeHint({ node }: { readonly node: NodeId }): ReactNode {
-  const { t } = useTranslation();
-  return <p className="knife-line">{t('stage.moving', { node })}</p>;
-}
-
-function ToolHints({ sceneStore }: Pick<StageHandles, 'sceneStore'>): ReactNode {
-  const { stores } = useApp();
-  const { tool, moving } = useStore(stores.tool);
-  const selection = useStore(stores.selection);
-  const stroke = useStore(sceneStore, (state) => state.scene?.stroke ?? null);
-  return (
-    <>
-      {(tool === 'knife' || stroke !== null) && (
-        <PartitionToolHint stroke={stroke} gathered={getNodesToPartition(selection)} />
-      )}
-      {moving !== null && <MoveNodeHint node={moving} />}
-    </>
-  );
-}
-
 function ResetZoomButton(): ReactNode {
   const { t } = useTranslation();
   const { stores } = useApp();
@@ -135,7 +83,7 @@ function ResetZoomButton(): ReactNode {
 }
 
 /**
- * The overlays on the stage: tool hints, the node toolbar, the action menu and the message card.
+ * The overlays on the stage: the hint, the node toolbar, the action menu and the message card.
  */
 function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const { session, stores } = useApp();
@@ -179,7 +127,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
       data-large={unit !== 1}
       style={{ '--unit': unit } as CSSProperties}
     >
-      <ToolHints sceneStore={sceneStore} />
+      <StageHint sceneStore={sceneStore} />
       <ResetZoomButton />
       <SectionBoundary name="overlay" onClose={dismissOverlays}>
         {toolbar !== null && (
@@ -226,18 +174,13 @@ export function ClusterStage({ banner, compared }: ClusterStageProps): ReactNode
   const { t } = useTranslation();
   const stage = useStage(svg, compared === 'bare');
   const { sceneStore } = stage;
-  const isPartitionTool = useStore(stores.tool, (store) => store.tool === 'knife');
+  const hovered = useStore(stores.tool, (store) => store.hovered);
   const selected = useStore(stores.selection, (store) => store.node);
-  const isMoving = useStore(stores.tool, (store) => store.moving !== null);
-  const isDrawing = useStore(sceneStore, ({ scene }) => Boolean(scene?.stroke));
   useRovingTabIndex(stage, selected);
   useStageGestures(svg, stage);
 
   return (
-    <div
-      className={isPartitionTool ? 'stage is-knife' : 'stage'}
-      data-hint={isPartitionTool || isDrawing || isMoving}
-    >
+    <div className="stage" data-over={hovered}>
       {banner}
       <div className="stage-frame">
         <svg

@@ -10,9 +10,9 @@ import type { PointerDownOptions, StageHitTarget } from './pointerStateMachine';
 import type { TouchPair } from '../../state/actions/zoomGestures';
 import { PointerStateMachine } from './pointerStateMachine';
 
-const MOUSE: PointerDownOptions = { partitionTool: false, touch: false };
-const FINGER: PointerDownOptions = { partitionTool: false, touch: true };
-const PARTITION_TOOL: PointerDownOptions = { partitionTool: true, touch: false };
+const MOUSE: PointerDownOptions = { forcesStroke: false, touch: false };
+const FINGER: PointerDownOptions = { forcesStroke: false, touch: true };
+const ALT_MOUSE: PointerDownOptions = { forcesStroke: true, touch: false };
 
 const BACKGROUND = { x: 10, y: 10 };
 
@@ -106,12 +106,12 @@ describe('one pointer', () => {
     expect(pointer.abort()).toBe(false);
   });
 
-  it('ignores a background drag when not zoomed in', async () => {
+  it('draws a stroke from the background when not zoomed in', async () => {
     const { made: pointer, said: calls } = await setUp();
     pointer.down(1, BACKGROUND, MOUSE);
     pointer.move(1, { x: 400, y: 400 });
     pointer.up(1, { x: 400, y: 400 });
-    expect(calls).toEqual([]);
+    expect(calls.splice(0)).toEqual(['stroke 2', 'away', 'cut 3']);
     pointer.down(1, BACKGROUND, MOUSE);
     pointer.up(1, BACKGROUND);
     expect(calls).toEqual(['click ground']);
@@ -169,7 +169,7 @@ describe('the action menu', () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.menuAt(at);
     expect(calls).toEqual(['menu n1']);
-    pointer.down(1, BACKGROUND, PARTITION_TOOL);
+    pointer.down(1, BACKGROUND, ALT_MOUSE);
     pointer.menuAt(at);
     expect(calls).toEqual(['menu n1', 'stroke 1']);
   });
@@ -194,8 +194,8 @@ describe('two fingers', () => {
     pointer.down(2, { x: 300, y: 300 }, FINGER);
     expect(calls.slice(1)).toEqual(['put back']);
     const stroke = await setUp();
-    stroke.made.down(1, BACKGROUND, { partitionTool: true, touch: true });
-    stroke.made.down(2, { x: 300, y: 300 }, { partitionTool: true, touch: true });
+    stroke.made.down(1, BACKGROUND, { forcesStroke: true, touch: true });
+    stroke.made.down(2, { x: 300, y: 300 }, { forcesStroke: true, touch: true });
     stroke.made.up(2, { x: 300, y: 300 });
     stroke.made.up(1, BACKGROUND);
     expect(stroke.said).toEqual(['stroke 1', 'away']);
@@ -212,10 +212,10 @@ describe('two fingers', () => {
   });
 });
 
-describe('the Partition tool', () => {
+describe('a stroke', () => {
   it('applies a stroke once, on release', async () => {
     const { made: pointer, said: calls } = await setUp();
-    pointer.down(1, BACKGROUND, PARTITION_TOOL);
+    pointer.down(1, BACKGROUND, ALT_MOUSE);
     pointer.move(1, { x: 11, y: 10 });
     pointer.move(1, { x: 100, y: 10 });
     pointer.up(1, { x: 200, y: 10 });
@@ -223,9 +223,32 @@ describe('the Partition tool', () => {
     expect(pointer.busy).toBe(false);
   });
 
+  it('starts beside a node, where a click would select it', async () => {
+    const { made: pointer, said: calls, at, scene } = await setUp();
+    Object.assign(scene.nodes[0]!, { radius: 15 });
+    const start = { x: at.x - 40, y: at.y };
+    expect(pointer.hitTest(start).of).toBe('node');
+    pointer.down(1, start, FINGER);
+    pointer.move(1, BACKGROUND);
+    expect(calls).toEqual(['stroke 2']);
+  });
+
+  it('yields to scrolling, unlike a node drag or a pan', async () => {
+    for (const [isZoomed, isOnNode] of [
+      [false, false],
+      [false, true],
+      [true, false],
+    ]) {
+      const { made: pointer, at } = await setUp(isZoomed);
+      pointer.down(1, isOnNode ? at : BACKGROUND, FINGER);
+      pointer.move(1, { x: 10, y: 300 });
+      expect(pointer.canYieldToScrolling).toBe(!isZoomed && !isOnNode);
+    }
+  });
+
   it('cancels a stroke without cutting any link', async () => {
     const { made: pointer, said: calls } = await setUp();
-    pointer.down(1, BACKGROUND, PARTITION_TOOL);
+    pointer.down(1, BACKGROUND, ALT_MOUSE);
     pointer.move(1, { x: 100, y: 10 });
     expect(pointer.abort()).toBe(true);
     pointer.up(1, { x: 200, y: 10 });

@@ -11,6 +11,7 @@ import {
   NODE_HIT_RADIUS,
   findNodeAtPoint,
   isPointOnNode,
+  isPointOnPartition,
 } from '../../../drawing/hitTest';
 import { distance } from '../../../drawing/geometry';
 import type { Point, StageScene } from '../../../drawing/types';
@@ -22,14 +23,17 @@ import type { TouchPair } from '../../state/actions/zoomGestures';
  */
 export const DRAG_THRESHOLD_PX = 6;
 export const TOUCH_DRAG_THRESHOLD_PX = 10;
-/** The minimum distance between consecutive points of the line drawn with the Partition tool. */
+/** The minimum distance between consecutive points of a stroke. */
 const STROKE_STEP_PX = 4;
+/** A drag moves a node only from this close to its rim, which leaves room to start a stroke. */
+const GRAB_MARGIN_PX = 12;
 
 /** The topmost clickable item at a point. */
 export type StageHitTarget =
   | { readonly of: 'node'; readonly node: NodeId }
   | { readonly of: 'message'; readonly sent: number }
   | { readonly of: 'link'; readonly a: NodeId; readonly b: NodeId }
+  | { readonly of: 'partition' }
   | { readonly of: 'ground' };
 
 /** The callbacks through which the state machine reports gestures. */
@@ -46,16 +50,15 @@ export interface StageGestureHandlers {
   readonly pans: () => boolean;
   readonly pan: (dx: number, dy: number) => void;
   readonly pinch: (from: TouchPair, to: TouchPair) => void;
-  /**
-   * Reports the points of the line being drawn with the Partition tool, or null when drawing ends.
-   */
+  /** Reports the points of the stroke so far, or null when it ends. */
   readonly stroke: (points: readonly Point[] | null) => void;
   /** Cuts the network links that the finished line crosses. */
   readonly cut: (points: readonly Point[]) => void;
 }
 
 export interface PointerDownOptions {
-  readonly partitionTool: boolean;
+  /** Starts a stroke even on a node, or while zoomed in. */
+  readonly forcesStroke: boolean;
   readonly touch: boolean;
 }
 
@@ -95,8 +98,8 @@ function findTouchedNode(scene: StageScene, point: Point): NodeId | null {
 }
 
 /**
- * Returns the item at a point, checking nodes first, then messages, the area around nodes, and
- * links. For touch input, a nearby node takes priority over messages.
+ * Returns the item at a point, checking nodes first, then messages, a partition, the area around
+ * nodes, and links. For touch input, a nearby node takes priority over messages.
  */
 export function hitTestStage(
   scene: StageScene | null,
@@ -104,10 +107,12 @@ export function hitTestStage(
   touch = false,
 ): StageHitTarget {
   if (scene === null) return { of: 'ground' };
-  const near = touch ? findTouchedNode(scene, point) : null;
+  const isOnPartition = !isPointOnNode(scene, point) && isPointOnPartition(scene, point);
+  const near = touch && !isOnPartition ? findTouchedNode(scene, point) : null;
   if (near !== null) return { of: 'node', node: near };
   const message = isPointOnNode(scene, point) ? null : findMessageAtPoint(scene, point);
   if (message !== null) return { of: 'message', sent: message.sent };
+  if (isOnPartition) return { of: 'partition' };
   const node = findNodeAtPoint(scene, point);
   if (node !== null) return { of: 'node', node };
   const link = findLinkAtPoint(scene, point);
@@ -129,14 +134,21 @@ export class PointerStateMachine {
     return this.state.at === 'pressed' && this.state.touch;
   }
 
-  down(id: number, point: Point, { partitionTool, touch }: PointerDownOptions): void {
+  /** False while the gesture moves a node, pans or zooms. */
+  get canYieldToScrolling(): boolean {
+    const { state } = this;
+    if (state.at !== 'pressed') return state.at === 'cutting';
+    return state.on.of !== 'node' && !this.handlers.pans();
+  }
+
+  down(id: number, point: Point, { forcesStroke, touch }: PointerDownOptions): void {
     this.pointers = [...this.pointers.filter((finger) => finger.id !== id), { id, at: point }];
     if (this.pointers.length > 2) return;
     if (this.pointers.length === 2) {
       // A second pointer starts a pinch and cancels whatever the first one began.
       this.cancelGesture();
       this.state = { at: 'pinching' };
-    } else if (partitionTool) {
+    } else if (forcesStroke) {
       this.state = { at: 'cutting', points: [point] };
       this.handlers.stroke([point]);
     } else {
@@ -221,20 +233,19 @@ export class PointerStateMachine {
     if (this.state.at === 'dragging') this.handlers.dropNode(false);
   }
 
-  /** A press that has moved past the threshold becomes a drag or a pan, or is discarded. */
+  /** A press that has moved past the threshold becomes a node drag, a pan or a stroke. */
   private beginGesture(state: Extract<State, { at: 'pressed' }>, point: Point): void {
     const { start, on, touch } = state;
     if (distance(start, point) < (touch ? TOUCH_DRAG_THRESHOLD_PX : DRAG_THRESHOLD_PX)) return;
-    if (on.of === 'node') {
-      const node = this.handlers.scene()?.nodes.find((one) => one.id === on.node);
-      if (node === undefined) return;
+    const node = this.handlers.scene()?.nodes.find(({ id }) => on.of === 'node' && id === on.node);
+    if (node !== undefined && distance(node, start) <= node.radius + GRAB_MARGIN_PX) {
       this.state = {
         at: 'dragging',
-        node: on.node,
+        node: node.id,
         off: { x: node.x - start.x, y: node.y - start.y },
       };
     } else if (this.handlers.pans()) this.state = { at: 'panning', last: start };
-    else if (on.of === 'ground' || touch) this.state = { at: 'spent' };
+    else this.state = { at: 'cutting', points: [start] };
   }
 
   private continueGesture(state: State, point: Point): void {

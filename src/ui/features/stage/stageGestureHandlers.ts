@@ -6,13 +6,13 @@ import type { NodeId } from '../../../engine/protocol';
 import {
   getPartitionCommandForStroke,
   previewPartitionStroke,
-} from '../../../drawing/network/partitionToolGeometry';
+} from '../../../drawing/network/partitionStroke';
 import { toRelativeStagePosition } from '../../../drawing/layout/nodeLayout';
 import type { Point, StageScene, StageViewOptions } from '../../../drawing/types';
 import { toUnzoomedPoint } from '../../../drawing/layout/stageZoom';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
-import { selectPointerTool } from '../../state/stores/pointerToolStore';
+import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { setNodePosition } from '../../state/stores/runViewSettingsStore';
 import type { App } from '../../state/context/appContext';
 import type { StageGestureHandlers, StageHitTarget } from './pointerStateMachine';
@@ -41,9 +41,9 @@ export interface StageGestureContext {
   readonly stroke: (points: readonly Point[] | null) => void;
 }
 
-/** Cuts the network links that the drawn line crosses, and turns the Partition tool off. */
+/** Makes the cut that the stroke has previewed. */
 function finishStroke(
-  { session, controls, stores }: App,
+  { session, controls }: App,
   scene: StageScene | null,
   points: readonly Point[],
 ): void {
@@ -54,13 +54,13 @@ function finishStroke(
     previewPartitionStroke(session.world, positions, points),
   );
   if (command === null) return;
-  selectPointerTool(stores.tool, 'hand');
+  markSuggestionDone('swipe');
   controls.act(command);
 }
 
 /**
  * Returns a handler that opens the target's toolbar or card, or its action menu if `fullMenu` is
- * set.
+ * set. A partition has no toolbar, and heals instead.
  */
 function createOpenHandler(app: App, { openToolbar }: StageGestureContext) {
   return (target: StageHitTarget, at: Point, fullMenu: boolean): void => {
@@ -84,18 +84,20 @@ function createOpenHandler(app: App, { openToolbar }: StageGestureContext) {
         openActionMenu(app.stores.acts, { of: 'link', from, to }, false, null, at);
         return;
       }
+      case 'partition':
       case 'ground':
         selectNode(app.stores.selection, null);
         if (fullMenu) openActionMenu(app.stores.acts, { of: 'network' }, false, null, at);
+        else if (target.of === 'partition') app.controls.act({ do: 'heal' });
     }
   };
 }
 
-/** Handlers for the gestures that only change the view: moving nodes, panning and pinching. */
+/** Handlers for the gestures that only change the view: moving nodes, panning, pinching and drawing. */
 function createViewHandlers(
   app: App,
   context: StageGestureContext,
-): Pick<StageGestureHandlers, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch'> {
+): Pick<StageGestureHandlers, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch' | 'stroke'> {
   /** Node positions before the current drag, or null if no drag is in progress. */
   let before: StageViewOptions['positions'] | null = null;
   const closeOverlays = (): void => {
@@ -123,6 +125,10 @@ function createViewHandlers(
       closeOverlays();
       panStage(app, dx, dy);
     },
+    stroke: (points) => {
+      if (points?.length === 2) closeOverlays();
+      context.stroke(points);
+    },
     pinch: (from, to) => {
       closeOverlays();
       handlePinchZoom(app, from, to);
@@ -140,12 +146,12 @@ export function createStagePointerStateMachine(
     press: (target, at, touch) => {
       const scene = context.scene();
       const isCrowded = touch && scene !== null && scene.nodes.length > MAX_NODES_FOR_DIRECT_TAP;
-      if (isCrowded && shouldZoomOnTap(app, scene, at)) zoomToTap(app, at);
+      if (isCrowded && target.of !== 'partition' && shouldZoomOnTap(app, scene, at))
+        zoomToTap(app, at);
       else open(target, at, false);
     },
     menu: (target, at) => open(target, at, true),
     ...createViewHandlers(app, context),
-    stroke: context.stroke,
     cut: (points) => finishStroke(app, context.scene(), points),
   });
 }

@@ -5,8 +5,8 @@
 import type { NodeId } from '../../../engine/protocol';
 import type { Point } from '../../../drawing/types';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
-import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
-import { selectPointerTool } from '../../state/stores/pointerToolStore';
+import { selectNode, toggleInPartitionGroup } from '../../state/stores/selectionStore';
+import { setHoveredArea } from '../../state/stores/pointerToolStore';
 import type { App } from '../../state/context/appContext';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { handleNodeMoveKey } from '../../state/actions/keyboardNodeMove';
@@ -43,20 +43,24 @@ function toScenePoint(event: MouseEvent, svg: SVGSVGElement): Point {
 
 /**
  * On a focused node, the arrow keys move focus (or the node itself in move mode), and Enter opens
- * the toolbar.
+ * the toolbar. Shift+Enter adds the node to the group to partition.
  */
 function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
   const node = findNodeIdOfEventTarget(event.target);
   if (node === null || event.ctrlKey || event.metaKey || event.altKey) return;
   const { key, shiftKey } = event;
   const step = ARROWS[key];
-  const { tool, moving } = app.stores.tool.getState();
+  const { moving } = app.stores.tool.getState();
   if (moving === node) {
     if (step === undefined && key !== 'Enter' && key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
     handleNodeMoveKey(app, node, key, shiftKey);
     return;
+  }
+  if (shiftKey && key === 'Enter') {
+    event.preventDefault();
+    toggleInPartitionGroup(app.stores.selection, node);
   }
   if (shiftKey) return;
   if (step !== undefined) {
@@ -65,13 +69,18 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
     event.preventDefault();
     if (next !== undefined) stage.renderer.current?.nodeElement(next)?.focus();
   }
-  const confirmsPartition =
-    tool === 'knife' && getNodesToPartition(app.stores.selection.getState()).length > 0;
-  if (key === 'Enter' && !confirmsPartition) {
+  if (key === 'Enter') {
     event.preventDefault();
     selectNode(app.stores.selection, node);
     stage.openToolbar({ node, byKey: true });
   }
+}
+
+function isInScrollingArea({ parentElement: parent }: Element): boolean {
+  if (parent === null) return false;
+  const canScroll =
+    parent === document.scrollingElement || /auto|scroll/.test(getComputedStyle(parent).overflowY);
+  return (canScroll && parent.scrollHeight > parent.clientHeight + 1) || isInScrollingArea(parent);
 }
 
 /** Handles one or two pointers, and long presses. */
@@ -86,14 +95,13 @@ function listenToPointers(
   const on = <E extends keyof SVGSVGElementEventMap>(
     name: E,
     listener: (event: SVGSVGElementEventMap[E]) => void,
-  ): void => svg.addEventListener(name, listener, { signal: stop });
+  ): void => svg.addEventListener(name, listener, { signal: stop, passive: false });
   on('pointerdown', (event) => {
     window.clearTimeout(longPressTimer);
     const touch = event.pointerType !== 'mouse';
     if (event.button !== 0 || (!touch && !event.isPrimary)) return;
     svg.setPointerCapture(event.pointerId);
-    const knife = stores.tool.getState().tool === 'knife' || event.altKey;
-    pointer.down(event.pointerId, toScenePoint(event, svg), { partitionTool: knife, touch });
+    pointer.down(event.pointerId, toScenePoint(event, svg), { forcesStroke: event.altKey, touch });
     if (pointer.awaitsLongPress)
       longPressTimer = window.setTimeout(() => pointer.longPress(), LONG_PRESS_MS);
   });
@@ -102,10 +110,11 @@ function listenToPointers(
     if (pointer.busy) {
       pointer.move(event.pointerId, at);
       if (!pointer.awaitsLongPress) window.clearTimeout(longPressTimer);
-    } else if (event.pointerType === 'mouse' && stores.tool.getState().tool === 'hand') {
-      const backgroundCursor = stores.view.getState().zoom === null ? '' : 'grab';
+    } else if (event.pointerType === 'mouse') {
+      const backgroundCursor = stores.view.getState().zoom === null ? 'crosshair' : 'grab';
       const over = pointer.hitTest(at);
       svg.style.cursor = over.of === 'ground' ? backgroundCursor : 'pointer';
+      setHoveredArea(stores.tool, over.of === 'partition' ? 'partition' : 'cluster');
       hover(...(over.of === 'node' ? [over.node] : over.of === 'link' ? [over.a, over.b] : []));
     }
   });
@@ -113,7 +122,15 @@ function listenToPointers(
     window.clearTimeout(longPressTimer);
     if (pointer.busy) pointer.up(event.pointerId, toScenePoint(event, svg));
   });
-  on('pointerleave', () => hover());
+  on('pointerleave', () => {
+    hover();
+    setHoveredArea(stores.tool, null);
+  });
+  // Where the page scrolls, the browser takes a swipe that starts vertically, and cancels the stroke.
+  on('touchmove', (event) => {
+    if (event.cancelable && !(pointer.canYieldToScrolling && isInScrollingArea(svg)))
+      event.preventDefault();
+  });
   on('pointercancel', () => {
     window.clearTimeout(longPressTimer);
     pointer.abort();
@@ -160,7 +177,6 @@ export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHand
     'keydown',
     (event) => {
       if (event.key !== 'Escape' || !pointer.abort()) return;
-      selectPointerTool(app.stores.tool, 'hand');
       event.preventDefault();
       event.stopPropagation();
     },

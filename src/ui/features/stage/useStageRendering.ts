@@ -30,10 +30,7 @@ import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestu
 
 /** The minimum wall-clock time between updates of React with the latest drawing. */
 const PUBLISH_INTERVAL_MS = 250;
-/**
- * A shorter update interval for while the user draws with the Partition tool, so that the count of
- * crossed links keeps up with the pointer.
- */
+/** A shorter update interval during a stroke, so that its hint keeps up with the pointer. */
 const STROKE_PUBLISH_INTERVAL_MS = 60;
 
 /** A snapshot of the cluster drawing for React components. It can be up to 250 ms old. */

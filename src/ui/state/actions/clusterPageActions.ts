@@ -1,8 +1,8 @@
 /** The page actions that select nodes and messages, and cause faults. */
-import { Bandage, Ellipsis, Minimize, Network, Slice } from 'lucide-react';
+import { Bandage, Ellipsis, Minimize, Network, Scissors } from 'lucide-react';
 import { toggleInPartitionGroup } from '../stores/selectionStore';
 import {
-  partitionSelectedNodes,
+  partitionNetwork,
   forceNodeTimeout,
   healNetwork,
   startMovingSelectedNodeOrLeader,
@@ -10,7 +10,6 @@ import {
   openNodeMenu,
   toggleNodeSelection,
   showNetworkSettings,
-  togglePartitionTool,
   toggleNodeFault,
   withNthNode,
 } from './clusterShortcutHandlers';
@@ -99,28 +98,21 @@ export const CLUSTER_PAGE_ACTIONS = {
     keys: ['e'],
     go: selectNextMessage,
   },
-  knife: {
+  partition: {
     group: 'network',
-    words: 'Toggle the Partition tool',
-    button: 'Draw a partition',
+    words: 'Partition the network: cut off the selected nodes, or the leader’s minority',
+    button: 'Partition',
     keys: ['k'],
-    icon: Slice,
-    go: ({ stores }) => togglePartitionTool(stores),
+    icon: Scissors,
+    go: (app) => partitionNetwork(app, app.stores.selection.getState().node),
   },
   gather: {
     group: 'network',
-    words: 'Add a node to the partition group',
+    words: 'Select several nodes to cut off (or Shift Enter on a focused node)',
     keys: DIGITS.map((n) => `Shift+Digit${n}`),
     shown: 'Shift 1 … 9',
     go: (app, binding) =>
       withNthNode(app, getDigit(binding), (id) => toggleInPartitionGroup(app.stores.selection, id)),
-    unlisted: true,
-  },
-  cut: {
-    group: 'network',
-    words: 'Partition the selected group from the other nodes',
-    keys: ['Enter'],
-    go: partitionSelectedNodes,
     unlisted: true,
   },
   heal: {

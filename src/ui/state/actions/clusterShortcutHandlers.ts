@@ -2,18 +2,14 @@
  * Handlers for keyboard shortcuts that act on the cluster. Node shortcuts target the selected node,
  * or the leader if none is selected. A notification explains when there is no target.
  */
+import { findConnectedNodeGroups } from '../../../drawing/network/partitionStroke';
 import type { NodeId } from '../../../engine/protocol';
 import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
 import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/globalUiStore';
-import {
-  clearSelection,
-  getNodesToPartition,
-  selectMessage,
-  selectNode,
-} from '../stores/selectionStore';
-import { selectPointerTool } from '../stores/pointerToolStore';
+import { clearSelection, selectMessage, selectNode } from '../stores/selectionStore';
 import type { App } from '../context/appContext';
+import { chooseNodesToPartitionOff } from '../player/chooseNodesToPartitionOff';
 import type { QuickAction } from '../player/quickNodeActions';
 import {
   hasCutLinksOrBlockedMessages,
@@ -135,30 +131,34 @@ export function toggleActionHistoryPanel({ stores }: App): void {
   stores.view.setState({ panel: panel === 'done' ? defaultPanel : 'done' });
 }
 
-export function togglePartitionTool(stores: RunStores): void {
-  selectPointerTool(stores.tool, stores.tool.getState().tool === 'knife' ? 'hand' : 'knife');
-}
-
 /**
- * Partitions the selected nodes from the rest of the cluster. Does nothing unless the Partition
- * tool is active.
+ * Cuts off the selected group, else `node`, else a minority with the leader. Like a stroke, a group
+ * adds a side to an existing partition.
  */
-export function partitionSelectedNodes({ controls, stores }: App): void {
-  const group = getNodesToPartition(stores.selection.getState());
-  if (stores.tool.getState().tool !== 'knife' || group.length === 0) return;
-  controls.act({ do: 'partition', groups: [group, ['rest']] });
+export function partitionNetwork({ session, controls, stores }: App, node: NodeId | null): void {
+  if (session.world.ids.length < 2) {
+    showNotice({ key: 'faults.oneNode', values: {}, tone: 'info', way: null });
+    return;
+  }
+  const { partitionGroup: group } = stores.selection.getState();
+  const others = findConnectedNodeGroups(session.world, [])
+    .map((ids) => ids.filter((id) => !group.includes(id)))
+    .filter((ids) => ids.length > 0);
+  const sides =
+    group.length > 0
+      ? [group, ...others.slice(0, -1)]
+      : [node === null ? chooseNodesToPartitionOff(session) : [node]];
   stores.selection.setState({ partitionGroup: [] });
-  selectPointerTool(stores.tool, 'hand');
+  controls.act({ do: 'partition', groups: [...sides, ['rest']] });
 }
 
 /**
- * Cancels one thing per press: the tool, menu, selection, loop, and finally the panel or
+ * Cancels one thing per press: the menu, selection, loop, and finally the panel or
  * presentation mode.
  */
 export function handleEscape({ frames, modes, stores }: App): void {
   const { node, message, partitionGroup } = stores.selection.getState();
-  if (stores.tool.getState().tool === 'knife') selectPointerTool(stores.tool, 'hand');
-  else if (stores.acts.getState().subject !== null) closeActionMenu(stores.acts);
+  if (stores.acts.getState().subject !== null) closeActionMenu(stores.acts);
   else if (node !== null || message !== null || partitionGroup.length > 0)
     clearSelection(stores.selection);
   else if (clearPlaybackLoop(stores.time)) frames.invalidate();

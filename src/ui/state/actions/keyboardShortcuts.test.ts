@@ -40,7 +40,7 @@ describe('page shortcuts', () => {
       alternative: 'Ctrl Shift Z',
       aria: 'Shift+U Control+Shift+Z',
     });
-    expect(formatShortcutSequence({ byKeys: ['knife', 'cut'] })).toBe('K Enter');
+    expect(formatShortcutSequence({ byKeys: ['partition'] })).toBe('K');
   });
 });
 

@@ -60,6 +60,8 @@ export interface MenuAction<K extends ActionTarget['of']> {
    * The page actions whose keyboard shortcuts perform this action when pressed one after another.
    */
   readonly byKeys?: readonly PageActionId[];
+  /** True if the menu lists the choices themselves, instead of a submenu. */
+  readonly isInline?: boolean;
   /** Returns the choices that currently apply. An action without choices is hidden. */
   choices(
     run: RunView,

@@ -10,6 +10,7 @@ import type { Session } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import type { MenuActionChoice } from './menuActionTypes';
 import { CLUSTER_ACTIONS, getAvailableActions } from './clusterActions';
+import { listAlgorithmActions } from './nodeActions';
 import { buildPaletteActionEntries } from './paletteEntries';
 
 const NODE: ActionTarget = { of: 'node', node: 'n1' };
@@ -156,3 +157,27 @@ describe('the command palette', () => {
     expect(acts.has('requestOf')).toBe(false);
   });
 });
+
+it.each([
+  ['raft', 'transfer', 1],
+  ['chubby', 'release', 1],
+  ['consul', 'release', 1],
+  ['kubernetes', 'release', 1],
+  ['etcd', 'resign', 3],
+  ['zookeeper', 'resign', 3],
+])(
+  '%s offers %s in the first menu of the nodes that accept it',
+  async (algorithm, action, count) => {
+    const session = await createTestSession({ algorithm, nodes: 3 });
+    session.seekUs(20_300_000);
+    const nodes = session.world.ids.filter((id) =>
+      listAlgorithmActions(session, id, true).includes(action),
+    );
+    expect(nodes).toHaveLength(count);
+    for (const node of nodes) {
+      expect(listAlgorithmActions(session, node, false)).not.toContain(action);
+      const { index } = session.act({ do: 'act', node, action });
+      expect(session.commands[index]?.outcome?.effect).toBe('done');
+    }
+  },
+);

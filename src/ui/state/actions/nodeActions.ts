@@ -1,6 +1,6 @@
 /** Node actions other than the quick actions in the node toolbar. */
 import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../../../scenario/limits';
-import type { CommandAction, NodeView } from '../../../engine/protocol';
+import type { CommandAction, NodeId, NodeView } from '../../../engine/protocol';
 import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmFaultTraits';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
@@ -227,28 +227,35 @@ const cutOneWay: MenuAction<'node'> = {
   },
 };
 
-/** Algorithm-specific actions, such as transfer, resign or release. */
-const askNode: MenuAction<'node'> = {
-  id: 'ask',
+/** Lists the algorithm's actions for a node, such as transfer or resign: its main ones, or the others. */
+export function listAlgorithmActions(
+  run: RunView,
+  id: NodeId,
+  areMain: boolean,
+): readonly string[] {
+  const node = run.world.node(id);
+  if (!node.up) return [];
+  // Each kind of node, such as a service's clients, has its own actions.
+  const { kinds, candidates } = run.algorithm;
+  const kind = kinds[node.kind] ?? kinds[candidates];
+  const { aboutNodes = {}, mainActions = {} } = run.algorithm.presentation;
+  const isMain = (action: string): boolean =>
+    mainActions[action] === 'any' || mainActions[action] === node.role;
+  return (kind?.order ?? [])
+    .flatMap((part) => Object.keys(kind?.parts[part]?.actions ?? {}))
+    .filter((action) => !(action in aboutNodes) && isMain(action) === areMain);
+}
+
+const createAskAction = (id: string, areMain: boolean): MenuAction<'node'> => ({
+  id,
   of: 'node',
   labelKey: 'act.ask',
-  choices: (run, subject) => {
-    const node = getNodeView(run, subject);
-    if (!node.up) return [];
-    // Each kind of node, such as a service's clients, has its own actions.
-    const { kinds, candidates } = run.algorithm;
-    const kind = kinds[node.kind] ?? kinds[candidates];
-    const names = (kind?.order ?? []).flatMap((part) =>
-      Object.keys(kind?.parts[part]?.actions ?? {}),
-    );
-    const { aboutNodes = {} } = run.algorithm.presentation;
-    return names
-      .filter((action) => !(action in aboutNodes))
-      .map((action) =>
-        createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }),
-      );
-  },
-};
+  isInline: areMain,
+  choices: (run, subject) =>
+    listAlgorithmActions(run, subject.node, areMain).map((action) =>
+      createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }),
+    ),
+});
 
 /** Asks the leader to add or remove this node, or to make it a voter. */
 const membership: MenuAction<'node'> = {
@@ -328,6 +335,7 @@ const resetPosition: MenuAction<'node'> = {
 };
 
 export const NODE_ACTIONS: readonly MenuAction<'node'>[] = [
+  createAskAction('askMain', true),
   linkTo,
   cutOneWay,
   fireTimer,
@@ -337,7 +345,7 @@ export const NODE_ACTIONS: readonly MenuAction<'node'>[] = [
   wipe,
   disk,
   request,
-  askNode,
+  createAskAction('ask', false),
   membership,
   holdHere,
   unhold,

@@ -131,7 +131,7 @@ export const TOOL_PAGE_ACTIONS = {
   },
   escape: {
     group: 'page',
-    words: 'Cancel the current tool, selection or loop, or close the details panel',
+    words: 'Cancel the current drag, selection or loop, or close the details panel',
     keys: ['Escape'],
     go: handleEscape,
     unlisted: true,

@@ -5,7 +5,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
 import type { CommandAction, NodeId, WorldView } from '../../../engine/protocol';
-import { canCutLink } from '../../../drawing/network/partitionToolGeometry';
+import { canCutLink } from '../../../drawing/network/partitionStroke';
 import { getCurrentNetworkSettings } from '../../../drawing/network/currentNetworkSettings';
 import type { RunView } from '../../../session/types';
 
@@ -16,7 +16,7 @@ export interface QuickAction {
   /**
    * The page actions whose keyboard shortcuts perform this action when pressed one after another.
    */
-  readonly byKeys?: readonly ('crash' | 'pause' | 'timeout' | 'knife' | 'cut')[];
+  readonly byKeys?: readonly ('crash' | 'pause' | 'timeout' | 'partition')[];
   readonly icon: LucideIcon;
   /** True if the action currently applies. A null `node` targets the leader. */
   readonly appliesTo: (run: RunView, node: NodeId | null) => boolean;
@@ -115,7 +115,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'cutOff',
     labelKey: 'do.cutOff',
-    byKeys: ['knife', 'cut'],
+    byKeys: ['partition'],
     icon: Scissors,
     appliesTo: ({ world }, node) => {
       const id = node ?? findCurrentLeader(world);

@@ -1,15 +1,12 @@
-/**
- * The active pointer tool: `hand` is the default, and `knife` is the Partition tool, which switches
- * off after one cut.
- */
+/** What the mouse and the arrow keys act on in the cluster view. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
-export type PointerTool = 'hand' | 'knife';
+type HoveredArea = 'partition' | 'cluster' | null;
 
 export interface PointerToolState {
-  readonly tool: PointerTool;
+  readonly hovered: HoveredArea;
   /** The node that the arrow keys are moving. If null, they move focus between nodes. */
   readonly moving: NodeId | null;
 }
@@ -17,11 +14,11 @@ export interface PointerToolState {
 export type PointerToolStore = StoreApi<PointerToolState>;
 
 export function createPointerToolStore(): PointerToolStore {
-  return createStore<PointerToolState>(() => ({ tool: 'hand', moving: null }));
+  return createStore<PointerToolState>(() => ({ hovered: null, moving: null }));
 }
 
-export function selectPointerTool(store: PointerToolStore, tool: PointerTool): void {
-  store.setState({ tool });
+export function setHoveredArea(store: PointerToolStore, hovered: HoveredArea): void {
+  if (store.getState().hovered !== hovered) store.setState({ hovered });
 }
 
 export function setMovingNode(store: PointerToolStore, moving: NodeId | null): void {

@@ -1,13 +1,11 @@
-/** The user's selection: one node, one message, or a group of nodes for the Partition tool. */
+/** The user's selection: one node, one message, or a group of nodes to cut off. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
 export interface SelectionState {
   readonly node: NodeId | null;
-  /**
-   * The nodes selected for the Partition tool with Shift+1 to Shift+9, in the order of selection.
-   */
+  /** The nodes that the next partition cuts off, in the order of selection. */
   readonly partitionGroup: readonly NodeId[];
   /**
    * The index of the selected message among all sent messages, or null if no message is selected.
@@ -50,14 +48,6 @@ export function toggleInPartitionGroup(selection: SelectionStore, node: NodeId):
       ? partitionGroup.filter((id) => id !== node)
       : [...partitionGroup, node],
   }));
-}
-
-/**
- * Returns the nodes selected for the Partition tool or, if there are none, the single selected
- * node.
- */
-export function getNodesToPartition({ partitionGroup, node }: SelectionState): readonly NodeId[] {
-  return partitionGroup.length > 0 || node === null ? partitionGroup : [node];
 }
 
 export function clearSelection(selection: SelectionStore): void {

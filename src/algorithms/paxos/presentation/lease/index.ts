@@ -165,6 +165,7 @@ export const presentation: PresentationOptions = {
     silence: { label: 'restart wait' },
     hint: { detection: true },
   },
+  mainActions: { release: 'leader' },
   periods: ({ leaseUs, retryUs: [, maxRetryUs] }: LeaseParams) => ({
     routineUs: Math.ceil(leaseUs / 7),
     detectionUs: leaseUs + maxRetryUs,

@@ -6,16 +6,16 @@ import { showPane, showRunTab } from '../actions/codeLayoutStore';
 
 export function useRevealRun(): void {
   const { session, stores } = useApp();
-  const { view, time, acts, tool } = stores;
+  const { view, time, acts, selection } = stores;
   const panel = useStore(view, (state) => state.panel);
   const timeline = useStore(view, (state) => state.timeline);
   const sheet = useStore(time, (state) => state.sheet);
   const subject = useStore(acts, (state) => state.subject);
-  const isDrawing = useStore(tool, (state) => state.tool === 'knife');
+  const hasGroup = useStore(selection, (state) => state.partitionGroup.length > 0);
   useEffect(() => {
-    const needsCluster = panel !== null || sheet !== null || subject !== null || isDrawing;
+    const needsCluster = panel !== null || sheet !== null || subject !== null || hasGroup;
     if (session.scenario.program === undefined) return;
     if (needsCluster) showRunTab('run');
     else if (timeline) showPane('code');
-  }, [session, panel, timeline, sheet, subject, isDrawing]);
+  }, [session, panel, timeline, sheet, subject, hasGroup]);
 }

@@ -1,5 +1,5 @@
 /**
- * Tests that a partition tool stroke produces a `partition` command if it splits the cluster, and a
+ * Tests that a stroke produces a `partition` command if it splits the cluster, and a
  * `cut` command otherwise.
  */
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,8 @@ import {
   getPartitionCommandForStroke,
   findConnectedNodeGroups,
   previewPartitionStroke,
-} from './partitionToolGeometry';
+} from './partitionStroke';
+import { createTestSession } from '../testing/fixtures';
 import type { Point } from '../types';
 
 const ids = ['n1', 'n2', 'n3', 'n4'];
@@ -38,10 +39,28 @@ describe('previewPartitionStroke', () => {
     });
   });
 
-  it('cuts exactly the previewed links if the cluster stays connected', () => {
-    const mark = previewPartitionStroke(fullyConnected, square, [
-      { x: 50, y: -20 },
-      { x: 50, y: 20 },
+  it.each([
+    ['is short', [-5, 20, 20, -5], []],
+    ['only enters the cluster', [50, -80, 50, 20], []],
+    ['turns back', [40, -80, 40, 120, 45, -80], []],
+    ['stops most of the way across', [40, -20, 40, 80], ['n1', 'n4']],
+    ['has a point on a link', [40, -20, 40, 0, 40, 120], ['n1', 'n4']],
+    ['circles a node', [70, 80, 70, 130, 130, 130, 130, 70, 80, 70], ['n3']],
+  ])('separates the right nodes if the stroke %s', (_, path, separated) => {
+    const points = path.flatMap((x, at) => (at % 2 === 0 ? { x, y: path[at + 1]! } : []));
+    const mark = previewPartitionStroke(fullyConnected, square, points);
+    expect(mark.separated).toEqual(separated);
+    expect(getPartitionCommandForStroke(fullyConnected, mark)?.do).toBe(
+      separated.length > 0 ? 'partition' : undefined,
+    );
+  });
+
+  it('cuts exactly the crossed edges of a topology that stays connected', async () => {
+    const edges = ids.map((id, at) => [id, ids[(at + 1) % 4]!] as const);
+    const { world } = await createTestSession({ algorithm: 'echo', nodes: 4, topology: { edges } });
+    const mark = previewPartitionStroke(world, square, [
+      { x: 50, y: -40 },
+      { x: 50, y: 40 },
     ]);
     expect(mark.groups).toBeNull();
     expect(mark.pairs).toHaveLength(1);

@@ -1,5 +1,5 @@
-/** Tests creating a partition with the Partition tool by mouse and keyboard, and healing it. */
-import { PartitionTool } from '../support/clusterViewPageObject';
+/** Tests creating a partition by mouse and keyboard, and healing it. */
+import { PartitionControls } from '../support/clusterViewPageObject';
 import { openRaftRun } from '../support/openRun';
 import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
@@ -8,13 +8,11 @@ const LEADER = 'n3';
 
 test('a drag previews the cut and isolates the leader, which becomes stale', async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');
-  const tool = new PartitionTool(conclave);
+  const tool = new PartitionControls(conclave);
 
-  await test.step('Esc cancels the drag and the tool', async () => {
-    await page.keyboard.press('k');
-    await expect(tool.cancel).toBeVisible();
-    await expect(conclave.stage).toHaveCSS('cursor', 'crosshair');
+  await test.step('Esc cancels the drag', async () => {
     await tool.startLineAround(LEADER);
+    await expect(tool.preview).toBeVisible();
     await page.keyboard.press('Escape');
     await page.mouse.up();
     await expect(tool.partition).toBeVisible();
@@ -23,11 +21,9 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   });
 
   await test.step('cut', async () => {
-    await tool.select();
     await tool.startLineAround(LEADER);
-    await expect(tool.preview).toContainText('4 links, 2 groups');
+    await expect(tool.preview).toContainText('Release to cut off n3');
     await page.mouse.up();
-    await expect(tool.cancel, 'one cut turns the tool off').toBeHidden();
     await conclave.expectNoLeader();
     await expect(conclave.node(LEADER)).toHaveAccessibleName(/claims leadership/);
     await page.keyboard.press('n');
@@ -37,7 +33,10 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   });
 
   await test.step('after healing, the stale leader steps down', async () => {
-    await tool.heal.click();
+    const { x, y } = await tool.findGap();
+    await page.mouse.move(x, y);
+    await expect(page.getByText('Click to heal the network')).toBeVisible();
+    await page.mouse.click(x, y);
     await expect(tool.heal).toBeHidden();
     await new PlaybackControls(conclave).chooseSpeed('Real time');
     await conclave.play();
@@ -45,29 +44,26 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   });
 });
 
-test(
-  'Shift+digits select a group, K and Enter partition it, and H heals',
-  FULL,
-  async ({ page }) => {
-    const conclave = await openRaftRun(page, 'rest');
-    const tool = new PartitionTool(conclave);
-    for (const key of ['Shift+Digit3', 'Shift+Digit1', 'k']) await page.keyboard.press(key);
-    await expect(tool.prompt).toContainText('Press Enter to separate n3, n1 from the other nodes.');
-    await page.keyboard.press('Enter');
-    await conclave.expectNoLeader();
-    await page.keyboard.press('n');
-    expect(['n3', 'n1']).not.toContain(await conclave.leader());
-    await page.keyboard.press('h');
-    await expect(tool.heal).toBeHidden();
-    await expect
-      .poll(() => conclave.getCommands())
-      .toMatchObject([{ do: 'partition', groups: [['n3', 'n1'], ['rest']] }, { do: 'heal' }]);
-  },
-);
-
-test('Alt-drag cuts without the tool, and K isolates the clicked node', FULL, async ({ page }) => {
+test('Shift selects a group, K cuts it off, and H heals', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');
-  const tool = new PartitionTool(conclave);
+  const tool = new PartitionControls(conclave);
+  await page.keyboard.press('Shift+Digit3');
+  await conclave.node('n1').press('Shift+Enter');
+  await expect(tool.prompt).toContainText('Press K to cut off n3, n1');
+  await page.keyboard.press('k');
+  await conclave.expectNoLeader();
+  await page.keyboard.press('n');
+  expect(['n3', 'n1']).not.toContain(await conclave.leader());
+  await page.keyboard.press('h');
+  await expect(tool.heal).toBeHidden();
+  await expect
+    .poll(() => conclave.getCommands())
+    .toMatchObject([{ do: 'partition', groups: [['n3', 'n1'], ['rest']] }, { do: 'heal' }]);
+});
+
+test('Alt-drag cuts, and K isolates the clicked node', FULL, async ({ page }) => {
+  const conclave = await openRaftRun(page, 'rest');
+  const tool = new PartitionControls(conclave);
   await page.keyboard.down('Alt');
   await tool.startLineAround(LEADER);
   await page.mouse.up();
@@ -81,8 +77,6 @@ test('Alt-drag cuts without the tool, and K isolates the clicked node', FULL, as
   await conclave.node(LEADER).click();
   await expect(conclave.toolbar(LEADER)).toBeVisible();
   await page.keyboard.press('k');
-  await expect(tool.prompt).toContainText('Press Enter to separate n3 from the other nodes.');
-  await page.keyboard.press('Enter');
   await conclave.expectNoLeader();
   await expect(conclave.toolbar(LEADER)).toHaveCount(0);
   await expect

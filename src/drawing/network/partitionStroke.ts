@@ -1,14 +1,14 @@
-/**
- * Geometry for the partition tool, with which the user draws a line across network links to cut
- * them. Finds the links that the line crosses and the resulting command.
- */
+/** Finds the links that a stroke across the cluster cuts, and the resulting command. */
 import type { CommandAction, NodeId, WorldView } from '../../engine/protocol';
 import { hasEdge } from '../../lib/graphs/graphSearch';
-import { findSegmentIntersection } from '../geometry';
+import { distance } from '../geometry';
 import type { Point, PartitionStrokePreview } from '../types';
 
 type NodePair = readonly [NodeId, NodeId];
 type Connectivity = Pick<WorldView, 'ids' | 'linked' | 'topology'>;
+
+/** A stroke that stays this close to its start is an accident, and cuts nothing. */
+const MIN_STROKE_PX = 56;
 
 /**
  * Returns the sets of nodes that can still communicate in both directions after the given links are
@@ -45,12 +45,32 @@ export function canCutLink(world: Connectivity, a: NodeId, b: NodeId): boolean {
   return hasEdge(world.topology, a, b) && (world.linked(a, b) || world.linked(b, a));
 }
 
-function doesStrokeCross(points: readonly Point[], a: Point, b: Point): boolean {
+/** A stroke that crosses a link twice leaves both ends on the same side. */
+function doesStrokeSeparate(points: readonly Point[], a: Point, b: Point): boolean {
+  let isSeparated = false;
   for (let i = 1; i < points.length; i++) {
-    if (findSegmentIntersection(points[i - 1] as Point, points[i] as Point, a, b) !== null)
-      return true;
+    const [p, q] = [points[i - 1] as Point, points[i] as Point];
+    // A point exactly on the link belongs to one side, so that it counts once.
+    if (
+      isLeftOfStroke([a, b], p) !== isLeftOfStroke([a, b], q) &&
+      isLeftOfStroke([p, q], a) !== isLeftOfStroke([p, q], b)
+    )
+      isSeparated = !isSeparated;
   }
-  return false;
+  return isSeparated;
+}
+
+/** Returns the greatest distance from the stroke's start. */
+function getReach(points: readonly Point[]): number {
+  return Math.max(...points.map((point) => distance(points[0] as Point, point)));
+}
+
+/** Closes a loop, and extends any other stroke far beyond the view, so that it has two sides. */
+function completeStroke(points: readonly Point[]): readonly Point[] {
+  const [a, b] = [points[0] as Point, points.at(-1) as Point];
+  if (distance(a, b) < getReach(points) / 2) return [...points, a];
+  const [dx, dy] = [(b.x - a.x) * 1000, (b.y - a.y) * 1000];
+  return [{ x: a.x - dx, y: a.y - dy }, ...points, { x: b.x + dx, y: b.y + dy }];
 }
 
 /** True if `p` lies to the left of the line from the stroke's first point to its last. */
@@ -82,13 +102,11 @@ function hasCutsWithinGroups(world: Connectivity): boolean {
   );
 }
 
-/** Computes the links that a stroke would cut, for display while the user is drawing. */
-export function previewPartitionStroke(
+function findCrossedLinks(
   world: Connectivity,
   positions: ReadonlyMap<NodeId, Point>,
   points: readonly Point[],
-): PartitionStrokePreview {
-  if (points.length < 2) return { points, pairs: [], groups: null };
+): readonly NodePair[] {
   const crossed: NodePair[] = [];
   for (let i = 0; i < world.ids.length; i++) {
     for (let j = i + 1; j < world.ids.length; j++) {
@@ -97,18 +115,41 @@ export function previewPartitionStroke(
       const pa = positions.get(a);
       const pb = positions.get(b);
       if (pa === undefined || pb === undefined) continue;
-      if (!canCutLink(world, a, b) || !doesStrokeCross(points, pa, pb)) continue;
+      if (!canCutLink(world, a, b) || !doesStrokeSeparate(points, pa, pb)) continue;
       crossed.push(isLeftOfStroke(points, pa) || !isLeftOfStroke(points, pb) ? [a, b] : [b, a]);
     }
   }
+  return crossed;
+}
+
+/**
+ * Computes what a stroke would cut. In a topology, that is the edges it crosses. The links of a full
+ * mesh are not drawn, so there a stroke that gets most of the way across partitions the cluster, and a
+ * shorter one does nothing.
+ */
+export function previewPartitionStroke(
+  world: Connectivity,
+  positions: ReadonlyMap<NodeId, Point>,
+  points: readonly Point[],
+): PartitionStrokePreview {
   const before = findConnectedNodeGroups(world, []);
+  let crossed = getReach(points) < MIN_STROKE_PX ? [] : findCrossedLinks(world, positions, points);
+  if (!world.topology && findConnectedNodeGroups(world, crossed).length === before.length) {
+    const all = findCrossedLinks(world, positions, completeStroke(points));
+    crossed = 2 * crossed.length > all.length ? all : [];
+  }
   const after = findConnectedNodeGroups(world, crossed);
   if (after.length > before.length && !hasCutsWithinGroups(world)) {
-    return { points, pairs: crossed, groups: after };
+    const parts = after.filter((group) => !before.some((old) => old.join() === group.join()));
+    const separated = parts
+      .toSorted((a, b) => a.length - b.length)
+      .slice(0, -1)
+      .flat();
+    return { points, pairs: crossed, groups: after, separated };
   }
   const from = world.ids.filter((id) => crossed.some(([a]) => a === id));
   const to = world.ids.filter((id) => crossed.some(([, b]) => b === id));
-  return { points, pairs: getPairsBetween(world, from, to), groups: null };
+  return { points, pairs: getPairsBetween(world, from, to), groups: null, separated: [] };
 }
 
 /**
