@@ -78,15 +78,12 @@ test(
         timing: 'textbook',
         nodes: 5,
         initial: { leader: 'n5', down: ['n5'] },
-        commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+        commands: [
+          { atMs: 0, do: 'timeout', node: 'n1' },
+          { atMs: 0.999, do: 'crash', node: 'n4', origin: 'hand' },
+        ],
       }),
     );
-    await answer.nextRound.click();
-    await expect(conclave.clock).toContainText('1 delay');
-    await page.keyboard.press('4');
-    await page.keyboard.press('c');
-    await conclave.expectCrashed('n4');
-    await conclave.openPanel('Overview');
     await answer.edit.click();
     const crash = form.keptPart(/time [\d.]+, node n4 crashes/);
     await expect(crash).toBeChecked();

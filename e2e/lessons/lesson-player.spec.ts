@@ -163,6 +163,8 @@ test('a scene shows only the controls it needs, and waits while its caption is r
   await lesson.explore.click();
   await expect(algorithm).toBeVisible();
   await expect(screen.crashLeader).toBeVisible();
+  await expect(lesson.offScript).toBeFocused();
+  await page.keyboard.press('Tab');
   await expect(lesson.backToLesson).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(algorithm).toBeHidden();

@@ -39,6 +39,7 @@ const PARTS: { readonly [mode in ModeName]: readonly ModePart[] } = {
 const BEFORE_SECOND_TAB: readonly string[] = [
   'crash a node',
   'open an exercise',
+  'go off script and back',
   'open a lesson link',
   'open a counterexample',
   'compare with the correct algorithm',

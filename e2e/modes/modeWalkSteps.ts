@@ -166,7 +166,13 @@ export const STEPS: { readonly [name: string]: Step } = {
     },
   },
   'crash a node': {
-    isPossible: (tab) => tab.mode === 'run' && tab.conclave.getUserCommands().length === 0,
+    isPossible: async (tab) => {
+      // Other runs may need a branch.
+      const { timing, untilMs } = (await tab.readRun()) ?? {};
+      return (
+        tab.mode === 'run' && !timing && !untilMs && tab.conclave.getUserCommands().length === 0
+      );
+    },
     changesRun: true,
     run: async ({ conclave, modes }) => {
       await modes.press('2');
@@ -175,6 +181,19 @@ export const STEPS: { readonly [name: string]: Step } = {
         readLinkedRun((await modes.readStorage())['conclave.work'] ?? '')?.commands;
       await expect.poll(() => conclave.getUserCommands()).toHaveLength(1);
       await expect.poll(readStoredCommands).toEqual(conclave.getCommands());
+      return 'run';
+    },
+  },
+  'go off script and back': {
+    isPossible: async (tab) => {
+      const run = await tab.readRun();
+      return tab.mode === 'run' && run?.timing === 'textbook' && run.branch === undefined;
+    },
+    run: async ({ conclave }) => {
+      await conclave.button('Partition').click();
+      await expect.poll(() => conclave.getUserCommands()).not.toEqual([]);
+      await conclave.button('Back to exercise').click();
+      expect(conclave.getUserCommands()).toEqual([]);
       return 'run';
     },
   },

@@ -36,6 +36,7 @@ export class LessonPage {
   readonly backToQuestion: Locator;
   readonly submit: Locator;
   readonly explore: Locator;
+  readonly offScript: Locator;
   readonly backToLesson: Locator;
   readonly exit: Locator;
 
@@ -63,7 +64,8 @@ export class LessonPage {
     this.backToQuestion = conclave.button('Back to the question');
     this.submit = conclave.button('Submit my answer');
     this.explore = conclave.button('Explore this run');
-    this.backToLesson = conclave.button('Back to the lesson');
+    this.backToLesson = conclave.button('Back to lesson');
+    this.offScript = page.getByRole('heading', { name: 'Off script' });
     this.exit = this.panel.getByRole('button', { name: /^Exit the lesson/ });
   }
 

@@ -30,7 +30,7 @@ export const initialPageTexts = {
   'title.candidates_other': '{{count}} candidates',
   'title.newExercise': 'New exercise…',
   'title.seed': 'Seed',
-  'title.backToLesson': 'Back to the lesson',
+  'title.backToLesson': 'Back to lesson',
   'title.toolbar': 'Scenario and tools',
   'title.analyze': 'Analyze',
   'title.help': 'Help',

@@ -90,6 +90,13 @@ it('a run with time left takes a fault itself', async () => {
   expect([isInBranch(tab), tab.app.session.world.groups.length]).toEqual([false, 2]);
 });
 
+it('End does not look for the end of an exercise’s branch, which has none', async () => {
+  const tab = await openAtEnd('bully/cs425');
+  partitionAndPlayOn(tab, 1000);
+  await press(tab, 'toEnd', 'toEnd');
+  expect(tab.app.session.playhead.us).toBeLessThan(100_000);
+});
+
 it('homework has no branches', async () => {
   const tab = await openTab(createLessonLink(HOMEWORK));
   const { instance, id } = tab.app.stores.lesson.getState().active!;

@@ -41,6 +41,7 @@ import {
   RUN,
   SCENE_END_MS,
 } from '../testing/modeWalkMaterial';
+import { describeShown, isInBranch, partitionAndPlayOn } from '../testing/branchChecks';
 
 installFakeSite({ [HOSTED_LESSON]: JSON.stringify(LESSON) });
 
@@ -152,8 +153,31 @@ const STEPS: { readonly [name: string]: Step } = {
       tab.app.controls.act({ do: 'crash', node: 'n2' });
       await settle();
       expect(readUrlRun()?.commands).toContainEqual(expect.objectContaining({ do: 'crash' }));
-      expect(readLastRun()).toBe(describeRun(readUrlRun()));
+      // An exercise takes the crash in a branch, which is not stored.
+      if (isInBranch(tab)) tab.app.router.leaveBranch();
+      else expect(readLastRun()).toBe(describeRun(readUrlRun()));
       return 'run';
+    },
+  },
+  'go off script and back': {
+    isPossible: ({ mode }) => mode === 'lesson' || mode === 'counterexample',
+    weight: 4,
+    run: async ({ tab, mode }) => {
+      const before = describeShown(tab);
+      partitionAndPlayOn(tab, 1000);
+      await settle();
+      tab.app.router.leaveBranch();
+      expect(describeShown(tab)).toEqual(before);
+      return mode;
+    },
+  },
+  'go off script and open a run': {
+    isPossible: ({ mode }) => mode === 'lesson' || mode === 'counterexample',
+    weight: 2,
+    changesRun: true,
+    run: (walk, id) => {
+      partitionAndPlayOn(walk.tab, 1000);
+      return openScenario(RUN, 'link').run(walk, id);
     },
   },
   compare: {

@@ -122,7 +122,12 @@ export function createComparisonControls(
     // Rounds are the same span of time in every cluster.
     ...(hasRounds(together) && { storyForward: time.storyForward, storyBack: time.storyBack }),
     toEnd: () => {
-      if (!hasRounds(together) || getRunEndUs(together.scenario) !== null) return time.toEnd();
+      if (
+        !hasRounds(together) ||
+        together.scenario.branch ||
+        getRunEndUs(together.scenario) !== null
+      )
+        return time.toEnd();
       pauseAndMove(() => seekToAllAnswers(together));
     },
     amend: notifySingleRunOnly,

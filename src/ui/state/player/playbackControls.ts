@@ -120,7 +120,8 @@ export function createPlaybackControls({
       const isAtFrontier = player.isSeeking() || playhead.us >= frontier.us;
       const endUs = getRunEndUs(scenario);
       if (isAtFrontier && endUs !== null) seekAsync(endUs);
-      else if (isAtFrontier && hasRounds(session)) pauseAndMove(() => stepToExerciseEnd(session));
+      else if (isAtFrontier && hasRounds(session) && scenario.branch === undefined)
+        pauseAndMove(() => stepToExerciseEnd(session));
       else pauseAndMove(() => session.seekUs(frontier.us));
     },
     animate: (movement) => pauseAndMove(() => player.animate(movement)),

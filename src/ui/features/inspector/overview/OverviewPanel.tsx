@@ -38,7 +38,9 @@ export function OverviewPanel(): ReactNode {
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
   const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
-  const isExercise = hasRounds(session) || (!isInLesson && isQuestion(session.scenario));
+  const isExercise =
+    session.scenario.branch === undefined &&
+    (hasRounds(session) || (!isInLesson && isQuestion(session.scenario)));
   const isAnswered = useStore(stores.player, () => isAnswerReached(session));
   return (
     <div className="overview">

@@ -1,0 +1,55 @@
+/** Tests going off script and back. `src/ui/app/tests/lectureBranches.test.ts` covers every scene without a page. */
+import { HOMEWORK, createLessonLink } from '../../src/ui/app/testing/modeWalkMaterial';
+import { ConclavePage } from '../support/conclavePageObject';
+import { FirstScreen } from '../support/firstScreenPageObject';
+import { LessonPage } from '../support/lessonPageObject';
+import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
+
+test.use({ reducedMotion: 'reduce' });
+
+test('a lecture takes a partition at each step of a scene, and returns', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
+  await conclave.open('#lecture=2');
+  await expect(lesson.explore).toBeVisible();
+  await presentation.enter();
+  const describeScene = async (): Promise<unknown> => [
+    await lesson.panel.textContent(),
+    await conclave.nodeStates.textContent(),
+    await conclave.leaderBar.getAttribute('aria-valuenow'),
+  ];
+  await expect(lesson.presentedAnswers).toBeVisible();
+  for (let isRevealed = false; !isRevealed;) {
+    isRevealed = await lesson.revealedAnswer.isVisible();
+    const before = await describeScene();
+    await presentation.partition.click();
+    await expect(lesson.offScript).toBeVisible();
+    await expect(lesson.panel).toHaveCount(0);
+    await page.keyboard.press('PageDown');
+    await page.keyboard.press('Backspace');
+    await expect.poll(describeScene).toEqual(before);
+    await page.keyboard.press('PageDown');
+    await expect.poll(describeScene).not.toEqual(before);
+  }
+});
+
+test('a branch keeps a half-typed answer, and survives a reload', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [lesson, screen] = [new LessonPage(conclave), new FirstScreen(conclave)];
+  await conclave.open(createLessonLink({ ...HOMEWORK, mode: undefined }));
+  const answer = lesson.panel.getByRole('textbox');
+  await answer.fill('2,');
+  await lesson.explore.click();
+  await screen.partition.click();
+  await page.keyboard.press('Backspace');
+  await expect(answer).toHaveValue('2,');
+
+  await lesson.explore.click();
+  await screen.partition.click();
+  await expect.poll(() => conclave.getUserCommands().at(-1)?.['do']).toBe('partition');
+  await page.reload();
+  await expect(conclave.button('Heal')).toBeVisible();
+  await lesson.backToLesson.click();
+  await expect(answer).toBeVisible();
+});
