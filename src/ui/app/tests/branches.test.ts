@@ -26,6 +26,7 @@ import {
   RUN,
 } from '../testing/modeWalkMaterial';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
+import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -63,7 +64,7 @@ describe.each<[string, string, () => Promise<Tab>]>([
     for (const way of ['leaveBranch', 'undo', 'keyEventBack', null] as const) {
       partitionAndPlayOn(tab, 0);
       await settle();
-      expect(describeBranch(tab.app)?.backLabel).toBe(`Back to ${origin}`);
+      expect(buildPresenterNotes(tab.app, null).returnLabel).toBe(`Back to ${origin}`);
       await (way === null ? tab.goBack() : press(tab, way));
       expect(describeShown(tab), String(way)).toEqual(before);
     }

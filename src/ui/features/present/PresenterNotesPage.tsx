@@ -268,6 +268,11 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
         </p>
       )}
       <div className="row notes__row">
+        {notes.returnLabel !== null && (
+          <Button variant="outlined" onPress={click('return')}>
+            {notes.returnLabel}
+          </Button>
+        )}
         <Button variant="outlined" icon={ChevronLeft} onPress={click('back')}>
           {t('present.back')}
         </Button>

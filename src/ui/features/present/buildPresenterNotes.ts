@@ -11,6 +11,7 @@ import { getPendingPresentationStep } from './presentationNavigation';
 import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
 import type { PresenterNotes, PresenterNotesOption } from './presenterChannel';
+import { describeBranch } from '../branch/describeBranch';
 
 /** Lists a question's options. A computed answer is listed as the only option, once it is known. */
 function listAnswers(
@@ -49,7 +50,9 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
       getPresenterActionBlockReason(app, action),
     ]),
   );
+  const branch = describeBranch(app);
   const common = {
+    returnLabel: branch?.backLabel ?? null,
     startedMs,
     next: getPendingPresentationStep(app) ?? (isPlainExercise(app) ? 'round' : 'keyEvent'),
     playing: stores.player.getState().playing,
@@ -62,10 +65,10 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     const algorithm = getAlgorithmName(session.scenario);
     return {
       ...common,
-      title: name ?? algorithm,
+      title: branch?.title ?? name ?? algorithm,
       scenes: [],
       at: 0,
-      notes,
+      notes: branch === null ? notes : `${branch.origin}\n${branch.warning}`,
       fullText: about.split('\n').filter(Boolean),
       ask: null,
       task: null,

@@ -23,6 +23,8 @@ export interface PresenterNotes {
   readonly task: { readonly text: string; readonly hint: string; readonly done: string } | null;
   /** What the next click does. `keyEvent` steps to the next key event of a single run. */
   readonly next: PresentationStep | 'keyEvent' | 'round';
+  /** The label of the button that leaves a branch, or null outside one. */
+  readonly returnLabel: string | null;
   readonly playing: boolean;
   readonly dark: boolean;
   readonly look: PresentationPanelId | null;

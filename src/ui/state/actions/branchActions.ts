@@ -31,11 +31,12 @@ function isOffScript({ session, stores, mode }: App): boolean {
   const { kind } = mode.getState();
   // An author's faults become part of the scene, and a programmer's are repeated with the next code.
   if (writing || kind === 'program' || scenario.branch !== undefined) return false;
+  // While exploring, the user edits the faults that both versions of the algorithm get.
+  if (kind === 'counterexample') return stores.view.getState().panel === 'violation';
   // An exercise in milliseconds has a stop time and the delay of each link.
   const isFixed = pageStore.getState().present || scenario.network?.links !== undefined;
   return (
     scenario.timing === 'textbook' ||
-    (kind === 'counterexample' && stores.view.getState().panel === 'violation') ||
     // A failover takes a detection and an election.
     leftUs < (isFixed ? Infinity : 2 * getDetectionUs(session))
   );
