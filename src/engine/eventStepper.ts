@@ -239,6 +239,7 @@ export class EventStepper {
         part.onStart(runtime.state, ctx);
       else part.onInitialState(runtime.state, initialState, ctx);
       this.startWorkloadLayer(actor, 'onStart');
+      if (this.world.detection !== null) this.effects.startDetection(actor, runtime.state);
     });
     this.world.starting = false;
     this.drain(actor);

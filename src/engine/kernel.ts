@@ -89,7 +89,7 @@ export class Kernel {
     if (command !== null) {
       if (command.us > limitUs) return false;
       this.moveTo(command.us);
-      this.leaveSteadyState(Infinity);
+      this.leaveSteadyState(Infinity, command.spec.command.do === 'detect');
       this.fired++;
       this.commands.fire(command.spec, command.index);
     } else {
@@ -107,7 +107,8 @@ export class Kernel {
     const { us, actors, leaderships, spec } = this.world;
     // With timers that always run, a node that stays paused would keep the exercise from ending.
     const awaitsResume =
-      spec.algorithm.textbookTiming?.startedTimers === undefined &&
+      (spec.algorithm.textbookTiming?.startedTimers === undefined ||
+        this.world.detection !== null) &&
       actors.some(({ paused }) => paused);
     if (detector.takeChange() || leaderships.length === 0 || awaitsResume)
       return this.leaveSteadyState(us);
@@ -135,11 +136,25 @@ export class Kernel {
     });
   }
 
-  /** Resumes the suspended timers that were set before `setBeforeUs`, with the time they had left. */
-  private leaveSteadyState(setBeforeUs: Micros): void {
+  /**
+   * Resumes the suspended timers that were set before `setBeforeUs`, with the time they had left. From a
+   * `detect` command on, the pause counts only from the first missed timer, so that no renewal is needlessly late.
+   */
+  private leaveSteadyState(setBeforeUs: Micros, startsDetection = false): void {
     const { steadyState: detector, actors, us } = this.world;
     if (detector === null) return;
-    const pauseUs = us - detector.progress.sinceUs;
+    let { sinceUs } = detector.progress;
+    if (detector.isSteady && (startsDetection || this.world.detection !== null))
+      sinceUs = Math.max(
+        sinceUs,
+        Math.min(
+          us,
+          ...actors.flatMap(({ slots }) =>
+            slots.flatMap(({ armed, dueUs }) => (armed ? dueUs : [])),
+          ),
+        ),
+      );
+    const pauseUs = us - sinceUs;
     for (const actor of detector.isSteady ? actors : []) {
       for (const [index, slot] of actor.slots.entries()) {
         if (!slot.armed || !detector.isSuspended(slot.name)) continue;

@@ -27,6 +27,7 @@ import type { NetworkLinksState } from './network/networkLinks';
 import type {
   StepEffect,
   Fact,
+  FailureDetection,
   RuleConditionResult,
   Leadership,
   Step,
@@ -142,6 +143,7 @@ export interface WorldSnapshot {
   readonly immediate: readonly EventQueueItem[];
   readonly earlyTimeouts: readonly TimeoutBeforeNodeStart[];
   readonly steadyState: SteadyStateProgress | undefined;
+  readonly detection: FailureDetection | null;
 }
 
 export class World {
@@ -194,7 +196,9 @@ export class World {
   readonly actors: readonly Actor[];
   readonly view: LiveWorldView;
   /** Null unless background timers run under textbook timing. */
-  readonly steadyState: SteadyStateDetector | null;
+  steadyState: SteadyStateDetector | null;
+  /** What a `detect` command has turned on. */
+  detection: FailureDetection | null = null;
   private seq = 0;
 
   constructor(readonly spec: RunSpec) {
@@ -375,6 +379,7 @@ export class World {
       immediate: this.immediate.slice(),
       earlyTimeouts: this.earlyTimeouts,
       steadyState: this.steadyState?.progress,
+      detection: this.detection,
     };
   }
 
@@ -402,6 +407,8 @@ export class World {
     this.queue.load(state.queue);
     this.immediate = state.immediate.slice();
     this.earlyTimeouts = state.earlyTimeouts;
+    this.detection = state.detection;
+    this.steadyState = state.steadyState ? new SteadyStateDetector(this.spec) : null;
     if (this.steadyState && state.steadyState) this.steadyState.progress = state.steadyState;
   }
 }

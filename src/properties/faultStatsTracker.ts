@@ -14,7 +14,7 @@ export interface SentMessageLookup {
 }
 
 /** Commands that do not count as faults. */
-const NON_FAULT_COMMANDS: readonly CommandAction['do'][] = ['request'];
+const NON_FAULT_COMMANDS: readonly CommandAction['do'][] = ['request', 'detect'];
 
 /** True if the command tells a node to skip a safety measure. */
 function isCareless(command: CommandAction): boolean {

@@ -283,6 +283,7 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
     untilUs: getRunEndUs(scenario),
     ...(textbook && {
       backgroundTimers: textbook.backgroundTimers,
+      givenNames: Object.keys({ ...getImpliedParams(scenario, textbook), ...scenario.params }),
       scriptEndUs: msToUs(scenario.branch?.scriptEndMs ?? 0),
     }),
   };

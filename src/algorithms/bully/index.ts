@@ -18,6 +18,8 @@ import * as originalMessages from './protocol/garcia-molina/messages';
 import * as originalParams from './protocol/garcia-molina/params';
 import { electionMessages, heartbeats } from './protocol/messages';
 import { deriveParams, params, textbookTiming } from './protocol/params';
+import { detection } from './protocol/detection';
+import { detection as originalDetection } from './protocol/garcia-molina/detection';
 
 const original: VariantDefinition = {
   about: originalAbout,
@@ -28,7 +30,7 @@ const original: VariantDefinition = {
   }),
   params: originalParams.params,
   deriveParams: originalParams.deriveParams,
-  textbookTiming: originalParams.textbookTiming,
+  textbookTiming: { ...originalParams.textbookTiming, detection: originalDetection },
   nodeKinds: { replica: { layers: { bully: originalLayer } } },
   heartbeats: originalMessages.heartbeats,
   electionMessages: originalMessages.electionMessages,
@@ -46,7 +48,7 @@ export const algorithm = defineAlgorithm({
   matchDetection: matchPingDetection,
   params,
   deriveParams,
-  textbookTiming,
+  textbookTiming: { ...textbookTiming, detection },
   nodeKinds: { replica: { layers: { bully: layer } } },
   heartbeats,
   electionMessages,

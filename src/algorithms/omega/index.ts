@@ -6,6 +6,7 @@ import { defineAlgorithm } from '../../sdk/defineAlgorithm';
 import { about, presentation } from './presentation/index';
 import { rules } from './presentation/rules';
 import {
+  detection,
   handleTimeout,
   initialState,
   isElectionMessage,
@@ -24,7 +25,11 @@ export const algorithm = defineAlgorithm({
   ranksNodes: true,
   // A node is suspected after one period without a reply, which is two periods after the last request that it answered.
   matchDetection: ({ silenceMs }) => ({ timeoutMs: silenceMs / 2, deltaMs: silenceMs / 2 }),
-  textbookTiming: { params: { timeoutMs: 3, deltaMs: 3, stopAfter: 1 }, backgroundTimers: [] },
+  textbookTiming: {
+    params: { timeoutMs: 3, deltaMs: 3, stopAfter: 1 },
+    backgroundTimers: [],
+    detection,
+  },
   checks: { properties: [] },
   params,
   messages,

@@ -21,6 +21,7 @@ import { leaseParams, multiParams, singleParams } from './protocol/params';
 import type { MultiParams } from './protocol/params';
 import { layer as singleLayer } from './protocol/single/layer';
 import { electionMessages as singleElectionMessages } from './protocol/single/messages';
+import { detection } from './protocol/multi/detection';
 
 /** Single-decree Paxos: one final decision on which node is the leader. */
 const single: VariantDefinition = {
@@ -61,6 +62,7 @@ const multi: VariantDefinition = {
   textbookTiming: {
     params: {},
     backgroundTimers: ['retry', 'heartbeat'],
+    detection,
     timerParams: {
       retryMs: { starts: ['retry'], implies: { heartbeatMs: 2 } },
       heartbeatMs: { starts: ['heartbeat'] },

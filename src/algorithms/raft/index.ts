@@ -12,6 +12,7 @@ import { layer } from './protocol/layer';
 import { electionMessages } from './protocol/messages';
 import { deriveParams, params } from './protocol/params';
 import type { RaftParams } from './protocol/types';
+import { detection } from './protocol/detection';
 
 export const algorithm = defineAlgorithm({
   id: 'raft',
@@ -35,6 +36,7 @@ export const algorithm = defineAlgorithm({
   textbookTiming: {
     params: {},
     backgroundTimers: ['election', 'heartbeat', 'quorum', 'lease'],
+    detection,
     timerParams: {
       // Without heartbeats, the followers would depose every leader. The interval is in message delays.
       electionTimeoutMs: { starts: ['election', 'quorum', 'lease'], implies: { heartbeatMs: 2 } },

@@ -35,10 +35,12 @@ import {
   params,
 } from './protocol/params';
 import { peterson } from './protocol/peterson';
+import { detection } from './protocol/detection';
 
 const textbookTiming: TextbookTiming = {
   params: { initiators: 'detector' },
   backgroundTimers: ['ping', 'restart'],
+  detection,
   timerParams: {
     pingEveryMs: { starts: ['ping'], implies: { pingWaitMs: 3 } },
     pingWaitMs: { needs: 'pingEveryMs' },

@@ -51,6 +51,11 @@ function followsAnother({ leader }: PingState, ctx: PingContext): boolean {
   return leader !== null && leader !== ctx.self;
 }
 
+/** Starts the pings of a node that began to follow its leader while failure detection was off. */
+export function resumePinging(state: PingState, ctx: PingContext): void {
+  if (followsAnother(state, ctx)) startPinging(ctx);
+}
+
 /** Rule PI1: pings the leader when the ping interval elapses. */
 export function onPingDue(state: PingState, ctx: PingContext): void {
   const { leader } = state;

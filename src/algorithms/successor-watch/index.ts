@@ -22,6 +22,7 @@ import {
   textbookTiming,
 } from './protocol/params';
 import type { MajorityState } from './protocol/types';
+import { detection, majorityDetection } from './protocol/detection';
 
 const majority: VariantDefinition = {
   about: majorityAbout,
@@ -37,7 +38,7 @@ const majority: VariantDefinition = {
   }),
   params: majorityParams,
   getParamWarnings,
-  textbookTiming: majorityTextbookTiming,
+  textbookTiming: { ...majorityTextbookTiming, detection: majorityDetection },
   nodeKinds: { replica: { layers: { watch: majorityLayer } } },
   electionMessages: majorityElectionMessages,
   rules: majorityRules,
@@ -53,7 +54,7 @@ export const algorithm = defineAlgorithm({
   matchDetection,
   params,
   deriveParams,
-  textbookTiming,
+  textbookTiming: { ...textbookTiming, detection },
   nodeKinds: { replica: { layers: { watch: layer } } },
   heartbeats,
   electionMessages,

@@ -10,6 +10,7 @@ import { rules } from './presentation/rules';
 import { findEffectiveLeader, layer } from './protocol/layer';
 import { electionMessages } from './protocol/messages';
 import { params } from './protocol/params';
+import { detection } from './protocol/detection';
 
 export const algorithm = defineAlgorithm({
   id: 'zookeeper-fle',
@@ -36,6 +37,7 @@ export const algorithm = defineAlgorithm({
   textbookTiming: {
     params: { finalizeWaitMs: 2, connectMs: 2 },
     backgroundTimers: ['resend', 'ping', 'initLimit', 'syncLimit'],
+    detection,
     timerParams: {
       resendMs: { starts: ['resend'] },
       pingEveryMs: { starts: ['ping'] },

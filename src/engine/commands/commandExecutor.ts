@@ -10,6 +10,7 @@ import { HoldCommands } from './holdCommands';
 import { writeInitialDiskState } from '../nodes/writeInitialDiskState';
 import { LinkCommands } from './networkLinkCommands';
 import { MessageCommands } from './messageCommands';
+import { startDetection } from './startDetection';
 import { changeNodeParams, changeSharedParams } from '../nodes/nodeParams';
 import type { CommandAction, CommandTargets, DiskSettingsChange, Json } from '../protocol';
 import type { CommandSpec } from '../types/runSpec';
@@ -105,6 +106,8 @@ export class CommandExecutor {
         return this.links.partition(command.groups, finder);
       case 'heal':
         return this.links.heal();
+      case 'detect':
+        return startDetection(this.world, this.stepper.effects);
       case 'cut':
       case 'join':
         return this.links.cutOrJoin(command, finder);

@@ -95,6 +95,10 @@ export const COMMAND_SKIP_REASONS = {
     brief: 'no events are on hold',
     sentence: 'There is nothing to release because no events are on hold.',
   },
+  noDetectionOff: {
+    brief: 'there is no failure detection to turn on',
+    sentence: 'Failure detection is already on, or this algorithm has none.',
+  },
   notLeader: {
     brief: 'it is not the leader',
     sentence: 'The node rejected the request because it is not the leader.',

@@ -17,6 +17,7 @@ import type { PseudocodeRule, RuleConditionTable } from './ruleTypes';
 import type { RunLimitOverrides } from '../runLimits';
 import type { Fact, Step, WorldView } from './runRecordTypes';
 import type { Json, Micros, NodeId } from './valueTypes';
+import type { FailureDetection } from './detectionTypes';
 
 /**
  * Says which message types count as election messages. With `always`, every message of the type
@@ -106,6 +107,8 @@ export interface TextbookTiming {
   readonly backgroundTimers: readonly string[];
   /** The background timers that always start, because safety depends on them. */
   readonly startedTimers?: readonly string[];
+  /** What the `detect` command turns on. Omitted if the algorithm has no failure detection. */
+  readonly detection?: FailureDetection;
   /** The parameters that matter only if background timers run, by name. */
   readonly timerParams?: { readonly [name: string]: TextbookTimerParam };
   /**

@@ -79,6 +79,8 @@ export type CommandAction =
   | { readonly do: 'resume'; readonly node: CommandTargets }
   | { readonly do: 'partition'; readonly groups: readonly (readonly CommandTarget[])[] }
   | { readonly do: 'heal' }
+  /** Turns on the failure detection that textbook timing leaves off. */
+  | { readonly do: 'detect' }
   | {
       readonly do: 'cut';
       readonly from: CommandTargets;

@@ -99,6 +99,8 @@ export interface RunSpec {
    * step.
    */
   readonly manualTimers?: boolean;
+  /** Under textbook timing, the shared parameters that the scenario gives or implies. */
+  readonly givenNames?: readonly string[];
   /** The script counts as running until this time, even after its last command. */
   readonly scriptEndUs?: Micros;
   /** Timers that handlers cannot start, except for `startedTimers`. Set only under textbook timing. */

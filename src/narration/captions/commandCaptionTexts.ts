@@ -24,7 +24,7 @@ const advancedCommandTexts: Texts = {
     '{{node, Node}} restarts with an empty disk and immediately becomes the leader{for}.',
   // Each command has its own key, by which an explanation tells a new kind of step from a repeated one.
   ...Object.fromEntries(
-    'act choose clock delay deliver drop duplicate request set timeout unblock unhold'
+    'act choose clock delay deliver detect drop duplicate request set timeout unblock unhold'
       .split(' ')
       .map((name) => [`command_${name}`, '{{detail}}.']),
   ),

@@ -111,7 +111,7 @@ export function createCommandCaption(
     default:
       return createKeyEventDescription(
         action.do,
-        action.do === 'unhold' ? [] : targets,
+        action.do === 'unhold' || action.do === 'detect' ? [] : targets,
         quoteSentence(run, command),
       );
   }

@@ -161,7 +161,8 @@ function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   // An exercise ends with its result. A command and a highlight keep their own captions.
   const { event, us } = run.playhead;
   const isAtCommand = run.trace.kind(event - 1) === 'command' && run.trace.timeUs(event - 1) === us;
-  if (hasRounds(run) || isAtCommand || scenarioHighlightHooks.getPhrase?.(run, event)) return null;
+  const isExercise = hasRounds(run) && run.scenario.branch === undefined;
+  if (isExercise || isAtCommand || scenarioHighlightHooks.getPhrase?.(run, event)) return null;
   const isSplit = getStatus(run).conflicting.length > 0;
   return explainSplitBrain && isSplit && isHealedUnder(run, leaders) && isQuiet()
     ? explainSplitBrain(world, leaders)

@@ -132,6 +132,7 @@ const KIND_DEFINITIONS = {
   choose: { priority: 45, symbol: 'other' },
   unhold: { priority: 55, symbol: 'other' },
   request: { priority: 20, symbol: 'other' },
+  detect: { priority: 20, symbol: 'other' },
   missed: { priority: 20, symbol: 'other' },
   // Key event kinds that the algorithm itself causes.
   electionOpened: { priority: 30, symbol: 'election' },

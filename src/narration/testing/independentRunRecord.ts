@@ -102,7 +102,7 @@ export class IndependentRunRecord {
    */
   recordStep(step: Step, trace: Trace, facts: readonly Fact[]): void {
     const { world, event } = step;
-    this.takeFacts(facts);
+    this.takeFacts(facts, step);
     this.contacts(step, trace);
     this.timers(step);
     this.votes(step);
@@ -129,10 +129,14 @@ export class IndependentRunRecord {
     });
   }
 
-  private takeFacts(facts: readonly Fact[]): void {
+  private takeFacts(facts: readonly Fact[], { world }: Step): void {
     for (; this.facts < facts.length; this.facts++) {
       const fact = facts[this.facts] as Fact;
       if (fact.fact === 'clock') this.clockSet.set(fact.node, fact.event);
+      if (fact.fact === 'command' && fact.action.do === 'detect')
+        for (const { id, timers, clock } of fact.targets.map((one) => world.node(one)))
+          for (const { name } of timers.filter(({ setUs }) => setUs === fact.us))
+            this.setAt.set(`${id} ${name}`, { localUs: clock.localUs, event: fact.event });
       if (fact.fact === 'blocks') this.hasBlockedMessages = fact.blocked.length > 0;
     }
   }

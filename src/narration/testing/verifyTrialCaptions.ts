@@ -47,9 +47,12 @@ function getTrial(algorithm: Algorithm, seed: string): FuzzTrial {
   return trial;
 }
 
-/** Verifies every caption of the random run with this seed. */
-export function verifyTrialCaptions(algorithm: Algorithm, seed: string): CaptionVerificationResult {
-  const { scenario } = getTrial(algorithm, seed);
+/** Verifies every caption of the random run with this seed, or of the given scenario. */
+export function verifyTrialCaptions(
+  algorithm: Algorithm,
+  seed: string,
+  scenario = getTrial(algorithm, seed).scenario,
+): CaptionVerificationResult {
   const wrong: string[] = [];
   const unchecked: string[] = [];
   const keys = new Set<string>();

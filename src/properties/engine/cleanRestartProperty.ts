@@ -104,6 +104,12 @@ function trackTimers(memory: CheckerState, step: NodeStep): void {
 function trackCommands(memory: CheckerState, step: Step, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact === 'wiped') memory.wiped.set(fact.node, fact.keep);
+    // The `detect` command sets timers outside the nodes' steps.
+    if (fact.fact === 'command' && fact.action.do === 'detect')
+      for (const node of fact.targets) {
+        const { incarnation, timers } = step.world.node(node);
+        memory.armed.set(node, { incarnation, timers });
+      }
     // Only the `timeout` command fires timers that were never set.
     if (fact.fact !== 'command' || fact.action.do !== 'timeout') continue;
     for (const node of fact.targets) memory.named.set(node, step.event.us);

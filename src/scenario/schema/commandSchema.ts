@@ -275,6 +275,7 @@ function createCommandSchemas(object: ObjectSchemaFactory): {
     ...createFaultSchemas(object),
     ...createRequestSchemas(object),
     ...createHoldSchemas(object),
+    detect: object({ ...createCommonFields(), do: z.literal('detect') }),
   };
 }
 

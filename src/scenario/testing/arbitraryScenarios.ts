@@ -107,6 +107,7 @@ function arbitraryFaults(ids: readonly string[]): ActionArbitraries {
         return { do: 'partition', groups: [all.slice(0, split), all.slice(split)] };
       }),
     fc.constant({ do: 'heal' }),
+    fc.constant({ do: 'detect' }),
     fc
       .tuple(fc.constantFrom('cut', 'join'), end, some({ oneWay: fc.boolean() }))
       .map(([word, [from, to], rest]) => ({ do: word, from, to, ...rest })),

@@ -32,6 +32,8 @@ function suggestFix(command: Command): string | null {
       return 'Use "from" and "to".';
     case 'hold':
       return 'Use "nodes".';
+    case 'detect':
+      return 'Failure detection is turned on for all nodes.';
     case 'unhold':
       return 'Use "choose", or a new "hold" for the other nodes.';
     default:

@@ -238,6 +238,7 @@ class ScenarioChecker {
   private command(command: Command, path: readonly PathSegment[]): void {
     switch (command.do) {
       case 'heal':
+      case 'detect':
       case 'unhold':
         return;
       case 'partition':

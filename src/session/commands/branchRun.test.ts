@@ -93,3 +93,29 @@ test("a branch ends the script's hold, but not the user's", async () => {
   run.act({ do: 'hold', kinds: ['timers'] });
   expect(expectSamePast(run).world.holding).toEqual(['timers']);
 });
+
+test('detection is turned on once, keeps the given timeouts, and fits slow links', async () => {
+  const run = await openScenarioDocument({
+    algorithm: 'bully',
+    nodes: 3,
+    timing: 'textbook',
+    params: { pingWaitMs: 11 },
+    network: { links: { 'n1>n3': { delayMs: 5 } } },
+    initial: { leader: 'n3' },
+  });
+  const branch = expectSamePast(expectSamePast(run));
+  expect(branch.params).toMatchObject({ pingEveryUs: 20_000, pingWaitUs: 11_000 });
+  branch.act({ do: 'detect' });
+  expect(branch.commands.map(({ outcome }) => outcome?.why)).toEqual(['', 'noDetectionOff']);
+});
+
+test('an algorithm without detection says so, and keeps the command that starts it', async () => {
+  const commands = [{ atMs: 0, do: 'timeout', node: 'n1' }];
+  const run = await openScenarioDocument({
+    algorithm: 'paxos',
+    nodes: 3,
+    timing: 'textbook',
+    commands,
+  });
+  expect(branchRun(run)).toMatchObject({ hasNoDetection: true, scenario: { commands } });
+});

@@ -1,5 +1,7 @@
 /** Makes a branch of a run: the same past up to the playhead, and then no script and no time limit. */
+import { startsWithoutDetection } from '../../engine/commands/startDetection';
 import type { Command, CommandAction } from '../../engine/protocol';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { withFixedKey } from '../../scenario/commandKey';
 import type { Scenario } from '../../scenario/types';
 import type { CommandRecord, Playhead, RunView } from '../types';
@@ -14,52 +16,58 @@ export interface RunBranch {
   readonly hasNoDetection: boolean;
 }
 
-const listExecuted = ({ commands, playhead }: RunView): readonly CommandRecord[] =>
-  commands.filter(({ outcome }) => outcome !== null && outcome.event < playhead.event);
+/** The script's commands before the first node starts belong to the setup: they start an exercise's election. */
+const isKept = ({ origin, us, command, outcome }: CommandRecord, event: number): boolean =>
+  (outcome?.event ?? event) < event || (origin === 'script' && us === 0 && !command.after);
 
 /** True if the script holds events back, which nothing would release in a branch. */
-function isHeldByScript(run: RunView): boolean {
-  const hold = run.facts.findLast(
-    ({ fact, event }) => fact === 'holding' && event < run.playhead.event,
-  );
-  return (
-    run.world.holding.length > 0 &&
-    run.commands.some(
-      ({ origin, outcome }) => origin === 'script' && outcome?.event === hold?.event,
+function isHeldByScript(kept: readonly CommandRecord[]): boolean {
+  const last = kept
+    .filter(
+      ({ command, outcome }) =>
+        ['hold', 'unhold'].includes(command.do) && outcome?.effect !== 'missed',
     )
-  );
+    .sort((a, b) => a.us - b.us || (a.command.after ?? 0) - (b.command.after ?? 0))
+    .at(-1);
+  return last?.origin === 'script' && last.command.do === 'hold';
 }
 
 /** The commands keep their random streams and their order, and precede any that is added at the playhead. */
-function keepPast(run: RunView): readonly Command[] {
-  const executed = listExecuted(run);
-  const ids = new Set(executed.map(({ command }) => command.id));
-  return executed.map(({ command, index, us, outcome }, place) => {
+function renumber(kept: readonly CommandRecord[], { trace }: RunView): readonly Command[] {
+  const ids = new Set(kept.map(({ command }) => command.id));
+  return kept.map(({ command, index, us, outcome }, place) => {
     const keyed = place === index || ids.has(`#${index}`) ? command : withFixedKey(command, index);
-    const after = outcome!.event - run.trace.countAt(us - 1);
+    const after = (outcome?.event ?? 0) - trace.countAt(us - 1);
     return (command.after ?? 0) > after ? { ...keyed, after } : keyed;
   });
 }
 
 /** A branch can be branched again, also from before the point at which it began. */
 export function branchRun(run: RunView): RunBranch {
+  const { algorithm, commands, playhead } = run;
   const { name: _name, about: _about, notes: _notes, watch: _watch, ...untitled } = run.scenario;
   const { point: _point, view: _view, counting: _counting, untilMs: _until, ...setup } = untitled;
-  const { event, us } = run.playhead;
+  const kept = commands.filter((record) => isKept(record, playhead.event));
+  const [event, us] = [Math.max(playhead.event, kept.length), playhead.us];
+  const actions: CommandAction[] = [];
+  if (
+    startsWithoutDetection(buildRunSpec(setup, algorithm)) &&
+    !kept.some(({ command }) => command.do === 'detect')
+  )
+    actions.push({ do: 'detect' });
+  if (isHeldByScript(kept)) actions.push({ do: 'unhold' });
   const after = event - run.trace.countAt(us - 1);
-  const actions: CommandAction[] = isHeldByScript(run) ? [{ do: 'unhold' }] : [];
   const added = actions.map((action, place) => createManualCommand(action, us, after + place));
-  const cutsScript = run.commands.some(
-    ({ origin, outcome }) => origin === 'script' && (outcome?.event ?? event) >= event,
+  const cutsScript = commands.some(
+    (record) => record.origin === 'script' && !isKept(record, playhead.event),
   );
   return {
     scenario: {
       ...setup,
-      commands: [...keepPast(run), ...added],
+      commands: [...renumber(kept, run), ...added],
       branch: cutsScript ? { scriptEndMs: us / 1000 } : (setup.branch ?? {}),
     },
     playhead: { event: event + added.length, us },
-    hasNoDetection:
-      run.algorithm.matchDetection === undefined && run.algorithm.program === undefined,
+    hasNoDetection: algorithm.matchDetection === undefined && algorithm.program === undefined,
   };
 }

@@ -322,6 +322,8 @@ export function describeCommand(action: CommandAction, context: CommandContext =
       return describeHold(action, context);
     case 'choose':
       return describeRelease(action, context);
+    case 'detect':
+      return 'the nodes start to detect failures';
     case 'unhold':
       return 'all held events are released';
   }

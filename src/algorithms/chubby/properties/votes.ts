@@ -14,13 +14,14 @@ export const oneVoteAtATime = defineProperty({
   source: 'Burrows 2006, section 2.1: replicas promise not to elect a different master',
   rules: ['VR2', 'RN2'],
   memory: () => ({
-    promises: createRewindableMap<NodeId, { readonly to: NodeId; readonly untilUs: Micros }>(),
+    promises: createRewindableMap<NodeId, { readonly to: NodeId; readonly sinceUs: Micros }>(),
     /** A promise counts from its handler, although a disk write may delay the message. */
     decidedUs: createRewindableMap<NodeId, Micros>(),
   }),
   holds(step, { promises, decidedUs }) {
     const { node, effects, params } = step;
     if (node === null) return true;
+    const { leaseUs } = params as Params;
     if (effects.some((effect) => effect.do === 'rule') && step.event.kind !== 'written')
       decidedUs.set(node, getLocalTime(step, node));
     for (const effect of effects) {
@@ -29,9 +30,9 @@ export const oneVoteAtATime = defineProperty({
       const isVote = message.type === 'VOTE' && message['granted'] === true;
       if (!isVote && message.type !== 'RENEW_ACK') continue;
       const [now, last] = [decidedUs.get(node) ?? 0, promises.get(node)];
-      if (isVote && last !== undefined && last.to !== to && now < last.untilUs)
+      if (isVote && last !== undefined && last.to !== to && now < last.sinceUs + leaseUs)
         return `${formatNode(node)} votes for ${formatNode(to)} while it is still promised to ${formatNode(last.to)}`;
-      promises.set(node, { to, untilUs: now + (params as Params).leaseUs });
+      promises.set(node, { to, sinceUs: now });
     }
     return true;
   },

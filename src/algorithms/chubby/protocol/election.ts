@@ -73,7 +73,7 @@ export function onWaitTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (!isBeforeDeadline(ctx.now, s.promiseUntil)) startRandomBackoff(ctx);
 }
 
-function startRandomBackoff(ctx: ReplicaContext, extraUs: Micros = 0): void {
+export function startRandomBackoff(ctx: ReplicaContext, extraUs: Micros = 0): void {
   const [lo, hi] = ctx.params.backoffUs;
   ctx.setTimer('backoff', extraUs + ctx.random.between(lo, hi));
 }

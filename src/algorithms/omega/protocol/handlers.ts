@@ -1,5 +1,12 @@
 /** The state and the handlers of Ω. Rule IDs refer to presentation/rules.ts. */
-import type { MessagesOf, NodeEnv, NodeId, Step } from '../../../engine/protocol';
+import type {
+  FailureDetection,
+  LayerState,
+  MessagesOf,
+  NodeEnv,
+  NodeId,
+  Step,
+} from '../../../engine/protocol';
 import { formatNameList } from '../../../lib/formatNameList';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
 import type { Params, params } from './params';
@@ -78,3 +85,10 @@ export function handleTimeout(state: State, ctx: Context): void {
   ctx.broadcast({ type: 'REQUEST' });
   ctx.setTimer('timeout', state.timeoutUs);
 }
+
+/** The `detect` command starts the periods again. The replies of the last one still stand. */
+export const detection: FailureDetection<State & LayerState> = {
+  isOff: ({ stopAfter }: Params) => stopAfter !== null,
+  getParams: () => ({ stopAfter: null }),
+  timers: { timeout: (state, ctx) => ctx.setTimer('timeout', state.timeoutUs) },
+};

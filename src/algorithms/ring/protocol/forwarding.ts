@@ -75,7 +75,8 @@ export function sendToSuccessor(s: State, token: TaggedMessage, ctx: RingContext
   const to = getRingNeighbor(ctx.all, ctx.self, 'right');
   ctx.send(to, token);
   const { ackWaitUs } = ctx.params;
-  if (ackWaitUs === null || to === ctx.self) return;
+  // A message from before a `detect` command has no tag, and gets no ACK.
+  if (ackWaitUs === null || to === ctx.self || ('origin' in token && token.origin === null)) return;
   s.unacked = [...s.unacked, { to, way: 'right', token }];
   ctx.setTimer('ackWait', ackWaitUs, formatTag(token));
 }

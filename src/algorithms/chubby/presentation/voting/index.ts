@@ -2,6 +2,7 @@
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Variables } from '../../../../sdk/styles';
 import type { SpecialCaseDefinition } from '../../../../sdk/types';
+import { detection } from '../../protocol/detection';
 import { textbookTiming } from '../../protocol/params';
 import type { ReplicaState } from '../../protocol/types';
 import { votingAbout } from '../about';
@@ -66,7 +67,7 @@ export const voting: SpecialCaseDefinition = {
     'Each replica votes for at most one candidate. A majority makes it the master for one lease, which it renews by winning a majority again.',
   about: votingAbout,
   rules: votingRules,
-  textbookTiming,
+  textbookTiming: { ...textbookTiming, detection },
   presentation: {
     ...shared,
     layout: 'circle',
