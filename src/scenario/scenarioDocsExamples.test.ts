@@ -88,8 +88,8 @@ describe('the table of commands', () => {
 
   it('combines into one run in which no command is skipped', () => {
     // `act` needs another algorithm, and `detect` needs textbook timing.
-    const commands = EXAMPLES.filter(({ word }) => word !== 'act' && word !== 'detect').map(({ json }) =>
-      parseCommand(json),
+    const commands = EXAMPLES.filter(({ word }) => word !== 'act' && word !== 'detect').map(
+      ({ json }) => parseCommand(json),
     );
     const spec = buildRunSpec({ ...BASE_SCENARIO, commands, untilMs: 6000 }, raft);
     const kernel = new Kernel(spec);

@@ -34,7 +34,8 @@ const listFaults = ({ commands, scenario }: RunView): RunView['commands'] =>
   commands
     .filter(
       ({ command }) =>
-        command.do !== 'request' && !(isExercise(scenario) && isStartCommand(command)),
+        !['request', 'detect'].includes(command.do) &&
+        !((isExercise(scenario) || scenario.branch) && isStartCommand(command)),
     )
     .toSorted((a, b) => a.us - b.us);
 
