@@ -110,7 +110,7 @@ export class MessagePathCache {
       outY: out.y,
       length: Math.max(1, whole - 2 * leave),
       bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
-      partitionLineAt: getStopBeforePartitionGap(plan.partitionGap, start, end),
+      partitionLineAt: getStopBeforePartitionGap(plan.partitionGap, start, end, leave),
     };
   }
 

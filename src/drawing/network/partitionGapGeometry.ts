@@ -2,7 +2,7 @@
  * Finds where a line between two nodes crosses the gap drawn for a network partition. Blocked
  * messages are drawn stopping there.
  */
-import { findSegmentIntersection } from '../geometry';
+import { findSegmentIntersection, trimSegment } from '../geometry';
 import type { Point, PartitionGapMark } from '../types';
 
 /**
@@ -34,21 +34,27 @@ const CUT_LINK_MARGIN = 13;
 /** Distance that the jagged edges extend beyond the partition gap's nominal width, in px. */
 const JAG_DEPTH = 7;
 
-/** Returns the fraction of a path at which a blocked message stops, just before the gap. */
+/**
+ * Returns the fraction of a path at which a blocked message stops, just before the gap. The path ends
+ * `inset` px short of each node's center, and in a small cluster the gap lies within that distance.
+ */
 export function getStopBeforePartitionGap(
   gap: PartitionGapMark | null,
   from: Point,
   to: Point,
+  inset: number,
 ): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
   let stop = DEFAULT_LINK_CUT_FRACTION - CUT_LINK_MARGIN / length;
   let first = Infinity;
+  const [sender, receiver] = trimSegment(from, to, -inset);
   for (const [a, b] of gap?.lines ?? []) {
-    const share = findSegmentIntersection(from, to, a, b);
-    if (share === null || share >= first) continue;
-    first = share;
+    const crossing = findSegmentIntersection(sender, receiver, a, b);
+    if (crossing === null || crossing >= first) continue;
+    first = crossing;
+    const share = Math.min(1, (crossing * (length + 2 * inset) - inset) / length);
     const along = Math.hypot(b.x - a.x, b.y - a.y) || 1;
     const sine = Math.abs(dx * (b.y - a.y) - dy * (b.x - a.x)) / (length * along);
     stop = share - ((gap?.width ?? 0) / 2 + JAG_DEPTH) / Math.max(0.3, sine) / length;
