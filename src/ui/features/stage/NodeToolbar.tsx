@@ -47,6 +47,7 @@ const LAYOUTS = [
 /** In a narrow cluster view, the toolbar may overlap the legend below by this many px. */
 const BELOW_PX = 48;
 const NARROW_PX = 560;
+const MARGINS_PX = 24;
 
 /** Chooses the toolbar layout and position that cover the least of the cluster drawing. */
 function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width: number): void {
@@ -64,7 +65,9 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
     if (name === 'is-icons' && best !== null && pageStore.getState().present) continue;
     bar.className = `floating node-toolbar ${name}`;
     const size = { w: bar.offsetWidth, h: bar.offsetHeight };
-    if (size.w > bounds.width || size.h > bounds.height) continue;
+    // Only the icons can wrap.
+    const margin = name === 'is-icons' ? 0 : MARGINS_PX;
+    if (size.w + margin > bounds.width || size.h > bounds.height) continue;
     const place = placePopover(scene, anchor, size, bounds);
     const cost = place.cost + handicap;
     if (best === null || cost < best.cost) best = { ...place, cost, name };
