@@ -50,7 +50,7 @@ export interface CaptionContent {
  * where space is tight.
  */
 export function useCaption(maxChars = Infinity): CaptionContent {
-  const { session, stores } = useApp();
+  const { session, stores, mode } = useApp();
   const { t } = useTranslation();
   const times = useTimeFormatter();
   const playing = useStore(stores.player, (state) => state.playing);
@@ -78,12 +78,12 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const silent = { when: '', end, aloud: true, keyEvent: null };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
+  const opening = mode.getState().kind === 'run' && presentedRun?.getOpening(session, stores);
+  if (opening && !presented?.prompt) return { ...silent, text: opening };
   if (presented !== undefined) {
     const { phrase, us, prompt } = presented;
     return { ...silent, text: say(phrase), prompt, when: times.instant(us), end: null };
   }
-  const opening = presentedRun?.getOpening(session, stores);
-  if (opening) return { ...silent, text: opening };
   const isNarrow = present || isSmallPage();
   const layoutLimit =
     timeline && isLandscapePhone()

@@ -53,11 +53,9 @@ export const presentedRun: PresentedRun = {
     const phrase = { ...fault.phrase, key: fault.phrase.key.replace(/Robs$/, '') };
     return { phrase, us: fault.us, prompt: i18next.t('present.predict') };
   },
-  getOpening(run, { player, lesson }) {
+  getOpening(run, { player }) {
     const { us, event } = run.playhead;
     if (us > 0 || event > countStartupEvents(run) || player.getState().playing) return undefined;
-    // In a lesson or an exercise, the description could give the answer away.
-    if (lesson.getState().active !== null || hasRounds(run)) return undefined;
     return takeSentences(run.scenario.about ?? '', MAX_OPENING_WORDS);
   },
   getHeldStatus(run, stores) {
