@@ -204,6 +204,7 @@ test(
   FULL,
   async ({ page }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('./#scenario=bully/tanenbaum');
     const conclave = new ConclavePage(page);
     const [board, caption] = [

@@ -50,7 +50,7 @@ export interface StageViewOptions {
   readonly plainLabels?: boolean;
   /** True in presentation mode, where the circle is stretched to use the width. */
   readonly present?: boolean;
-  /** The status that decides the crowns, if not the one at the playhead. */
+  /** The status that decides the crowns, if not the one at the playhead. It also hides a leader's support. */
   readonly status?: ClusterStatus | undefined;
   /** Draws only nodes, lines and messages, for one of many clusters side by side. */
   readonly isBare?: boolean;

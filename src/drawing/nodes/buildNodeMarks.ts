@@ -298,8 +298,10 @@ function buildTally(
   context: NodeDrawingContext,
   node: NodeView,
   { ring, elected }: UnlabeledNode,
+  { status }: StageViewOptions,
 ): VoteTallyMark | null {
-  if (ring?.kind !== 'voters') return !node.up || elected ? null : countSupport(context, node);
+  if (ring?.kind !== 'voters')
+    return !node.up || elected || status ? null : countSupport(context, node);
   const { word, have, need, segments } = ring;
   return { unit: word === '' ? 'votes' : 'yes', have, need, total: segments.length };
 }
@@ -319,7 +321,7 @@ function buildLabelMark(
   decorations: readonly NodeDecoration[],
   view: StageViewOptions,
 ): NodeLabelMark {
-  const tally = buildTally(context, node, mark);
+  const tally = buildTally(context, node, mark, view);
   const isVoting =
     tally !== null ||
     (node.belief.leader === null && (mark.glyph !== 'plain' || hasVoted(decorations)));

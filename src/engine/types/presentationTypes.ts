@@ -316,7 +316,7 @@ export interface Presentation {
   readonly routineSteps?: readonly string[];
   /**
    * The captions at which a presentation stops besides key events, named as in `mainSteps`. After
-   * every fault, it stops once at those in `first`, and at every new sentence of those in `each`.
+   * every fault, it stops once at those in `first`, and repeatedly at those in `each`.
    * Defaults to the main steps or, without them, to each message of the election.
    */
   readonly stops?: { readonly first: readonly string[]; readonly each?: readonly string[] };

@@ -33,6 +33,8 @@ export interface PresentationStop extends Playhead {
 
 /** Nodes without a quorum retry forever. */
 const MAX_ATTEMPTS = 3;
+/** A chapter repeats a kind of step only within this many stops: more if one message travels alone. */
+const REPEAT_LIMITS = { alone: 20, together: 7 };
 /** Steps are no longer searched when an outage has told nothing new for this many events. */
 const MAX_OUTAGE_EVENTS = 30_000;
 
@@ -68,9 +70,10 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
   const chapters = listChapters(run);
   let chapter = Math.max(0, ...[...chapters].filter((event) => event <= from));
   let told = stops.filter((stop) => stop.chapter === chapter).flatMap(({ topics }) => topics);
+  let count = stops.filter((stop) => stop.chapter === chapter).length;
   const everTold = new Set(stops.flatMap(({ topics }) => topics));
   for (let event = from + 1; event <= trace.length; event++) {
-    if (chapters.has(event)) [chapter, told] = [event, []];
+    if (chapters.has(event)) [chapter, told, count] = [event, [], 0];
     const [us, last, here] = [trace.timeUs(event - 1), stops.at(-1), keyEvents.get(event) ?? []];
     if (hasRounds(run)) {
       // A round has one caption, which summarizes all of its events.
@@ -80,7 +83,7 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
       continue;
     }
     const isSearched = here.length > 0 || mayBeStep(run, event - 1, last?.event ?? 0);
-    const step = isSearched ? tellStep(run, event - 1, told, everTold) : null;
+    const step = isSearched ? tellStep(run, event - 1, told, everTold, count) : null;
     const tellings = listTellings(
       run,
       here,
@@ -91,7 +94,8 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
     if (phrase === undefined) continue;
     const sentence = identify(run, phrase);
     if (told.includes(sentence) || last?.topics[0] === sentence) continue;
-    const topics = [sentence, ...tellings.map(({ topic }) => topic)];
+    const topics = [sentence, phrase.key, ...tellings.map(({ topic }) => topic)];
+    count++;
     told.push(...topics);
     for (const topic of topics) everTold.add(topic);
     stops.push({ event, us, phrase, chapter, topics });
@@ -193,13 +197,25 @@ function tellReturn(run: RunView, event: number): Telling | null {
   return { phrase, topic: identify(run, phrase) };
 }
 
+/** False if another message of the election arrived while this event's message traveled. */
+function isAlone(run: RunView, event: number): boolean {
+  const sent = run.trace.messageOf(event);
+  const from = sent < 0 ? event : run.trace.sent(sent).sentBy;
+  for (let other = event - 1; other > from; other--)
+    if (endsElectionMessage(run, other)) return false;
+  return true;
+}
+
 /** No step's sentence is told twice in a run, and a routine step only once, after an election. */
 function tellStep(
   run: RunView,
   event: number,
   told: readonly string[],
   everTold: ReadonlySet<string>,
+  stopsInChapter: number,
 ): Telling | null {
+  // A workload never rests, and its next job would distract from the scenario's highlight.
+  if (run.scenario.workload !== undefined && told.includes(HIGHLIGHT_PHRASE_KEY)) return null;
   const {
     mainSteps,
     routineSteps = [],
@@ -208,6 +224,9 @@ function tellStep(
   if (stops === undefined && !endsElectionMessage(run, event)) return null;
   const phrase = describeEvent(run, event);
   const isEach = stops === undefined || findStepName(stops.each ?? [], phrase) !== undefined;
+  const isRepeat = isEach && told.includes(phrase.key);
+  if (isRepeat && stopsInChapter >= REPEAT_LIMITS[isAlone(run, event) ? 'alone' : 'together'])
+    return null;
   const isElected = told.some((topic) => topic.startsWith('accepted'));
   const routine = isElected ? routineSteps.filter((name) => !everTold.has(name)) : [];
   const topic = isEach ? identify(run, phrase) : findStepName([...stops.first, ...routine], phrase);

@@ -22,6 +22,7 @@ export function PresentationBar(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const playing = useStore(app.stores.player, (state) => state.playing);
+  const moving = useStore(app.stores.player, (state) => state.moving);
   const isCompared = useComparison() !== null;
   useSessionTick();
   return (
@@ -51,7 +52,7 @@ export function PresentationBar(): ReactNode {
           />
         </div>
         <div className="present-bar__status">
-          <b>{t(playing ? 'present.playing' : 'present.paused')}</b>
+          <b>{t(playing || moving ? 'present.playing' : 'present.paused')}</b>
           <PlaybackClock />
         </div>
         {!isCompared && !isPlainExercise(app) && (

@@ -142,7 +142,8 @@ async function playSceneToNextStop(app: App, active: ActiveLesson): Promise<void
   const { playing } = stores.player.getState();
   const endUs = getRunEndUs(session.scenario) ?? session.playhead.us + getQuietUs(session);
   const stop = findStopAhead(session);
-  const isInside = stop !== undefined && stop.us < endUs;
+  const isInside =
+    stop !== undefined && (stop.us < endUs || stop.event < (active.run?.until?.event ?? 0));
   playTo(app, isInside ? stop : computePosition(session, endUs), () => updateLessonProgress(app));
   if (playing) controls.finishAnimation();
 }

@@ -2,15 +2,19 @@
 import i18next from 'i18next';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
 import { takeSentences } from '../../../lib/wordLimit';
+import type { Micros } from '../../../engine/protocol';
 import { getStatusAfter } from '../../../measure/statusHistory';
+import { getCurrentCaption } from '../../../narration/captions/currentCaption';
+import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { listStops } from '../../../narration/pacing/presentationStops';
 import { hasRounds } from '../../../narration/rounds/rounds';
+import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView } from '../../../session/types';
 import type { RunStores } from '../../state/stores/createRunStores';
-import type { PresentedRun } from '../../state/stores/presentedRunStore';
+import type { PresentedCaption, PresentedRun } from '../../state/stores/presentedRunStore';
 
 /** About two lines of a caption. */
 const MAX_OPENING_WORDS = 24;
@@ -40,6 +44,17 @@ function listFreshFaults(
     : faults;
 }
 
+/** Some time after a stop, the state of the cluster says more than the latest heartbeat. */
+function describeLastingState(run: RunView, stopUs: Micros): PresentedCaption | undefined {
+  const { event, us } = run.playhead;
+  const isAtFreshEvent = run.trace.timeUs(event - 1) === us && us - stopUs < getDetectionUs(run);
+  if (isAtFreshEvent || (run.ended?.reason !== 'until' && findWhyRunIsStuck(run) !== null))
+    return undefined;
+  const { leaderConflict, leadershipStatus } = getCurrentCaption(run, false, 'auto') ?? {};
+  const phrase = leaderConflict?.brief ?? leadershipStatus;
+  return phrase ? { phrase } : undefined;
+}
+
 export const presentedRun: PresentedRun = {
   getCaption(run, stores) {
     const { playing, moving } = stores.player.getState();
@@ -48,10 +63,13 @@ export const presentedRun: PresentedRun = {
     const stop = hasRounds(run) ? undefined : listStops(run).findLast((one) => one.event <= event);
     // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
     const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
-    if (fault === undefined) return moving || stop?.us === us ? stop : undefined;
+    if (fault === undefined) {
+      if (stop === undefined || moving || stop.us === us) return stop;
+      return describeLastingState(run, stop.us);
+    }
     // That the leader loses its majority is for the class to find out.
     const phrase = { ...fault.phrase, key: fault.phrase.key.replace(/Robs$/, '') };
-    return { phrase, us: fault.us, prompt: i18next.t('present.predict') };
+    return { phrase, prompt: i18next.t('present.predict') };
   },
   getOpening(run, { player }) {
     const { us, event } = run.playhead;

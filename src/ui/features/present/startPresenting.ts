@@ -16,6 +16,8 @@ function shouldRewind(app: App): boolean {
   const { playing } = stores.player.getState();
   // The lecturer has usually looked at the answer before.
   if (isPlainExercise(app)) return playing || isAnswerReached(session);
+  // A comparison pauses by itself once its faults have played out.
+  if (mode.getState().kind === 'comparison') return session.commands.length > 0;
   if (mode.getState().kind !== 'run') return false;
   const { event } = session.playhead;
   const isAtHighlight = scenarioHighlightHooks.getPhrase?.(session, event) !== undefined;

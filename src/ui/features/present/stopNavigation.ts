@@ -69,7 +69,13 @@ export function findStopAhead(session: Session): Playhead | undefined {
     getRunEndUs(scenario) ??
     Math.max(playhead.us, ...commandEnds) + SEARCHED_DETECTIONS * getQuietUs(session);
   // Steps grow with the distance, so that a long lease takes few of them.
-  for (let us = playhead.us; ; us += SEARCH_STEP_US + Math.floor((us - playhead.us) / 20)) {
+  // They halt at each command, or the leader bar would count a later fault too early.
+  const getNextUs = (us: Micros): Micros =>
+    Math.min(
+      us + SEARCH_STEP_US + Math.floor((us - playhead.us) / 20),
+      commands.find((command) => command.us > us)?.us ?? Infinity,
+    );
+  for (let us = playhead.us; ; us = getNextUs(us)) {
     const isComputed = session.computeTo(Math.min(us, endUs), MAX_SEARCH_EVENTS);
     const stop = listPositions(session).find((one) => isAhead(session, one));
     if (stop !== undefined && stop.us <= Math.min(us, endUs)) return stop;
@@ -81,8 +87,12 @@ export function findStopAhead(session: Session): Playhead | undefined {
   return undefined;
 }
 
-export const findStopBehind = (session: Session): Playhead | undefined =>
-  listPositions(session).findLast((stop) => isBefore(stop, session.playhead));
+export function findStopBehind(session: Session): Playhead | undefined {
+  const { playhead, ended } = session;
+  // The picture no longer changes after a run has ended.
+  const here = { ...playhead, us: Math.min(playhead.us, ended?.us ?? Infinity) };
+  return listPositions(session).findLast((stop) => isBefore(stop, here));
+}
 
 export const isAtStop = (session: Session): boolean =>
   listPositions(session).some(({ us }) => us === session.playhead.us);
@@ -102,6 +112,10 @@ export function computePosition(session: Session, wantedUs: Micros): Playhead {
 
 /** Nodes take on a scenario's leader, logs and terms only when they start up. */
 export function computeStart(session: Session): Playhead {
+  // A comparison is about its faults.
+  const faultUs = getRuns(session).length > 1 ? (session.commands[0]?.us ?? 0) : 0;
+  if (faultUs > 0 && !hasRounds(session))
+    return computePosition(session, Math.min(session.playhead.us, faultUs - 1));
   const all = computePosition(session, 0);
   if (hasOwnSteps(session)) return all;
   return { us: 0, event: session.scenario.initial === undefined ? 0 : countStartupEvents(session) };

@@ -1,13 +1,12 @@
 /** Lets presentation mode, which loads lazily, decide what the views of a paused run say. */
 import { createStore } from 'zustand/vanilla';
-import type { Micros, TranslatablePhrase } from '../../../engine/protocol';
+import type { TranslatablePhrase } from '../../../engine/protocol';
 import type { ClusterStatus } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 import type { RunStores } from './createRunStores';
 
 export interface PresentedCaption {
   readonly phrase: TranslatablePhrase;
-  readonly us: Micros;
   /** The question that follows a fault. */
   readonly prompt?: string;
 }
