@@ -77,7 +77,8 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
     const [us, last, here] = [trace.timeUs(event - 1), stops.at(-1), keyEvents.get(event) ?? []];
     if (hasRounds(run)) {
       // A round has one caption, which summarizes all of its events.
-      if (last?.us === us || (here.length === 0 && !endsElectionMessage(run, event - 1))) continue;
+      const isDelivery = trace.kind(event - 1) !== 'drop' && endsElectionMessage(run, event - 1);
+      if (last?.us === us || (here.length === 0 && !isDelivery)) continue;
       const phrase = describeEvent(run, event - 1);
       stops.push({ event: trace.countAt(us), us, phrase, chapter, topics: [] });
       continue;

@@ -10,6 +10,7 @@ export const presentationModeTexts = {
   'present.crash': 'Crash the leader',
   'present.cut': 'Partition the network',
   'present.heal': 'Heal the network',
+  'present.noStop': 'There are no more stops. Try a fault.',
   'present.predict': 'What happens next?',
   'present.noLeader': 'There is no leader right now.',
   'present.oneNode': 'There is only one node.',

@@ -9,6 +9,7 @@ import { runClickerAction } from '../../features/present/runClickerAction';
 import { startPresenting } from '../../features/present/startPresenting';
 import { getActiveApp } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { noticeStore } from '../../state/stores/noticeStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 
@@ -65,6 +66,26 @@ it('pauses at a fault, plays to the next stop, and completes the move at a secon
   press(tab);
   await settle();
   expect(session.playhead).toEqual(stop);
+});
+
+it('says that no stop is left, until the next fault', async () => {
+  const tab = await openTab();
+  const listNotices = (): readonly string[] => noticeStore.getState().notices.map(({ key }) => key);
+  present(tab);
+  for (let presses = 0; presses < 9; presses++) press(tab);
+  expect(listNotices()).toContain('present.noStop');
+  runPresenterFaultAction(tab.app, 'crash');
+  expect(listNotices()).not.toContain('present.noStop');
+});
+
+it('tells what a partition does after the end of an exercise', async () => {
+  const tab = await openTab('#scenario=bully/cs425');
+  present(tab);
+  for (let presses = 0; presses < 6; presses++) press(tab);
+  runPresenterFaultAction(tab.app, 'cut');
+  await settle();
+  for (let presses = 0; presses < 8; presses++) press(tab);
+  expect(getStatus(tab.app.session).conflicting).toHaveLength(2);
 });
 
 it.each(LECTURES)(

@@ -5,7 +5,7 @@
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { notifyNothingAhead } from '../../state/player/notifyNothingAhead';
+import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
 import {
   setAnswerRevealed,
   playSceneWithoutAnswering,
@@ -107,10 +107,17 @@ function playRunToNextStop(app: App): void {
   if (stop !== undefined) return playTo(app, stop);
   if (hasOwnSteps(session)) return;
   // One more press shows how things stay, which may be that a fault has changed nothing.
-  if (isAtStop(session) && !isAtRunEnd(session))
+  if (isAtStop(session) && session.playhead.us !== getRunEndUs(session.scenario))
     return playTo(app, computePosition(session, session.playhead.us + getQuietUs(session)));
   controls.pause();
-  notifyNothingAhead(stores.lesson, 'notice.noKeyEvent');
+  const { next: id } = noticeStore.getState();
+  showNotice({ key: 'present.noStop', values: {}, tone: 'info', way: null });
+  // The notice is outdated as soon as the presenter does anything.
+  const unsubscribe = stores.player.subscribe(({ tick }, before) => {
+    if (tick === before.tick) return;
+    closeNotice(id);
+    unsubscribe();
+  });
 }
 
 /** Presents lesson scene `at` from its start. */

@@ -64,7 +64,11 @@ export const presentedRun: PresentedRun = {
     // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
     const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
     if (fault === undefined) {
-      if (stop === undefined || moving || stop.us === us) return stop;
+      if (stop === undefined || moving) return stop;
+      // A scene may end on a later event of the stop's instant, which is then its point.
+      const isPastStop =
+        stop.event < event && stores.lesson.getState().active?.end?.event === event;
+      if (stop.us === us) return isPastStop ? undefined : stop;
       return describeLastingState(run, stop.us);
     }
     // That the leader loses its majority is for the class to find out.
