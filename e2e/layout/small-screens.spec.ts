@@ -79,11 +79,12 @@ test.describe('on a phone', () => {
       const tool = new PartitionControls(conclave);
       const node = await conclave.getNodeCenter(await conclave.leader());
       const center = getCenter(await getBox(conclave.stage));
+      // A swipe that started on a neighbor would move that node.
       const getEnd = (side: number) => ({
-        x: (node.x + center.x) / 2 - side * (node.y - center.y),
-        y: (node.y + center.y) / 2 + side * (node.x - center.x),
+        x: 0.8 * node.x + 0.2 * center.x - side * (node.y - center.y),
+        y: 0.8 * node.y + 0.2 * center.y + side * (node.x - center.x),
       });
-      await (await TouchInput.of(page)).swipe([getEnd(-1.2)], [getEnd(1.2)]);
+      await (await TouchInput.of(page)).swipe([getEnd(-0.9)], [getEnd(0.9)]);
       await conclave.expectNoLeader();
       await expect(tool.heal).toBeEnabled();
       const { x, y } = await tool.findGap();
