@@ -2,7 +2,7 @@
 import type { JSHandle, Locator, Page } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import type { Box, Point } from './geometry';
-import { getBox, getBoxes, getCenter } from './geometry';
+import { getBoxes } from './geometry';
 import { drag } from './gestures';
 import { getMenuItem, openNodeMenuByKeyboard } from './menuHelpers';
 import { expect } from './playwrightFixtures';
@@ -169,9 +169,13 @@ export class PartitionControls {
     this.prompt = conclave.page.getByText(/Press K to cut off /);
   }
 
-  /** Returns a point in the gap between two sides. */
+  /** Returns a point near one end of the gap, because a lone node can cover its middle. */
   async findGap(): Promise<Point> {
-    return getCenter(await getBox(this.conclave.stage.locator('.stage-gap')));
+    return this.conclave.stage.locator('.stage-gap').evaluate((gap: SVGPathElement) => {
+      const end = gap.getPointAtLength(0).matrixTransform(gap.getScreenCTM()!);
+      const { x, y, width, height } = gap.getBoundingClientRect();
+      return { x: 0.7 * end.x + 0.3 * (x + width / 2), y: 0.7 * end.y + 0.3 * (y + height / 2) };
+    });
   }
 
   /** Drags a line between a node and the cluster's center, without releasing the mouse button. */
