@@ -124,6 +124,8 @@ test(
     await expect(lesson.panel).toContainText('1 of 1');
     await expect(conclave.stage).toHaveCount(2);
     await expect(comparison.exit).toHaveCount(0);
+    // Each press then reaches a stop at once.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.keyboard.press('f');
     const isComplete = async () => (await lesson.panel.textContent())?.includes('Lesson complete');
     for (let presses = 0; presses < 20 && (await isComplete()) !== true; presses++)

@@ -46,6 +46,10 @@ interface Search {
 
 const searches = new WeakMap<RunView, Search>();
 
+/** A branch of an exercise is told like any other failover. */
+export const stopsAtRounds = (run: RunView): boolean =>
+  hasRounds(run) && run.scenario.branch === undefined;
+
 /** Returns the stops of the part of the run that has been simulated. */
 export function listStops(run: RunView): readonly PresentationStop[] {
   const { trace, revision } = run;
@@ -75,7 +79,7 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
   for (let event = from + 1; event <= trace.length; event++) {
     if (chapters.has(event)) [chapter, told, count] = [event, [], 0];
     const [us, last, here] = [trace.timeUs(event - 1), stops.at(-1), keyEvents.get(event) ?? []];
-    if (hasRounds(run)) {
+    if (stopsAtRounds(run)) {
       // A round has one caption, which summarizes all of its events.
       const isDelivery = trace.kind(event - 1) !== 'drop' && endsElectionMessage(run, event - 1);
       if (last?.us === us || (here.length === 0 && !isDelivery)) continue;

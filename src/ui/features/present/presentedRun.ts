@@ -9,7 +9,7 @@ import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckCluste
 import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
-import { listStops } from '../../../narration/pacing/presentationStops';
+import { listStops, stopsAtRounds } from '../../../narration/pacing/presentationStops';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView } from '../../../session/types';
@@ -38,7 +38,7 @@ function listFreshFaults(
       ),
   );
   const last = faults.at(-1);
-  if (last === undefined || hasRounds(run)) return faults;
+  if (last === undefined || stopsAtRounds(run)) return faults;
   return listStops(run).some((stop) => stop.event > last.until && stop.event <= event)
     ? []
     : faults;
@@ -60,7 +60,9 @@ export const presentedRun: PresentedRun = {
     const { playing, moving } = stores.player.getState();
     if (playing) return undefined;
     const { event, us } = run.playhead;
-    const stop = hasRounds(run) ? undefined : listStops(run).findLast((one) => one.event <= event);
+    const stop = stopsAtRounds(run)
+      ? undefined
+      : listStops(run).findLast((one) => one.event <= event);
     // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
     const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
     if (fault === undefined) {

@@ -5,8 +5,7 @@ import { seekSessionToPosition } from '../../../lessons';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
 import { HIGHLIGHT_PHRASE_KEY } from '../../../narration/key-events/keyEventList';
 import { paceMove } from '../../../narration/pacing/movePacing';
-import { listStops } from '../../../narration/pacing/presentationStops';
-import { hasRounds } from '../../../narration/rounds/rounds';
+import { listStops, stopsAtRounds } from '../../../narration/pacing/presentationStops';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { getDetectionUs } from '../../../session/detectionTime';
 import type { Playhead, RunView, Session } from '../../../session/types';
@@ -36,7 +35,7 @@ function listPositions(session: Session): readonly Playhead[] {
       ({ phrase }) => !hasOwnSteps(session) || phrase.key === HIGHLIGHT_PHRASE_KEY,
     );
   // Without captions, only a change of status shows.
-  const hasCaptions = runs.length <= MAX_LABELED_CLUSTERS || hasRounds(session);
+  const hasCaptions = runs.length <= MAX_LABELED_CLUSTERS || stopsAtRounds(session);
   const listMoments = (run: Session): readonly { readonly us: Micros }[] =>
     hasCaptions
       ? listStops(run)
@@ -53,7 +52,7 @@ export const isBefore = (a: Playhead, b: Playhead): boolean =>
 /** After a fault, the rest of its instant is no stop of its own where stops are whole instants. */
 function isAhead(session: Session, stop: Playhead): boolean {
   const { playhead } = session;
-  const isByTime = playhead.us > 0 && (hasRounds(session) || getRuns(session).length > 1);
+  const isByTime = playhead.us > 0 && (stopsAtRounds(session) || getRuns(session).length > 1);
   return isByTime ? playhead.us < stop.us : isBefore(playhead, stop);
 }
 
@@ -114,7 +113,7 @@ export function computePosition(session: Session, wantedUs: Micros): Playhead {
 export function computeStart(session: Session): Playhead {
   // A comparison is about its faults.
   const faultUs = getRuns(session).length > 1 ? (session.commands[0]?.us ?? 0) : 0;
-  if (faultUs > 0 && !hasRounds(session))
+  if (faultUs > 0 && !stopsAtRounds(session))
     return computePosition(session, Math.min(session.playhead.us, faultUs - 1));
   const all = computePosition(session, 0);
   if (hasOwnSteps(session)) return all;
