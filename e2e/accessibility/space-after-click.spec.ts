@@ -54,9 +54,13 @@ test('Space pauses after a click while presenting', FULL, async ({ page }) => {
   await presentation.enter();
   await presentation.crashLeader.click();
   await conclave.expectCrashed('n1');
-  await conclave.expectPlaying(true);
+  await conclave.expectPlaying(false);
+  await conclave.play();
+  // Space must not press the clicked button again.
+  await presentation.crashLeader.focus();
   await page.keyboard.press('Space');
   await conclave.expectPlaying(false);
+  await expect.poll(() => conclave.getUserCommands()).toHaveLength(1);
 });
 
 test('Space plays after a click in the embedded view', FULL, async ({ page }) => {
