@@ -39,7 +39,6 @@ const PARTS: { readonly [mode in ModeName]: readonly ModePart[] } = {
 const BEFORE_SECOND_TAB: readonly string[] = [
   'crash a node',
   'open an exercise',
-  'go off script and back',
   'open a lesson link',
   'open a counterexample',
   'compare with the correct algorithm',
@@ -62,6 +61,8 @@ const AFTER_SECOND_TAB: readonly string[] = [
   'compare',
   'reload',
   'go back',
+  'open an exercise',
+  'go off script and back',
 ];
 const ROUTE = [...BEFORE_SECOND_TAB, ...IN_SECOND_TAB, ...AFTER_SECOND_TAB];
 

@@ -218,7 +218,7 @@ export const STEPS: { readonly [name: string]: Step } = {
         .or(tab.modes.whatIf.compareWithCorrect)
         .first()
         .click();
-      tab.beforeComparison = 'counterexample';
+      tab.beforeComparison = tab.mode;
       return 'comparison';
     },
   },

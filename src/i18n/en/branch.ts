@@ -1,7 +1,7 @@
 /** The texts of the bar above a branch. */
 export const branchTexts = {
   'branch.title': 'Off script',
-  'branch.scene': '{{name}}, scene {{number}}: {{title}}',
+  'branch.scene': '{{name}} · Scene {{number}}: {{title}}',
   'branch.back.lecture': 'Back to lecture',
   'branch.back.lesson': 'Back to lesson',
   'branch.back.exercise': 'Back to exercise',

@@ -27,6 +27,10 @@ import {
 } from '../testing/modeWalkMaterial';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
+import { withProgramsAllowed } from '../../../programs/testing/withProgramsAllowed';
+import { applyProgramPolicy } from '../../../scenario/programPolicy';
+import { replaceRun } from '../../state/actions/replaceRun';
+import { loadProperties } from '../../../properties/registry';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -97,6 +101,28 @@ it('End does not look for the end of an exercise’s branch, which has none', as
   await press(tab, 'toEnd', 'toEnd');
   expect(tab.app.session.playhead.us).toBeLessThan(100_000);
 });
+
+it('a crash at the end of an exercise is detected', async () => {
+  const { app } = await press(await openAtEnd('bully/cs425'), 'crash', 'nextLeader');
+  expect(app.session.world.leaderships).toMatchObject([{ node: '12' }]);
+});
+
+it('a program goes on past its time limit, and returns to Code', () =>
+  withProgramsAllowed(async () => {
+    const tab = await openTab('#code');
+    const program =
+      'export default { init: () => ({ leader: null }), onStart() {}, onMessage: {} };';
+    // The page would first try the program in a worker.
+    const loaded = await applyProgramPolicy(program, {});
+    if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+    const scenario = { v: 2, algorithm: 'custom', program, nodes: 3, untilMs: 50 } as const;
+    await loadProperties(loaded.value);
+    replaceRun(tab.app, { scenario, algorithm: loaded.value }, 'revise');
+    const before = describeShown(await press(tab, 'toEnd', 'toEnd'));
+    partitionAndPlayOn(tab, 100_000);
+    expect(describeBranch(tab.app)?.backLabel).toBe('Back to code');
+    expect(describeShown(await press(tab, 'leaveBranch'))).toEqual(before);
+  }));
 
 it('homework has no branches', async () => {
   const tab = await openTab(createLessonLink(HOMEWORK));
