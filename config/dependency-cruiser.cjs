@@ -11,6 +11,7 @@ const REGISTRY = '^src/algorithms/registry\\.ts$';
 const EMBEDDED_VIEW = '^src/engine/embeddedView\\.ts$';
 /** Explains why a command had no effect. */
 const NO_EFFECT_REASONS = '^src/engine/commands/skipReasons\\.ts$';
+const DISPLAY_UNIT = '^src/scenario/displayUnit\\.ts$';
 const WORKLOAD_TYPES = '^src/workloads/[^/]+/protocol/types\\.ts$';
 const ALGORITHM_TYPES = '^src/algorithms/[^/]+/protocol/.*types\\.ts$';
 /** The folders that check an algorithm or workload. They have separate rules. */
@@ -117,19 +118,25 @@ const ALLOWED_IMPORTS = {
     internal: [
       SHARED_TYPES,
       SESSION_TYPES,
-      '^src/session/(logs/logGrid|displayUnit)\\.ts$',
+      DISPLAY_UNIT,
+      '^src/session/logs/logGrid\\.ts$',
       ...modulePaths('narration', 'measure', 'lib'),
     ],
     packages: ['d3'],
   },
   render: { internal: [SHARED_TYPES, ...modulePaths('drawing', 'lib')], packages: ['react'] },
   i18n: {
-    internal: [SHARED_TYPES, ...modulePaths('session', 'measure', 'narration', 'lib')],
+    internal: [
+      SHARED_TYPES,
+      DISPLAY_UNIT,
+      ...modulePaths('session', 'measure', 'narration', 'lib'),
+    ],
     packages: ['i18next', 'react-i18next'],
   },
   styles: { internal: [], packages: [] },
   export: {
     internal: [
+      DISPLAY_UNIT,
       '^src/scenario/(findRandomSetting|validation/initialTermsValidation|exercise/definitions)\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'drawing', 'render', 'i18n', 'styles', 'lib'),
