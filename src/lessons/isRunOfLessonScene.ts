@@ -16,7 +16,7 @@ function serializeSetup(scenario: Scenario): string {
 
 /**
  * True if `scenario` equals the lesson's scenario, `script`, except for user commands added at the
- * end.
+ * end. Only a branch turns failure detection on, so a student cannot.
  */
 export function isRunOfLessonScene(script: Scenario, scenario: Scenario): boolean {
   const { commands: scripted = [] } = script;
@@ -26,6 +26,6 @@ export function isRunOfLessonScene(script: Scenario, scenario: Scenario): boolea
   return (
     serializeSetup(script) === serializeSetup(scenario) &&
     matchesScript(commands.slice(0, scripted.length)) &&
-    commands.slice(scripted.length).every(({ origin }) => origin === 'hand')
+    commands.slice(scripted.length).every((one) => one.origin === 'hand' && one.do !== 'detect')
   );
 }
