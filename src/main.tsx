@@ -38,7 +38,7 @@ import { loadAlgorithmWithProperties } from './ui/state/persistence/loadAlgorith
 import { initPageTranslations } from './ui/app/startup/i18nSetup';
 import { initPreferences } from './ui/state/persistence/preferences';
 import { warnOnInputTruncation } from './ui/features/notices/inputTruncationWarning';
-import { bindFileDropAndPaste } from './ui/app/router/openScenarioOrLessonFile';
+import { bindFileDropAndPaste } from './ui/app/router/bindFileDropAndPaste';
 import { DEFAULT_SCENARIO } from './ui/state/persistence/defaultScenario';
 import './ui/app/startup/enableScenarioHighlights';
 

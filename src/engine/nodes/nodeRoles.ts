@@ -52,25 +52,3 @@ export function listFollowers(world: WorldView, leader: NodeId | null): readonly
       !findLastNaming(world, ({ nodes }) => nodes.includes(id)),
   );
 }
-
-/**
- * Returns the command target that selects this node now. A node that no role describes keeps its ID.
- * A repair is meant for the target of the fault, even if that node leads.
- */
-export function getNodeRole(
-  world: WorldView,
-  id: NodeId,
-  initialLeader: NodeId | undefined,
-  isRepair: boolean,
-): string {
-  const { candidate, paused } = world.node(id);
-  if (!candidate) return id;
-  const leader = findTargetLeader(world, initialLeader);
-  const named = findLastNaming(world, ({ nodes }) => nodes.includes(id));
-  // Another run may already have replaced a paused leader.
-  if (id === leader && !paused && !(isRepair && named)) return 'leader';
-  if (named !== null)
-    return `target:${named.key}${named.nodes.length > 1 ? `:${named.nodes.indexOf(id) + 1}` : ''}`;
-  const rank = listFollowers(world, leader).indexOf(id);
-  return rank < 0 ? id : `follower:${rank + 1}`;
-}

@@ -2,13 +2,14 @@
  * Records what a user's action means, so that it applies to runs with other leaders. Nodes are named
  * by role, and the engine resolves the roles in each run.
  */
-import { getNodeRole } from '../../engine/nodes/nodeRoles';
+import { findLastNaming, findTargetLeader, listFollowers } from '../../engine/nodes/nodeRoles';
 import type {
   Algorithm,
   Command,
   CommandAction,
   CommandTarget,
   NodeId,
+  WorldView,
 } from '../../engine/protocol';
 import { swapNodesInCommands } from '../../scenario/editing/swapNodes';
 import type { Scenario } from '../../scenario/types';
@@ -25,6 +26,28 @@ function withRest(sides: readonly (readonly CommandTarget[])[], ids: readonly No
   if (!ids.every((id) => sides.flat().includes(id))) return sides;
   const largest = sides.reduce((best, side) => (side.length >= best.length ? side : best));
   return [...sides.filter((side) => side !== largest), ['rest']];
+}
+
+/**
+ * Returns the command target that selects this node now. A node that no role describes keeps its ID.
+ * A repair is meant for the target of the fault, even if that node leads.
+ */
+function getNodeRole(
+  world: WorldView,
+  id: NodeId,
+  initialLeader: NodeId | undefined,
+  isRepair: boolean,
+): string {
+  const { candidate, paused } = world.node(id);
+  if (!candidate) return id;
+  const leader = findTargetLeader(world, initialLeader);
+  const named = findLastNaming(world, ({ nodes }) => nodes.includes(id));
+  // Another run may already have replaced a paused leader.
+  if (id === leader && !paused && !(isRepair && named)) return 'leader';
+  if (named !== null)
+    return `target:${named.key}${named.nodes.length > 1 ? `:${named.nodes.indexOf(id) + 1}` : ''}`;
+  const rank = listFollowers(world, leader).indexOf(id);
+  return rank < 0 ? id : `follower:${rank + 1}`;
 }
 
 /** Names the action's nodes by their roles at the playhead. */

@@ -15,6 +15,7 @@ import { loadPageMenu } from '../../features/menus/MenuButton';
 import { loadActionMenu, loadMessageCard, loadNodeToolbar } from '../../features/stage/Stage';
 import { loadTooltipBubble } from '../../components/Tooltips';
 import { loadGlossaryCard } from '../../features/glossary/GlossaryCardHost';
+import { loadFileOpener } from '../router/bindFileDropAndPaste';
 
 const loaders = {
   tooltip: loadTooltipBubble,
@@ -30,6 +31,7 @@ const loaders = {
   dialogs: () => import('./DialogHost'),
   time: loadPlaybackDialog,
   link: loadLinkCodec,
+  file: loadFileOpener,
   present: loadPresentationMode,
   lesson: () => import('./LessonDock'),
   writing: loadLessonEditor,

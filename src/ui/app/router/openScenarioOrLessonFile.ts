@@ -5,12 +5,10 @@ import type { App } from '../../state/context/appContext';
 import { loadLessonPlayer } from '../../features/lesson/player/lessonLauncher';
 import { openInProgramEditor } from '../../pages/code/layout/programEditorLauncher';
 import { loadLinkCodec, showLoadError } from '../../state/persistence/openRuns';
-import { notifyLoadFailed } from '../../state/stores/noticeStore';
-import { getShownApp } from '../../state/context/currentMode';
 import { parseRoute } from '../../lib/route';
 
 /** Returns false if the text contains no link. */
-async function openLinkInText(app: App, text: string): Promise<boolean> {
+export async function openLinkInText(app: App, text: string): Promise<boolean> {
   const fragment = (await loadLinkCodec()).findLinkInText(text);
   if (fragment === null) return false;
   const route = parseRoute({ hash: fragment });
@@ -48,30 +46,4 @@ export async function openScenarioOrLessonFile(app: App, file: File): Promise<vo
     problems = [{ path: '', problem, hint: '' }];
   }
   showLoadError(app, 'file', problems);
-}
-
-/**
- * Opens files dropped anywhere on the page, and share links found in text pasted outside a field.
- * Dragged text is left to the browser.
- */
-export function bindFileDropAndPaste(app: App): void {
-  window.addEventListener('paste', (event) => {
-    // The code editor is in a shadow root.
-    const [target] = event.composedPath();
-    const isField =
-      target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null;
-    const text = event.clipboardData?.getData('text') ?? '';
-    if (!isField && !event.defaultPrevented) openLinkInText(app, text).catch(notifyLoadFailed);
-  });
-  const hasFile = ({ dataTransfer }: DragEvent): boolean =>
-    dataTransfer?.types.includes('Files') === true;
-  window.addEventListener('dragover', (event) => {
-    if (hasFile(event)) event.preventDefault();
-  });
-  window.addEventListener('drop', (event) => {
-    if (!hasFile(event)) return;
-    event.preventDefault();
-    const file = event.dataTransfer?.files[0];
-    if (file !== undefined) void openScenarioOrLessonFile(getShownApp(app), file);
-  });
 }
