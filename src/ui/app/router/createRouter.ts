@@ -14,8 +14,9 @@ import { getActiveApp, getCurrentPage } from '../../state/context/currentMode';
 import type { AppId, Commit, HistoryEntry, Router } from '../../state/context/routerTypes';
 import type { OpenCause, PageId } from '../../state/modes/modeTransitions';
 import { loadRunLink } from '../../state/persistence/openRuns';
+import type { Branch } from '../../state/stores/branchStore';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { clearModeNotices } from '../../state/stores/noticeStore';
+import { clearModeNotices, notifyLoadFailed } from '../../state/stores/noticeStore';
 import {
   listenForNavigation,
   readEntry,
@@ -51,6 +52,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
   /** The URL of what is shown, or null until something has opened. The browser may be ahead of it. */
   let shownUrl: string | null = null;
   let departure: Departure = {};
+  let getLeftBranch: PageRouter['getLeftBranch'] | null = null;
 
   const getApp = (): App => apps[shown.getState()];
   const showsSimulate = (): boolean =>
@@ -77,7 +79,8 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     autosave.leave();
     shown.setState(id);
   };
-  const showBranch: PageRouter['showBranch'] = (details) => {
+  const showBranch: PageRouter['showBranch'] = (details, how) => {
+    getLeftBranch = null;
     const origin = shown.getState();
     if (origin === 'branch') branchStore().setState(details);
     else {
@@ -87,10 +90,12 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
         writePageUrl('replace', fragment, readEntry());
         acceptUrl();
       }
-      branchStore().setState({ ...details, origin, url: shownUrl ?? '', entry: readEntry() });
+      const entry = readEntry().branch?.entry ?? readEntry();
+      branchStore().setState({ ...details, origin, url: shownUrl ?? '', entry });
       switchTo('branch');
     }
-    apps.branch.controls.changed(origin === 'branch' ? 'entered' : 'opened');
+    if (how !== 'revisit') autosave.opened();
+    apps.branch.controls.changed(how === 'resume' ? 'moved' : 'entered');
   };
   const closeBranch = (): void => {
     const branch = branchStore().getState();
@@ -105,9 +110,14 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     if (branch.url !== readPageUrl().href) writePageUrl('push', branch.url, branch.entry);
     clearModeNotices();
     show(branch.origin);
+    const { session } = getApp();
+    const { scenario, commands } = session;
+    getLeftBranch = () =>
+      session.scenario === scenario && session.commands.length === commands.length ? branch : null;
     return true;
   };
   const show = (id: AppId, cause?: OpenCause, index: IndexView | null = null): void => {
+    getLeftBranch = null;
     if (id !== 'branch') closeBranch();
     const [before, next] = [getApp(), apps[id]];
     loading.abort();
@@ -140,12 +150,17 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     if (plays) apps.simulate.controls.play();
   };
 
+  const loadBranch = async (link: string, branch: Branch, how?: 'revisit'): Promise<Commit> =>
+    (await import('./restoreBranch')).loadBranch(apps.branch, link, branch, how);
   const loadUrl = async (): Promise<Commit> => {
     const route = readRoute();
     // Drops a change that is still loading for the run that the user is leaving.
     getApp().mode.beginLoad();
     autosave.leave();
     if (branchStore().getState()?.url === readPageUrl().href) return leaveBranch;
+    const { branch } = readEntry();
+    if (branch?.url === (branchStore().getState()?.url ?? shownUrl))
+      return loadBranch(readPageUrl().hash, branch, 'revisit').catch(() => notifyLoadFailed);
     if (route.kind === 'index') return () => showIndex(route.view);
     const isSimulateRun = !namesPageOrMaterial(route) && readEntry().showsCode !== true;
     const isReturning = isSimulateRun && !showsSimulate() && departure.url === readPageUrl().href;
@@ -211,7 +226,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     if (branch) writePageUrl('replace', branch.url, branch.entry);
     await openFirstUrl();
     await restorePage?.();
-    if (branch) await (await import('./restoreBranch')).restoreBranch(apps.branch, link, branch);
+    if (branch) (await loadBranch(link, branch))();
   };
 
   return {
@@ -225,6 +240,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     show,
     showBranch,
     leaveBranch,
+    getLeftBranch: () => getLeftBranch?.() ?? null,
     clear,
     readEntry,
     returnToSimulate: () => {

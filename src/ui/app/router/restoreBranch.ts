@@ -1,25 +1,33 @@
-/** Reopens a branch after a reload, on top of what it came from. */
+/** Reopens a branch after a reload or from the browser's history, on top of what it came from. */
 import { replaceRun } from '../../state/actions/replaceRun';
 import type { App } from '../../state/context/appContext';
 import { getShownApp } from '../../state/context/currentMode';
-import { loadLinkCodec, loadScenarioCode } from '../../state/persistence/openRuns';
+import type { Commit } from '../../state/context/routerTypes';
+import { loadLinkCodec, loadRunLink, loadScenarioCode } from '../../state/persistence/openRuns';
 import type { Branch } from '../../state/stores/branchStore';
 import { waitForSceneOpen } from '../../features/lesson/control/waitForSceneOpen';
 import { parseRunRoute } from '../../lib/route';
 import { pageStore } from '../../state/stores/globalUiStore';
 
 /** `link` is the branch's run. The origin must have been opened. */
-export async function restoreBranch(app: App, link: string, branch: Branch): Promise<void> {
-  const { router, runAccess } = app;
+export async function loadBranch(
+  app: App,
+  link: string,
+  { start, undetecting }: Branch,
+  how?: 'revisit',
+): Promise<Commit> {
+  const route = parseRunRoute(link);
   await waitForSceneOpen(getShownApp(app));
-  const read = await (await loadLinkCodec()).loadRunFromLink(parseRunRoute(link).fragment);
+  const read = await (await loadLinkCodec()).loadRunFromLink(route.fragment);
   // Without its origin, the branch is an ordinary run. A broken link gets the error page.
   if (!read.ok || pageStore.getState().loadError !== null)
-    return void (await runAccess.openLink(link));
+    return loadRunLink(app, route, how === 'revisit' ? 'keep' : 'push');
   const { scenario, at, beside } = read.value;
-  if ((await loadScenarioCode(scenario)) === null) return;
-  const compare = beside && (await runAccess.loadComparison(beside));
-  replaceRun(app, read.value, 'open', at?.event);
-  compare?.(app, true, 'revise');
-  router.showBranch({ start: branch.start, undetecting: branch.undetecting });
+  if ((await loadScenarioCode(scenario)) === null) return () => null;
+  const compare = beside && (await app.runAccess.loadComparison(beside));
+  return () => {
+    replaceRun(app, read.value, 'open', at?.event);
+    compare?.(app, true, 'revise');
+    app.router.showBranch({ start, undetecting }, how);
+  };
 }

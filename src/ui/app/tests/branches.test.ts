@@ -1,5 +1,6 @@
 /** Tests when a fault starts a branch, and the ways out of one. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import * as hosting from '../../lib/detectHosting';
 import { exploreScene, goToLessonScene } from '../../features/lesson/control/lessonController';
 import { describeBranch } from '../../features/branch/describeBranch';
 import { narrationTexts } from '../../../narration/narrationTexts';
@@ -8,7 +9,13 @@ import { getPageAction } from '../../state/actions/pageActions';
 import { getActiveApp, getCurrentPage } from '../../state/context/currentMode';
 import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
-import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import {
+  createRunLink,
+  installFakeSite,
+  openTab,
+  settle,
+  stored,
+} from '../testing/appInFakeBrowser';
 import {
   describeShown,
   isInBranch,
@@ -31,6 +38,7 @@ import { withProgramsAllowed } from '../../../programs/testing/withProgramsAllow
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import { replaceRun } from '../../state/actions/replaceRun';
 import { loadProperties } from '../../../properties/registry';
+import { closeProgramEditor, openProgramEditor } from '../../state/actions/editorActions';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -44,6 +52,8 @@ async function press(tab: Tab, ...actions: PageActionId[]): Promise<Tab> {
 }
 
 const listHashes = (tab: Tab): string[] => listSessions(tab).map((run) => run.hashAt());
+const listCommands = (tab: Tab): string[] =>
+  listSessions(tab).flatMap((run) => run.commands.map(({ command }) => command.do));
 const openAtEnd = async (id: string): Promise<Tab> =>
   press(await openTab(`#scenario=${id}`), 'toEnd', 'toEnd');
 
@@ -74,6 +84,39 @@ describe.each<[string, string, () => Promise<Tab>]>([
     }
   });
 
+  it('comes back with Redo and with the Back button of the browser', async () => {
+    const tab = await open();
+    const before = describeShown(tab);
+    partitionAndPlayOn(tab, 1000);
+    const commands = listCommands(await press(tab, 'heal'));
+    for (const leaveAndReopen of [
+      () => press(tab, 'undo', 'undo', 'redo', 'redo'),
+      () => press(tab, 'leaveBranch', 'redo'),
+      () => press(tab, 'leaveBranch').then(tab.goBack),
+    ]) {
+      await leaveAndReopen();
+      expect([isInBranch(tab), listCommands(tab)], String(leaveAndReopen)).toEqual([
+        true,
+        commands,
+      ]);
+    }
+    await tab.goBack();
+    expect(describeShown(tab)).toEqual(before);
+  });
+
+  it('keeps a change of settings to itself', async () => {
+    const tab = await open();
+    const before = [describeShown(tab), stored.getItem('conclave.work')];
+    partitionAndPlayOn(tab, 1000);
+    getActiveApp(tab.app).controls.edit({ seed: 'other' });
+    await settle();
+    expect([isInBranch(tab), tab.app.session.scenario.seed]).toEqual([true, 'other']);
+    partition(tab);
+    expect(listCommands(tab).includes('detect')).toBe(origin === 'exercise');
+    await press(tab, 'leaveBranch');
+    expect([describeShown(tab), stored.getItem('conclave.work')]).toEqual(before);
+  });
+
   it('survives a reload, and replays from its link', async () => {
     let tab = await open();
     const before = listHashes(tab);
@@ -87,6 +130,44 @@ describe.each<[string, string, () => Promise<Tab>]>([
     tab = await openTab(link);
     expect([isInBranch(tab), listHashes(tab)]).toEqual([false, hashes]);
   });
+});
+
+it('a shared branch is no exercise, and detects a fault before its own', async () => {
+  const author = await press(await openAtEnd('bully/cs425'), 'crash');
+  author.close();
+  const tab = await press(await openTab(location.hash), 'toStart');
+  expect(tab.app.mode.getState().kind).toBe('run');
+  partition(tab);
+  expect(listCommands(tab).slice(-2)).toEqual(['detect', 'partition']);
+});
+
+it('the Back button leads to a branch that an earlier fault replaced', async () => {
+  const tab = await press(await openAtEnd('bully/cs425'), 'crash', 'toStart');
+  partition(tab);
+  await settle().then(tab.goBack);
+  expect([isInBranch(tab), listCommands(tab).at(-1)]).toEqual([true, 'crash']);
+});
+
+it('Redo does not reopen the branch of another scene', async () => {
+  const tab = await openScene(0);
+  partition(tab);
+  goToLessonScene((await press(tab, 'leaveBranch')).app, 4);
+  await settle();
+  expect(isInBranch(await press(tab, 'redo'))).toBe(false);
+});
+
+it.each([0, 1])('the lesson editor gets a branch with %i compared runs', async (length) => {
+  const tab = await openAtEnd('bully/cs425');
+  const { scenario, algorithm, playhead } = tab.app.session;
+  const beside = Array.from({ length }, () => ({ scenario, algorithm }));
+  await tab.app.runAccess.openAtPosition(scenario, playhead, 'push', beside);
+  partitionAndPlayOn(tab, 20_000);
+  const hashes = listHashes(tab);
+  // The module needs a window.
+  const { toggleLessonEditor } =
+    await import('../../features/lesson-editor/panel/toggleLessonEditor');
+  toggleLessonEditor(getActiveApp(tab.app));
+  expect([tab.app.stores.lesson.getState().writing, listHashes(tab)]).toEqual([true, hashes]);
 });
 
 it('a run with time left takes a fault itself', async () => {
@@ -122,6 +203,12 @@ it('a program goes on past its time limit, and returns to Code', () =>
     partitionAndPlayOn(tab, 100_000);
     expect(describeBranch(tab.app)?.backLabel).toBe('Back to code');
     expect(describeShown(await press(tab, 'leaveBranch'))).toEqual(before);
+
+    // "Edit code" also finds the program that a branch covers on Simulate.
+    closeProgramEditor(tab.app);
+    partitionAndPlayOn(tab, 1000);
+    openProgramEditor(tab.app);
+    expect([getCurrentPage(tab.app), tab.app.session.scenario.program]).toEqual(['code', program]);
   }));
 
 it('homework has no branches', async () => {
@@ -133,6 +220,15 @@ it('homework has no branches', async () => {
   ]);
   expect(tab.app.stores.lesson.getState().active?.phase).toBe('stands');
   tab.app.controls.act({ do: 'crash', node: 'leader' });
+  exploreScene(tab.app);
+  expect(isInBranch(tab)).toBe(false);
+});
+
+it('a SCORM package has no branches', async () => {
+  const tab = await openScene(0);
+  const spy = vi.spyOn(hosting, 'isScormPackage', 'get').mockReturnValue(true);
+  onTestFinished(() => spy.mockRestore());
+  partition(tab);
   exploreScene(tab.app);
   expect(isInBranch(tab)).toBe(false);
 });

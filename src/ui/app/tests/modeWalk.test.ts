@@ -150,12 +150,18 @@ const STEPS: { readonly [name: string]: Step } = {
     isPossible: (walk) => walk.mode === 'run' && walk.tab.app.session.world.node('n2').up,
     changesRun: true,
     run: async ({ tab }) => {
+      const [before, lastRun] = [describeShown(tab), readLastRun()];
+      const { timing, untilMs } = tab.app.session.scenario;
       tab.app.controls.act({ do: 'crash', node: 'n2' });
       await settle();
       expect(readUrlRun()?.commands).toContainEqual(expect.objectContaining({ do: 'crash' }));
       // An exercise takes the crash in a branch, which is not stored.
-      if (isInBranch(tab)) tab.app.router.leaveBranch();
-      else expect(readLastRun()).toBe(describeRun(readUrlRun()));
+      if (untilMs === undefined) expect(isInBranch(tab)).toBe(timing === 'textbook');
+      if (isInBranch(tab)) {
+        expect(readLastRun()).toBe(lastRun);
+        tab.app.router.leaveBranch();
+        expect(describeShown(tab)).toEqual(before);
+      } else expect(readLastRun()).toBe(describeRun(readUrlRun()));
       return 'run';
     },
   },
@@ -233,6 +239,8 @@ const STEPS: { readonly [name: string]: Step } = {
     run: async (walk) => {
       const { href } = location;
       await walk.tab.goBack();
+      // A branch reopens only over its origin, which must still be there.
+      if (walk.tab.app.router.leaveBranch()) return walk.mode;
       return location.href === href ? walk.mode : followUrl(walk);
     },
   },

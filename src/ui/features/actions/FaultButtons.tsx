@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
+import { canRedo } from '../../state/actions/branchActions';
 import { partitionNetwork } from '../../state/actions/clusterShortcutHandlers';
 import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -22,7 +23,8 @@ interface Props {
 
 export function FaultButtons({ offersRestart, isCrashPrimary, isCompared }: Props): ReactNode {
   const { t } = useTranslation();
-  const { session, controls } = useApp();
+  const app = useApp();
+  const { session, controls } = app;
   useSessionTick();
   const { world } = session;
   const crash = getQuickAction('crash');
@@ -75,7 +77,7 @@ export function FaultButtons({ offersRestart, isCrashPrimary, isCompared }: Prop
       >
         <span>{t('faults.more')}</span>
       </MenuButton>
-      <div className="faults__undo" data-empty={!controls.canUndo() && !controls.canRedo()}>
+      <div className="faults__undo" data-empty={!controls.canUndo() && !canRedo(app)}>
         <ActionButton action="undo">
           <span>{t('button.undo')}</span>
         </ActionButton>

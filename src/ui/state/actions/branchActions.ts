@@ -28,6 +28,11 @@ function isOffScript({ session, stores, mode }: App): boolean {
   const { active, writing } = stores.lesson.getState();
   if (active !== null)
     return active.phase === 'seen' || active.loaded.lesson.scenes[active.at]?.task === undefined;
+  // Acting earlier in a branch that was opened from its link would drop this command.
+  const detect = session.commands.find(
+    (one) => one.command.do === 'detect' && one.origin === 'hand',
+  );
+  if (detect && playhead.event <= (detect.outcome?.event ?? Infinity)) return true;
   const { kind } = mode.getState();
   // An author's faults become part of the scene, and a programmer's are repeated with the next code.
   if (writing || kind === 'program' || scenario.branch !== undefined) return false;
@@ -96,4 +101,16 @@ export function undoLastChange(app: App): void {
   if (!app.controls.canUndo()) return;
   app.controls.undo();
   if (!app.controls.canUndo()) leaveBranchAtStart(app);
+}
+
+export const canRedo = (app: App): boolean =>
+  app.controls.canRedo() || app.router.getLeftBranch() !== null;
+
+/** Reopens a branch that was just left, with its first fault if that was undone. */
+export function redoLastChange(app: App): void {
+  const left = app.router.getLeftBranch();
+  if (left === null || !canBranch(app)) return app.controls.redo();
+  app.router.showBranch(left, 'resume');
+  const { controls } = getActiveApp(app);
+  if (!controls.canUndo()) controls.redo();
 }

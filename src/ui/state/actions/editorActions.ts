@@ -1,6 +1,6 @@
 /** Opens and closes the program editor and the lesson editor. */
 import type { App } from '../context/appContext';
-import { getComparison, getShownApp } from '../context/currentMode';
+import { getComparison, getPageApp, getShownApp } from '../context/currentMode';
 import { pageStore } from '../stores/globalUiStore';
 import type { AppId } from '../context/routerTypes';
 import { copyRun } from './replaceRun';
@@ -16,7 +16,7 @@ function takeRunTo(app: App, id: AppId): void {
 
 /** Goes to Code with the program of the open run, or else with what Code last had open. */
 export function openProgramEditor(from: App): void {
-  const app = getShownApp(from);
+  const app = getPageApp(getShownApp(from));
   const { apps } = app.router;
   const isOnSimulate = app === apps.simulate && pageStore.getState().index === null;
   if (isOnSimulate && app.session.scenario.program !== undefined) return takeRunTo(app, 'code');

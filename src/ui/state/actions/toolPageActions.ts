@@ -21,7 +21,7 @@ import { handleEscape, toggleActionHistoryPanel } from './clusterShortcutHandler
 import { openProgramEditor } from './editorActions';
 import { openGradingPage } from './openGradingPage';
 import type { PageActionTable } from './pageActionTypes';
-import { undoLastChange } from './branchActions';
+import { canRedo, redoLastChange, undoLastChange } from './branchActions';
 
 const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
   pageStore.setState({ dialog });
@@ -41,8 +41,8 @@ export const TOOL_PAGE_ACTIONS = {
     keys: ['Shift+u', '$mod+Shift+z'],
     aliases: ['$mod+y'],
     icon: Redo2,
-    blocked: ({ controls }) => (controls.canRedo() ? null : 'tools.nothingToRedo'),
-    go: ({ controls }) => controls.redo(),
+    blocked: (app) => (canRedo(app) ? null : 'tools.nothingToRedo'),
+    go: redoLastChange,
   },
   leaveBranch: {
     group: 'page',

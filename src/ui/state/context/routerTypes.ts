@@ -29,8 +29,16 @@ export interface Router<App> {
   readonly open: <T>(load: (signal: AbortSignal) => Promise<Commit<T>>) => Promise<T | null>;
   /** Shows an `App` at once, and aborts what is loading. Pass `cause` if a run has just opened in it. */
   readonly show: (id: AppId, cause?: OpenCause) => void;
-  /** Covers the shown `App` with that of the branch, which has its run already. */
-  readonly showBranch: (details: Pick<Branch, 'start' | 'undetecting'>) => void;
+  /**
+   * Covers the shown `App` with that of the branch, which has its run already. `resume` keeps the
+   * undo history, and `revisit` is for a branch whose history entry is the current one.
+   */
+  readonly showBranch: (
+    details: Pick<Branch, 'start' | 'undetecting'>,
+    how?: 'resume' | 'revisit',
+  ) => void;
+  /** The branch that the user has returned from, until the run that it covered changes. */
+  readonly getLeftBranch: () => Branch | null;
   /** Uncovers the `App` that the branch came from. Returns false outside a branch. */
   readonly leaveBranch: () => boolean;
   /** Shows the run that Simulate has, and puts it back into the URL. */

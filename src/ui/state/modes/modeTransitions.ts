@@ -76,9 +76,9 @@ export const getModeComparison = <C>(mode: Mode<C>): C | null =>
   'comparison' in mode ? mode.comparison : null;
 
 /** Returns the mode in which Simulate shows a scenario. */
-export function getScenarioMode({ view, timing }: Scenario): SingleRunMode {
+export function getScenarioMode({ view, timing, branch }: Scenario): SingleRunMode {
   if (view?.explain !== undefined) return { kind: 'counterexample', property: view.explain };
-  return { kind: timing === 'textbook' ? 'exercise' : 'run' };
+  return { kind: timing === 'textbook' && branch === undefined ? 'exercise' : 'run' };
 }
 
 const stayIn = <C>(next: Mode<C>): ModeTransition<C> => ({ next, isLeaving: false });

@@ -8,7 +8,9 @@ import { clearTimelineEventReferences } from '../stores/timelineStore';
 import type { Mode } from './modeTransitions';
 
 /** Clears everything that refers to the nodes, messages, events or times of the open run. */
-export function resetRunState({ selection, acts, tool, time, timeline, view }: RunStores): void {
+export function resetRunState(stores: RunStores): void {
+  const { selection, acts, tool, time, timeline, view, branch } = stores;
+  branch.setState((open) => open && { start: null, undetecting: [] });
   clearSelection(selection);
   closeActionMenu(acts);
   tool.setState(tool.getInitialState());

@@ -55,15 +55,16 @@ export type RunCommit = Commit<App | null>;
 const shouldPlay = ({ timing }: Scenario): boolean =>
   timing !== 'textbook' && !prefersReducedMotion() && !pageStore.getState().present;
 
-/** Learn keeps its scenes, and Code its programs and revisions. Every other run belongs to Simulate. */
+/** Learn keeps its scenes, a branch its revisions, and Code its programs and revisions. Every other run belongs to Simulate. */
 function chooseApp(
-  { mode }: App,
+  { mode, stores }: App,
   { program }: Scenario,
   cause: OpenCause,
   showsCode?: boolean,
 ): AppId {
   const now = mode.getState();
   if (cause === 'scene') return 'learn';
+  if (cause === 'revise' && stores.branch.getState() !== null) return 'branch';
   if (cause === 'revise' && now.kind === 'program') return 'code';
   return program !== undefined && (showsCode ?? getModePage(now) === 'code') ? 'code' : 'simulate';
 }

@@ -9,7 +9,7 @@ export interface Branch {
   /** The origin's URL, and the state of its history entry. */
   readonly url: string;
   readonly entry: object;
-  /** The position of the first fault. Null while the user only explores, and the script still runs. */
+  /** The position of the first fault. Null until then: while the user only explores, and after a restart with other settings. */
   readonly start: Playhead | null;
   /** The indexes of the clusters whose algorithm has no failure detection. */
   readonly undetecting: readonly number[];

@@ -10,10 +10,29 @@ import { createHomeworkDraft, lessonToDraft } from '../drafts/lessonDraft';
 import { draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
 import { exportPanelStore } from '../drafts/pickerStore';
 import { openLessonEditorPanel } from '../../../state/actions/editorActions';
-import { getPageApp } from '../../../state/context/currentMode';
+import { copyRun } from '../../../state/actions/replaceRun';
+import { getComparison, getPageApp } from '../../../state/context/currentMode';
 
 const isEditorShown = ({ stores: { lesson, view } }: App): boolean =>
   isEditingLesson(lesson.getState()) && view.getState().panel === null;
+
+/** The editor captures the run of Simulate, and the author wants the faults on screen in it. */
+function takeBranchToSimulate({ router }: App): void {
+  const { branch, simulate } = router.apps;
+  const comparison = getComparison(branch);
+  const runs = comparison?.sides.map(({ app: { session } }) => ({
+    scenario: session.toScenario(),
+    playhead: session.playhead,
+    hasNoDetection: false,
+  }));
+  const { event, us } = branch.session.playhead;
+  copyRun(branch, simulate);
+  simulate.session.seekEvent(event);
+  simulate.session.advanceTo(us, 0);
+  if (runs) comparison?.showBranch(simulate, runs);
+  router.show('simulate');
+  simulate.controls.changed('edited');
+}
 
 /** Opens or closes the lesson editor. Also closes any lesson that is playing. */
 export function toggleLessonEditor(app: App): void {
@@ -24,7 +43,7 @@ export function toggleLessonEditor(app: App): void {
   if (active !== null) {
     app.router.returnToSimulate();
     if (!isKeyWithheld(active)) offerCopy(active);
-  }
+  } else if (app.stores.branch.getState() !== null) takeBranchToSimulate(app);
   view.setState({ panel: null });
   exportPanelStore.setState({ isOpen: false });
   if (isOpen) lesson.setState({ writing: false });
