@@ -314,10 +314,10 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
 };
 
 /**
- * Matches the shortcuts that other test files cover: those for the time dialogs and the lesson
- * editor.
+ * Matches the shortcuts that other test files cover: those for the time dialogs, the lesson
+ * editor and branches.
  */
-const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson)/;
+const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson|leaveBranch)/;
 
 test('every shortcut has a check', () => {
   const checked = new Set([TIME, NODES, NETWORK, PAGE].flatMap((group) => Object.keys(group)));

@@ -52,7 +52,7 @@ test('steps through a counterexample, with the bug and with the correct rule', a
   await conclave.chooseFromMenu('Present');
   await expect(page.getByRole('toolbar')).toBeAttached();
   await page.keyboard.press('PageUp');
-  await expect(position).toHaveText(`Step ${total - 1} of ${total}`);
+  await expect(currentStep).toContainText('is elected leader');
 });
 
 test(

@@ -322,6 +322,8 @@ export const STEPS: { readonly [name: string]: Step } = {
     run: async (tab) => {
       const url = await tab.readUrl();
       await tab.page.goBack();
+      // The walk has no mode for a branch, so it goes on to the origin's entry.
+      while (await tab.page.evaluate('history.state?.branch')) await tab.page.goBack();
       return (await tab.readUrl()) === url ? tab.mode : followUrl(tab);
     },
   },

@@ -322,7 +322,7 @@ describe('algorithms and describe', () => {
       actions: string[];
       live: string[];
     };
-    expect(said.commands).toHaveLength(23);
+    expect(said.commands).toHaveLength(24);
     expect(said.commands).toEqual(
       expect.arrayContaining(['crash', 'wipe', 'clock', 'set', 'deliver', 'hold', 'choose']),
     );
