@@ -2,6 +2,7 @@
 import { HOMEWORK, createLessonLink } from '../../src/ui/app/testing/modeWalkMaterial';
 import { ConclavePage } from '../support/conclavePageObject';
 import { FirstScreen } from '../support/firstScreenPageObject';
+import { waitForPaint } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
@@ -52,4 +53,27 @@ test('a branch keeps a half-typed answer, and survives a reload', FULL, async ({
   await expect(conclave.button('Heal')).toBeVisible();
   await lesson.backToLesson.click();
   await expect(answer).toBeVisible();
+});
+
+test('a scene opens with its faults enabled and labeled', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await conclave.open('#lecture=3');
+  await expect(lesson.explore).toBeVisible();
+  await presentation.enter();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(lesson.revealedAnswer).toBeVisible({ timeout: 2000 });
+  }).toPass();
+  await page.keyboard.press('PageDown');
+  await expect(lesson.panel).toContainText('Will n5 be elected?');
+  await expect(presentation.partition).toBeEnabled();
+  await conclave.node('n5').click();
+  await expect(conclave.toolbar('n5').getByText('Force timeout')).toBeVisible();
+
+  // A phone still has room for the logs that the scene is about.
+  await page.setViewportSize({ width: 390, height: 844 });
+  await waitForPaint(page);
+  await expect(conclave.stage.getByText('index', { exact: true })).toBeVisible();
 });

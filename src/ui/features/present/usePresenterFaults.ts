@@ -1,6 +1,7 @@
 /** The faults that the presentation's bar offers: Crash leader, and either Partition or Heal. */
 import type { LucideIcon } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { hasCutLinksOrBlockedMessages } from '../../state/player/quickNodeActions';
 import {
@@ -22,6 +23,8 @@ export function usePresenterFaults(): readonly OfferedFault[] {
   const app = useApp();
   const { t } = useTranslation();
   useSessionTick();
+  // Faults become possible once a scene has opened.
+  useStore(app.stores.lesson, ({ active }) => active?.phase);
   const omitted = hasCutLinksOrBlockedMessages(app.session) ? 'cut' : 'heal';
   return PRESENTER_FAULT_ACTIONS.filter(({ id }) => id !== omitted).map((action) => {
     const reason = getPresenterActionBlockReason(app, action);

@@ -20,6 +20,7 @@ import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { QuickAction } from '../../state/player/quickNodeActions';
 import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
+import { isSmallPage } from '../../lib/pageWidth';
 import { pageStore } from '../../state/stores/globalUiStore';
 
 export interface NodeToolbarProps {
@@ -59,10 +60,11 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
     height: scene.height + (narrow ? BELOW_PX : 0),
   };
   let best: (PopoverPosition & { readonly name: string }) | null = null;
+  // An audience has to read what the presenter chooses. On a phone, the icons have labels.
+  const needsLabels = pageStore.getState().present && !isSmallPage();
   for (const { name, handicap } of LAYOUTS) {
-    if (narrow && name !== 'is-icons') continue;
-    // An audience has to read what the presenter chooses.
-    if (name === 'is-icons' && best !== null && pageStore.getState().present) continue;
+    if (needsLabels ? name === 'is-icons' && best !== null : narrow && name !== 'is-icons')
+      continue;
     bar.className = `floating node-toolbar ${name}`;
     const size = { w: bar.offsetWidth, h: bar.offsetHeight };
     // Only the icons can wrap.

@@ -3,7 +3,7 @@
  * larger in presentation mode or with an enlarged browser font.
  */
 import { pageStore } from '../stores/globalUiStore';
-import { getTextScale } from '../../lib/pageWidth';
+import { getTextScale, isSmallPage } from '../../lib/pageWidth';
 
 /** In presentation mode, message labels grow from 14 to 22 px. */
 export const PRESENTATION_MODE_SCALE = 22 / 14;
@@ -44,5 +44,6 @@ function getPresentationScale(widthPx: number): number {
  * scale, but a smaller font never reduces it.
  */
 export function getStageScale(widthPx: number): number {
-  return Math.max(pageStore.getState().present ? getPresentationScale(widthPx) : 1, getTextScale());
+  const isProjected = pageStore.getState().present && !isSmallPage();
+  return Math.max(isProjected ? getPresentationScale(widthPx) : 1, getTextScale());
 }
