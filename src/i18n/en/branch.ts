@@ -9,5 +9,6 @@ export const branchTexts = {
   'branch.back.counterexample': 'Back to counterexample',
   'branch.back.program': 'Back to code',
   'branch.back.run': 'Back to scenario',
+  'branch.scriptEnded': 'The script’s later events will not happen.',
   'branch.noDetection': '{{name}} has no failure detection, so no node notices a fault.',
 } as const;

@@ -92,3 +92,15 @@ it('plays through a lease in seconds, and slowly enough to see the watch fire', 
   expect(getUs(0)).toBe(crash!.us);
   expect(getUs(1 - 500 / durationMs)).toBeGreaterThan(expiry!.us);
 });
+
+it('stops when Raft commits an entry', async () => {
+  const commands = [{ atMs: 1000, do: 'request', node: 'leader', op: { put: ['x', '1'] } }];
+  const run = await runScenarioDocument({
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    commands,
+    untilMs: 1500,
+  });
+  expect(tell(run)).toContain('commits the log');
+});

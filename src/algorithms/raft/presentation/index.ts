@@ -69,6 +69,8 @@ const logs: LogPresentation = {
   },
 };
 
+const mainSteps = ['E1', 'RV2', 'RV3', 'RV4', 'RVR3'];
+
 export const presentation: PresentationOptions = {
   roles: {
     follower: {},
@@ -97,7 +99,8 @@ export const presentation: PresentationOptions = {
     detectionUs: electionTimeoutUsMax,
   }),
   electedBy: ({ began }) => (began ? null : 'why.elected'),
-  mainSteps: ['E1', 'RV2', 'RV3', 'RV4', 'RVR3'],
+  mainSteps,
+  stops: { first: [...mainSteps, 'C1'] },
   routineSteps: ['L3'],
   underLeader: describeUnusualStatus,
   aboutNodes: {

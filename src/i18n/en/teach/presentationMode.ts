@@ -11,6 +11,8 @@ export const presentationModeTexts = {
   'present.cut': 'Partition the network',
   'present.heal': 'Heal the network',
   'present.noStop': 'There are no more stops. Try a fault.',
+  'present.noStopInBranch':
+    'There are no more stops. Try another fault, or press Backspace to return.',
   'present.predict': 'What happens next?',
   'present.noLeader': 'There is no leader right now.',
   'present.oneNode': 'There is only one node.',

@@ -2,6 +2,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { LECTURES } from '../../../lessons/syllabus';
 import { getStatus } from '../../../measure/measureAtPlayhead';
+import { describeBranch } from '../../features/branch/describeBranch';
 import { getPendingPresentationStep } from '../../features/present/presentationNavigation';
 import { presentedRun } from '../../features/present/presentedRun';
 import { runPresenterFaultAction } from '../../features/present/presenterFaultActions';
@@ -10,10 +11,12 @@ import { startPresenting } from '../../features/present/startPresenting';
 import { getActiveApp } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore } from '../../state/stores/noticeStore';
+import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 
 installFakeSite({});
+initPageTranslations({});
 afterEach(() => pageStore.setState({ present: false }));
 
 function present({ app }: Tab): void {
@@ -122,3 +125,13 @@ it.each(LECTURES)(
     expect(back).toEqual(places);
   },
 );
+
+it('says that a branch leaves out the rest of the script, and how to return', async () => {
+  const tab = await openTab('#scenario=zookeeper/typical');
+  present(tab);
+  runPresenterFaultAction(tab.app, 'cut');
+  expect(describeBranch(tab.app)?.warning).toMatch(/later events will not happen/);
+  for (let presses = 0; presses < 40 && noticeStore.getState().notices.length === 0; presses++)
+    press(tab);
+  expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['present.noStopInBranch']);
+});

@@ -13,7 +13,7 @@ interface BranchDescription {
   readonly title: string;
   readonly origin: string;
   readonly backLabel: string;
-  /** Names the algorithms that have no failure detection. Empty if all have one. */
+  /** Says if an algorithm has no failure detection, or if scripted commands were left out. */
   readonly warning: string;
 }
 
@@ -37,10 +37,13 @@ export function describeBranch(app: App): BranchDescription | null {
   const names = branch.undetecting.map(
     (index) => getComparison(origin)?.sides[index]?.name ?? getAlgorithmName(app.session.scenario),
   );
+  const warnings: string[] = names.map((name) => i18next.t('branch.noDetection', { name }));
+  if (app.session.scenario.branch?.scriptEndMs !== undefined)
+    warnings.push(i18next.t('branch.scriptEnded'));
   return {
     title: i18next.t('branch.title'),
     origin: describeOrigin(origin),
     backLabel: i18next.t(`branch.back.${kind}`),
-    warning: names.map((name) => i18next.t('branch.noDetection', { name })).join(' '),
+    warning: warnings.join(' '),
   };
 }

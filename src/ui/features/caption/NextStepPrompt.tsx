@@ -32,7 +32,10 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   );
   const done = useStore(suggestionStore, (state) => state.done);
   const invitation =
-    inLesson || end !== null || stores.branch.getState() !== null
+    inLesson ||
+    end !== null ||
+    stores.branch.getState() !== null ||
+    session.scenario.branch !== undefined
       ? null
       : getCurrentOnboardingPrompt(done, session, unfinishedLesson !== null);
   useLayoutFlag('remedy', !inLesson && end !== null);

@@ -111,7 +111,8 @@ function playRunToNextStop(app: App): void {
     return playTo(app, computePosition(session, session.playhead.us + getQuietUs(session)));
   controls.pause();
   const { next: id } = noticeStore.getState();
-  showNotice({ key: 'present.noStop', values: {}, tone: 'info', way: null });
+  const key = stores.branch.getState() === null ? 'present.noStop' : 'present.noStopInBranch';
+  showNotice({ key, values: {}, tone: 'info', way: null });
   // The notice is outdated as soon as the presenter does anything.
   const unsubscribe = stores.player.subscribe(({ tick }, before) => {
     if (tick === before.tick) return;
