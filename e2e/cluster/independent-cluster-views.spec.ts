@@ -86,6 +86,8 @@ test('interacting with one cluster view does not affect the other', FULL, async 
     [raft, bully],
     [bully, raft],
   ] as const) {
+    // The other view shows a hint until the mouse has left it.
+    await side.node('n1').hover();
     const before = await getStableMarkup(page, other);
     for (const [interaction, perform] of Object.entries(INTERACTIONS)) {
       await perform(page, side);

@@ -40,7 +40,7 @@ export function findUiMismatchesInPlayback(
 ): readonly string[] | null {
   if (!snapshot.playing) return null;
   const [, time = '', count = ''] =
-    /^At (\S+ \w+), after event ([\d,]+)\./.exec(snapshot.twinNow) ?? [];
+    /^At ((?:\d+ min )?\S+ \w+), after event ([\d,]+)\./.exec(snapshot.twinNow) ?? [];
   const events = Number(count.replaceAll(',', ''));
   const stateAtTick = run.after(events, parseFirstDisplayedTimeMs(time) ?? 0);
   const { when, text } = snapshot.caption;

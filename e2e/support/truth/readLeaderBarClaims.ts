@@ -52,7 +52,7 @@ export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly Ui
 /** Parses a text such as `612 ms, Leader: n3. Stale leader: n1`. */
 export function readLeaderBarTextClaims({ strip }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip in words';
-  const [, time = '', status = ''] = /^(\S+ \w+), (.*)$/.exec(strip.words) ?? [];
+  const [, time = '', status = ''] = /^((?:\d+ min )?\S+ \w+), (.*)$/.exec(strip.words) ?? [];
   const ms = parseFirstDisplayedTimeMs(time);
   if (ms === null) return [{ by, on: 'unreadable', text: strip.words }];
   return [{ by, on: 'instant', ms, within: 0.051 }, readStatusClaim(by, status.split('. '))];

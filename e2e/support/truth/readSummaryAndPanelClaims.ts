@@ -29,7 +29,8 @@ export function readNodeStateListClaims({ twin }: PageSnapshot): readonly UiClai
  */
 export function readRunSummaryClaims({ twinNow, twinMessages }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
-  const [, time = '', count] = /^At (\S+ \w+), after event ([\d,]+)\./.exec(twinNow) ?? [];
+  const [, time = '', count] =
+    /^At ((?:\d+ min )?\S+ \w+), after event ([\d,]+)\./.exec(twinNow) ?? [];
   const ms = parseFirstDisplayedTimeMs(time);
   if (ms === null || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
   const status = twinNow.replace(/\.$/, '').split('. ').slice(2);
