@@ -44,7 +44,8 @@ function describeViolation(
   const leaderless = findLeaderless(world, run);
   const leader = getLeader(first);
   if (leader === null || leaderless !== undefined) {
-    return `${prefix}the election stalled, leaving ${formatNode(leaderless)} without a coordinator`;
+    const who = live.every((id) => getLeader(id) === null) ? 'every node' : formatNode(leaderless);
+    return `${prefix}the election stalled, leaving ${who} without a coordinator`;
   }
   const dissenter = live.find((id) => getLeader(id) !== leader);
   if (dissenter !== undefined) {

@@ -127,11 +127,11 @@ describe('a ring with crashed nodes', () => {
     expect(listViolations(scenario)).toEqual([]);
   });
 
-  it('G2 and G3 report a live node when the election stalls', () => {
+  it('G2 and G3 name no crashed node when the election stalls', () => {
     const commands = [timeout(100, 'n1'), crash(115, 'n1'), timeout(900, 'n2')];
     const scenario = createIdleRing(3, {}, commands);
     expect(listViolations(scenario)).toEqual([
-      'G2: The election stalled, leaving n2 without a coordinator',
+      'G2: The election stalled, leaving every node without a coordinator',
       expect.stringContaining('G3: n2 is waiting for a result'),
     ]);
   });
