@@ -66,8 +66,19 @@ test('a scene opens with its faults enabled and labeled', FULL, async ({ page })
     await page.keyboard.press('PageDown');
     await expect(lesson.revealedAnswer).toBeVisible({ timeout: 2000 });
   }).toPass();
-  await page.keyboard.press('PageDown');
-  await expect(lesson.panel).toContainText('Will n5 be elected?');
+  // A question about an earlier moment takes three actions, and the answer stays revealed.
+  const endMs = await conclave.ms();
+  await conclave.leaderBar.click({ position: { x: 4, y: 20 } });
+  await expect.poll(() => conclave.ms()).toBeLessThan(endMs);
+  await conclave.node('n2').click();
+  await conclave.toolbar('n2').getByText('Crash', { exact: true }).click();
+  await expect(lesson.offScript).toBeVisible();
+  await page.keyboard.press('Backspace');
+  await expect(lesson.revealedAnswer).toBeVisible();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(lesson.panel).toContainText('Will n5 be elected?', { timeout: 3000 });
+  }).toPass();
   await expect(presentation.partition).toBeEnabled();
   await conclave.node('n5').click();
   await expect(conclave.toolbar('n5').getByText('Force timeout')).toBeVisible();

@@ -104,3 +104,16 @@ it('stops when Raft commits an entry', async () => {
   });
   expect(tell(run)).toContain('commits the log');
 });
+
+it('stops when a delayed message arrives, although it changes nothing', async () => {
+  const commands = [{ atMs: 1, do: 'delay', message: 'n1>n2#1', byMs: 500 }];
+  const run = await runScenarioDocument({
+    algorithm: 'raft',
+    nodes: 3,
+    initial: { leader: 'n1' },
+    network: { delayMs: 10, fifo: false },
+    commands,
+    untilMs: 1000,
+  });
+  expect(listStops(run).map(({ us }) => us)).toContain(510_000);
+});

@@ -76,6 +76,11 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
   let told = stops.filter((stop) => stop.chapter === chapter).flatMap(({ topics }) => topics);
   let count = stops.filter((stop) => stop.chapter === chapter).length;
   const everTold = new Set(stops.flatMap(({ topics }) => topics));
+  const delayed = new Set(
+    run.facts.flatMap((one) =>
+      one.fact === 'command' && one.action.do === 'delay' ? [one.message] : [],
+    ),
+  );
   for (let event = from + 1; event <= trace.length; event++) {
     if (chapters.has(event)) [chapter, told, count] = [event, [], 0];
     const [us, last, here] = [trace.timeUs(event - 1), stops.at(-1), keyEvents.get(event) ?? []];
@@ -92,7 +97,9 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
     const tellings = listTellings(
       run,
       here,
-      step ?? (here.length > 0 ? null : tellReturn(run, event - 1)),
+      step ??
+        (here.length > 0 ? null : tellReturn(run, event - 1)) ??
+        tellLateArrival(run, event - 1, delayed),
       told,
     );
     const phrase = tellings[0]?.phrase;
@@ -199,6 +206,17 @@ function tellReturn(run: RunView, event: number): Telling | null {
   const phrase = createNarrationPhrase(back.fact === 'up' ? 'restart' : 'resume', {
     node: back.node,
   });
+  return { phrase, topic: identify(run, phrase) };
+}
+
+/** Whoever delays a message wants to see it arrive, even if it then changes nothing. */
+function tellLateArrival(
+  run: RunView,
+  event: number,
+  delayed: ReadonlySet<number | undefined>,
+): Telling | null {
+  if (run.trace.kind(event) !== 'deliver' || !delayed.has(run.trace.messageOf(event))) return null;
+  const phrase = describeEvent(run, event);
   return { phrase, topic: identify(run, phrase) };
 }
 

@@ -13,6 +13,7 @@ export const presentationModeTexts = {
   'present.noStop': 'There are no more stops. Try a fault.',
   'present.noStopInBranch':
     'There are no more stops. Try another fault, or press Backspace to return.',
+  'present.opening': 'Coming up: {{description}}',
   'present.predict': 'What happens next?',
   'present.noLeader': 'There is no leader right now.',
   'present.oneNode': 'There is only one node.',

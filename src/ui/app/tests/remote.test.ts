@@ -1,5 +1,7 @@
 /** Presents runs and the ready lectures with a remote. */
 import { afterEach, expect, it, vi } from 'vitest';
+import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { LECTURES } from '../../../lessons/syllabus';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import { describeBranch } from '../../features/branch/describeBranch';
@@ -17,6 +19,7 @@ import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 
 installFakeSite({});
 initPageTranslations({});
+registerUiTranslations(presentationModeTexts);
 afterEach(() => pageStore.setState({ present: false }));
 
 function present({ app }: Tab): void {
@@ -134,4 +137,36 @@ it('says that a branch leaves out the rest of the script, and how to return', as
   for (let presses = 0; presses < 40 && noticeStore.getState().notices.length === 0; presses++)
     press(tab);
   expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['present.noStopInBranch']);
+});
+
+it.each([
+  ['#lecture=2', { do: 'drop' }],
+  ['#learn=bully', { do: 'delay', byMs: 50 }],
+] as const)('asks once for a prediction after a fault on a message: %s', async (url, fault) => {
+  const tab = await openTab(url);
+  const getCaption = () => presentedRun.getCaption(tab.app.session, tab.app.stores);
+  present(tab);
+  let faults = 0;
+  for (let presses = 0; presses < 4; presses++) {
+    press(tab);
+    await settle();
+    const message = tab.app.session.flights().at(-1)?.name;
+    if (message === undefined) continue;
+    faults++;
+    tab.app.controls.act({ ...fault, message });
+    const key = `narration:command_${fault.do}`;
+    expect(getCaption()).toMatchObject({ phrase: { key }, prompt: 'What happens next?' });
+    press(tab);
+    expect(getCaption()?.phrase.key).not.toBe(key);
+    tab.app.router.leaveBranch();
+  }
+  expect(faults).toBeGreaterThan(1);
+});
+
+it('marks the description as a preview', async () => {
+  const tab = await openTab('#scenario=orchestrator/worker');
+  present(tab);
+  expect(presentedRun.getOpening(tab.app.session, tab.app.stores)).toMatch(
+    /^Coming up: n2 crashes/,
+  );
 });

@@ -17,7 +17,7 @@ import type { RunStores } from '../../state/stores/createRunStores';
 import type { PresentedCaption, PresentedRun } from '../../state/stores/presentedRunStore';
 
 /** About two lines of a caption. */
-const MAX_OPENING_WORDS = 24;
+const MAX_OPENING_WORDS = 22;
 
 /** Returns the faults and repairs that have only just happened. A lesson or an exercise asks its own questions. */
 function listFreshFaults(
@@ -27,11 +27,11 @@ function listFreshFaults(
 ): readonly KeyEvent[] {
   if (player.getState().playing) return [];
   const asksAboutScript = us > 0 && lesson.getState().active === null && !hasRounds(run);
-  const now = getKeyEvents(run).all.filter((one) => one.us === us && one.until <= event);
+  const now = getKeyEvents(run).all.filter((one) => one.us === us && one.event < event);
   if (now.some(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY)) return [];
   const faults = now.filter(
     (one) =>
-      KEY_EVENT_KINDS[one.kind].isClusterChange &&
+      (KEY_EVENT_KINDS[one.kind].isClusterChange || KEY_EVENT_KINDS[one.kind].symbol === 'fault') &&
       run.commands.some(
         ({ origin, outcome }) =>
           outcome?.event === one.event && (origin === 'hand' || asksAboutScript),
@@ -39,9 +39,12 @@ function listFreshFaults(
   );
   const last = faults.at(-1);
   if (last === undefined || stopsAtRounds(run)) return faults;
-  return listStops(run).some((stop) => stop.event > last.until && stop.event <= event)
-    ? []
-    : faults;
+  // Dropping a message takes effect in an event of its own, which is still part of the fault.
+  const hasMovedOn = listStops(run).some(
+    (stop) =>
+      stop.event > last.until && stop.event <= event && run.trace.kind(stop.event - 1) !== 'drop',
+  );
+  return hasMovedOn ? [] : faults;
 }
 
 /** Some time after a stop, the state of the cluster says more than the latest heartbeat. */
@@ -80,7 +83,9 @@ export const presentedRun: PresentedRun = {
   getOpening(run, { player }) {
     const { us, event } = run.playhead;
     if (us > 0 || event > countStartupEvents(run) || player.getState().playing) return undefined;
-    return takeSentences(run.scenario.about ?? '', MAX_OPENING_WORDS);
+    const description = takeSentences(run.scenario.about ?? '', MAX_OPENING_WORDS);
+    // On its own, "n2 crashes" would read as a caption of the picture.
+    return description && i18next.t('present.opening', { description });
   },
   getHeldStatus(run, stores) {
     const [fault] = listFreshFaults(run, stores);

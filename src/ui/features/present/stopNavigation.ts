@@ -3,7 +3,7 @@ import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSumm
 import type { Micros } from '../../../engine/protocol';
 import { seekSessionToPosition } from '../../../lessons';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
-import { HIGHLIGHT_PHRASE_KEY } from '../../../narration/key-events/keyEventList';
+import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { paceMove } from '../../../narration/pacing/movePacing';
 import { listStops, stopsAtRounds } from '../../../narration/pacing/presentationStops';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
@@ -53,7 +53,17 @@ export const isBefore = (a: Playhead, b: Playhead): boolean =>
 function isAhead(session: Session, stop: Playhead): boolean {
   const { playhead } = session;
   const isByTime = playhead.us > 0 && (stopsAtRounds(session) || getRuns(session).length > 1);
-  return isByTime ? playhead.us < stop.us : isBefore(playhead, stop);
+  if (isByTime) return playhead.us < stop.us;
+  // The user's fault has its caption already, even if its key event includes later events.
+  const isTold =
+    getRuns(session).length === 1 &&
+    session.commands.some(
+      ({ origin, outcome }) => origin === 'hand' && outcome?.event === playhead.event - 1,
+    ) &&
+    getKeyEvents(session).all.some(
+      ({ event, until }) => event < playhead.event && until === stop.event,
+    );
+  return !isTold && isBefore(playhead, stop);
 }
 
 /** Simulates as far as the next stop. If there is none, discards what it has simulated. */
