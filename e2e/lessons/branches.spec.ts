@@ -2,7 +2,7 @@
 import { HOMEWORK, createLessonLink } from '../../src/ui/app/testing/modeWalkMaterial';
 import { ConclavePage } from '../support/conclavePageObject';
 import { FirstScreen } from '../support/firstScreenPageObject';
-import { waitForPaint } from '../support/geometry';
+import { getBox, waitForPaint } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
@@ -61,6 +61,8 @@ test('a scene opens with its faults enabled and labeled', FULL, async ({ page })
   await page.setViewportSize({ width: 1024, height: 768 });
   await conclave.open('#lecture=3');
   await expect(lesson.explore).toBeVisible();
+  const title = await getBox(page.locator('.lesson__part'));
+  expect(title.height, 'the title has at most two lines').toBeLessThan(40);
   await presentation.enter();
   await expect(async () => {
     await page.keyboard.press('PageDown');
