@@ -98,7 +98,7 @@ export function ShortcutsDialog(): ReactNode {
             {GESTURES.map((id) => (
               <div key={id} className="keys__gesture">
                 <dt>{localizeKeyNames(t(`hand.${id}.how`))}</dt>
-                <dd>{t(`hand.${id}`)}</dd>
+                <dd>{localizeKeyNames(t(`hand.${id}`))}</dd>
               </div>
             ))}
           </dl>
