@@ -53,7 +53,7 @@ for (const { device, viewport, limit } of [
       await conclave.goToPage('Simulate');
       await new PresentationPage(conclave).enterFromMenu();
       labels.push(...(await screen.listMenuItems()));
-      await page.keyboard.press('f');
+      await new PresentationPage(conclave).leave();
       const expected = pageActionList
         .filter(({ unlisted }) => unlisted !== true)
         .map(({ id }) => (id === 'toggle' ? 'Play' : (pageActionTexts[`button.${id}`] ?? id)));

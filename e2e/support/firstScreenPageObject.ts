@@ -141,6 +141,8 @@ export class FirstScreen {
     };
     for (const button of await page.locator('button[aria-haspopup=menu]:visible').all()) {
       await button.click();
+      // A submenu's item that appears under the mouse would open by itself.
+      await page.mouse.move(0, 0);
       await readWithSubmenus();
       await page.keyboard.press('Escape');
       await expect(button).toBeFocused();
