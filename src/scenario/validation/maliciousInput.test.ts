@@ -87,7 +87,7 @@ describe(
         const inputs = MALICIOUS_INPUT_CLASSES.find((one) => one.name === name)?.inputs;
         if (inputs === undefined) throw new Error(`No class ${name}`);
         const results = fc
-          .sample(inputs, { seed: 1, numRuns: 60 })
+          .sample(inputs, { seed: 1, numRuns: 300 })
           .map((input) => openInput(input).ok);
         expect(new Set(results).size, name).toBe(2);
       }
