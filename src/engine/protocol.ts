@@ -14,6 +14,7 @@ export type * from './types/paramSpec';
 export type * from './types/decorationTypes';
 export type * from './types/logPresentationTypes';
 export type * from './types/presentationTypes';
+export type * from './types/recordTypes';
 export type * from './types/textTypes';
 export type * from './types/ruleTypes';
 export type * from './types/runRecordTypes';

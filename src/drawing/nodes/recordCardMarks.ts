@@ -3,6 +3,7 @@ import type { RecordCardRow } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { buildCountdownMark } from './countdownBars';
 import { estimateTextWidth } from '../fontMetrics';
+import { formatRecordText } from '../records/recordTexts';
 import { distanceToBox } from '../geometry';
 import { MIN_NODES_FOR_COMPACT_LAYOUT } from './labelSizes';
 import type {
@@ -50,7 +51,7 @@ export function layOutRecordCard(
 
 function buildRow(
   run: RunView,
-  { owner, status, note, countdown }: RecordCardRow,
+  { id: owner, status, note, countdown }: RecordCardRow,
   box: Box,
   words: StageViewOptions['words'],
 ): RecordRowMark {
@@ -67,7 +68,7 @@ function buildRow(
     name,
     crown: status === 'leading' ? { x: nameEnd + CROWN_WIDTH / 2, y } : null,
     note: note
-      ? { text: words(note.key, note.values), x, y: y - shift, fontPx: 14, isBold: false }
+      ? { text: formatRecordText(note, words), x, y: y - shift, fontPx: 14, isBold: false }
       : null,
     bar: mark && { mark, box: { x, y: box.y + shift, w: box.x + box.w - PADDING - x, h: box.h } },
   };
@@ -78,14 +79,14 @@ export function buildRecordCardMark(
   { box, isStrip }: RecordCardLayout,
   words: StageViewOptions['words'],
 ): RecordCardMark | null {
-  const { card } = run.algorithm.presentation;
+  const card = run.algorithm.presentation.card?.(run.world);
   if (card === undefined) return null;
-  const all = card.rows(run.world);
+  const all = card.rows;
   const kept = all
     .toSorted((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status))
     .slice(0, isStrip ? 1 : CORNER_ROWS);
   const folded = all.filter((row) => row.status !== 'deleted' && !kept.includes(row)).length;
-  const title = words(card.title);
+  const title = formatRecordText(card.title, words);
   const titleEnd = 2 * PADDING + estimateTextWidth(title, 16, true);
   const getRowBox = (index: number): Box =>
     isStrip
@@ -101,7 +102,7 @@ export function buildRecordCardMark(
   const last = getRowBox(Math.max(0, kept.length - 1));
   if (all.length === 0) {
     const at = { x: last.x + PADDING, y: last.y + last.h / 2 };
-    texts.push({ text: words(card.whenEmpty), ...at, fontPx: 14, isBold: false });
+    texts.push({ text: formatRecordText(card.whenEmpty, words), ...at, fontPx: 14, isBold: false });
   }
   return {
     box: { ...box, h: last.y + last.h - box.y },

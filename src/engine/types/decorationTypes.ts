@@ -1,5 +1,4 @@
-/** Types for what is drawn on and beside the nodes: votes, countdowns, arrows and record cards. */
-import type { WorldView } from './runRecordTypes';
+/** Types for what is drawn on and beside the nodes: votes, countdowns, arrows and beliefs. */
 import type { Micros, NodeId } from './valueTypes';
 import type { TranslatablePhrase } from './textTypes';
 
@@ -19,22 +18,16 @@ export interface Countdown {
   readonly isUngranted?: boolean;
 }
 
-/** One record on a card, such as a lease. */
-export interface RecordCardRow {
-  readonly owner: NodeId;
-  /** The `leading` row is gold and crowned, and a `deleted` row is struck through. */
-  readonly status: 'leading' | 'waiting' | 'deleted';
+/** What a node believes. It replaces the rest of the node's label. */
+export interface NodeBelief {
+  /** The first line, such as "Next in line". Defaults to the node's state, such as "Stale leader". */
+  readonly title?: TranslatablePhrase;
+  /** True to draw the title in orange. */
+  readonly isAlarm?: boolean;
+  /** The second line, such as "watches 0003". */
   readonly note?: TranslatablePhrase;
+  /** While the node is paused, the bar is hatched and keeps the value that the node last saw. */
   readonly countdown?: Countdown;
-}
-
-/** A card beside the cluster that shows what is stored, as opposed to what the nodes believe. */
-export interface RecordCard {
-  /** The translation keys of the heading, and of the text for a card without rows. */
-  readonly title: string;
-  readonly whenEmpty: string;
-  /** Rows that do not fit are folded. Leading rows are kept first, and deleted rows last. */
-  readonly rows: (world: WorldView) => readonly RecordCardRow[];
 }
 
 /**
@@ -121,6 +114,10 @@ export type NodeDecoration =
     }
   /** An arrow with an eye to the node that this node checks. */
   | { readonly kind: 'watch'; readonly to: NodeId }
+  /** The same arrow to a record of the store, by the row's ID. */
+  | { readonly kind: 'watchRow'; readonly row: string }
+  /** Of several beliefs the last is drawn, so a workload's replaces the algorithm's. */
+  | ({ readonly kind: 'belief' } & NodeBelief)
   /**
    * A countdown bar in the node's label, under a title such as "Promised to n2". `note` goes above
    * the title if there is room. Nothing is drawn once the deadline has passed.

@@ -6,7 +6,8 @@ import type { LayerState } from './layerTypes';
 import type { AnyMessage } from './messageTypes';
 import type { Fact, Step, WorldView } from './runRecordTypes';
 import type { Json, Micros, NodeId } from './valueTypes';
-import type { Deadline, NodeDecoration, RecordCard } from './decorationTypes';
+import type { Deadline, NodeDecoration } from './decorationTypes';
+import type { RecordCard, StorePanel } from './recordTypes';
 import type { LogPresentation } from './logPresentationTypes';
 import type { Texts, TranslatablePhrase } from './textTypes';
 
@@ -365,7 +366,10 @@ export interface Presentation {
   readonly chain?: (world: WorldView) => readonly NodeId[];
   /** The translation keys of two short lines in the middle of the disc that state the main rule. */
   readonly centerText?: { readonly title: string; readonly detail: string };
-  readonly card?: RecordCard;
+  /** A small card beside the disc. Leading rows are the last to be folded. */
+  readonly card?: (world: WorldView) => RecordCard;
+  /** The service in which the candidates keep their records. `centerText` is then its heading. */
+  readonly store?: (world: WorldView) => StorePanel;
   /** True if nodes have `countdown` decorations, so that the layout leaves room for their bars. */
   readonly hasCountdowns?: true;
   readonly ring?: RingLayoutOptions;

@@ -17,7 +17,9 @@ const { card, decorations, explainNoLeader, underLeader } = voting.presentation;
 const open = (name: string): ChubbyTestRun =>
   runChubbyScenarioDocument(votingScenarios.find(({ id }) => id === `voting-${name}`)?.scenario);
 const listRows = ({ view }: ChubbyTestRun) =>
-  card!.rows(view).map(({ owner, status, note }) => `${owner} ${note?.key ?? status}`);
+  card!(view).rows.map(
+    ({ owner, status, note }) => `${owner} ${typeof note === 'object' ? note.key : status}`,
+  );
 const listMarks = (run: ChubbyTestRun, id: string) => decorations(run.replica(id), run.view, id);
 const listVoters = (run: ChubbyTestRun, id: string) =>
   listMarks(run, id)

@@ -1,6 +1,7 @@
 /** Describes the watch arrows, countdown bars and record card for screen readers. */
 import type { TFunction } from 'i18next';
 import { buildCountdownMark, buildNodeCountdown } from '../../../drawing/nodes/countdownBars';
+import { formatRecordText } from '../../../drawing/records/recordTexts';
 import type { CountdownMark, StageViewOptions } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 
@@ -10,7 +11,8 @@ export function describeRecords(
   words: StageViewOptions['words'],
 ): readonly string[] {
   const { world } = run;
-  const { decorations, card } = run.algorithm.presentation;
+  const { decorations } = run.algorithm.presentation;
+  const card = run.algorithm.presentation.card?.(world);
   const describeTime = (mark: CountdownMark | null | undefined): string =>
     mark ? t('stage.twin.timeLeft', { time: mark.value }) : '';
   const join = (subject: string, parts: readonly (string | undefined)[]): readonly string[] =>
@@ -27,13 +29,14 @@ export function describeRecords(
     ]);
   });
   if (card === undefined) return nodes;
-  const rows = card
-    .rows(world)
-    .map(({ owner, note, countdown }) => [
-      owner,
-      note && words(note.key, note.values),
-      describeTime(countdown && buildCountdownMark(run, countdown)),
-    ]);
-  const records = rows.length > 0 ? rows : [[words(card.whenEmpty)]];
-  return [...records.flatMap((parts) => join(words(card.title), parts)), ...nodes];
+  const rows = card.rows.map(({ owner, note, countdown }) => [
+    owner ?? '',
+    note && formatRecordText(note, words),
+    describeTime(countdown && buildCountdownMark(run, countdown)),
+  ]);
+  const records = rows.length > 0 ? rows : [[formatRecordText(card.whenEmpty, words)]];
+  return [
+    ...records.flatMap((parts) => join(formatRecordText(card.title, words), parts)),
+    ...nodes,
+  ];
 }

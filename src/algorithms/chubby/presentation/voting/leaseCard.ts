@@ -8,6 +8,7 @@ import { listLiveReplicas } from './replicas';
 import type { LiveReplica } from './replicas';
 
 const createEndedRow = (owner: NodeId, key = 'card.expired'): RecordCardRow => ({
+  id: owner,
   owner,
   status: 'deleted',
   note: { key },
@@ -21,8 +22,8 @@ function createClaimRow({ id: owner, state, now }: LiveReplica, params: Params):
   const wholeUs = applyDriftMargin(params.leaseUs, params);
   const countdown = { until: { untilUs, clock: owner }, wholeUs, isUngranted: !isMaster };
   return isMaster
-    ? { owner, status: 'leading', countdown }
-    : { owner, status: 'waiting', note: { key: 'card.ifElected' }, countdown };
+    ? { id: owner, owner, status: 'leading', countdown }
+    : { id: owner, owner, status: 'waiting', note: { key: 'card.ifElected' }, countdown };
 }
 
 /** The lease of a master that crashed lasts while the promises to it, with its own, are a majority. */
@@ -40,7 +41,7 @@ function createFormerMasterRow(
   if (hasSteppedDown || last === undefined) return createEndedRow(owner);
   const until = { untilUs: last.untilUs, clock: last.clock };
   const countdown = { until, wholeUs: (world.params as Params).leaseUs };
-  return { owner, status: 'waiting', note: { key: 'card.notRenewed' }, countdown };
+  return { id: owner, owner, status: 'waiting', note: { key: 'card.notRenewed' }, countdown };
 }
 
 function listRows(world: WorldView): readonly RecordCardRow[] {
@@ -56,8 +57,8 @@ function listRows(world: WorldView): readonly RecordCardRow[] {
   ];
 }
 
-export const leaseCard: RecordCard = {
-  title: 'card.title',
-  whenEmpty: 'card.empty',
-  rows: listRows,
-};
+export const leaseCard = (world: WorldView): RecordCard => ({
+  title: { key: 'card.title' },
+  whenEmpty: { key: 'card.empty' },
+  rows: listRows(world),
+});
