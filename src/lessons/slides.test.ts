@@ -1,22 +1,30 @@
-/** Tests what an audience sees of a scene, and counts the words of every slide of the ready lectures. */
+/** Tests what an audience sees of a scene, and counts the words of every slide of the built-in lessons. */
 import { expect, it } from 'vitest';
 import { countWords, takeSentences } from '../lib/wordLimit';
 import { createSession } from '../session/createSession';
-import { loadBuiltInLesson } from '.';
+import { loadLessonCatalog } from '.';
 import type { LoadedLessonScene } from './readLesson';
 import type { SceneDryRun } from './sceneDryRun';
 import { finishSceneDryRun } from './sceneDryRun';
-import { buildAnswerSlide, buildOpeningSlide, buildSolvedSlide, countSlideWords } from './slides';
-import { LECTURES } from './syllabus';
+import {
+  buildAnswerSlide,
+  buildOpeningSlide,
+  buildSolvedSlide,
+  countSlideWords,
+  splitSummary,
+} from './slides';
 import { listProblems, loadScene } from './testing/loadTestLesson';
 
 const play = (loaded: LoadedLessonScene): SceneDryRun =>
   finishSceneDryRun(loaded, createSession(loaded.scenario, loaded.algorithm));
 
-it.each(LECTURES.flatMap(({ lessons }) => lessons))(
-  '%s shows at most 30 words below a short title',
-  async (id) => {
-    for (const loaded of (await loadBuiltInLesson(id)).scenes) {
+it.each(await loadLessonCatalog())(
+  '$id shows at most 30 words below a short title',
+  async ({ load }) => {
+    const { scenes, lesson } = await load();
+    for (const page of splitSummary(lesson.end))
+      expect.soft(countWords(...page), page[0]).toBeLessThanOrEqual(30);
+    for (const loaded of scenes) {
       const { title, ask, task, shortSay, vary } = loaded.scene;
       const run = play(loaded);
       const slides = [
@@ -76,4 +84,12 @@ it('prefers the short texts, which change no hash', async () => {
   });
   expect(short.instanceHash).toBe(plain.instanceHash);
   expect(await listProblems({ shortSay: '{{nothing}}' })).toContain('shortSay');
+});
+
+it('splits a summary into pages without losing a word, and keeps short paragraphs whole', () => {
+  const end = `First point.\n\nSecond point.\n${LONG}\nLast point.`;
+  const pages = splitSummary(end);
+  expect(pages.map((page) => page.map((one) => countWords(one)))).toEqual([[2, 2], [30], [18, 2]]);
+  expect(pages.flat().join(' ')).toBe(end.replaceAll(/\n+/g, ' '));
+  expect(splitSummary(undefined)).toEqual([]);
 });

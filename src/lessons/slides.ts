@@ -73,3 +73,19 @@ export function buildSolvedSlide(verdict: string, done: string): Slide {
   const explanation = takeSentences(done, MAX_PRESENTED_WORDS - countWords(verdict));
   return { ...EMPTY, answer: verdict, explanation };
 }
+
+/** Splits a lesson's summary into pages of paragraphs. */
+export function splitSummary(end = ''): readonly (readonly string[])[] {
+  const pages: string[][] = [];
+  for (const paragraph of end.split('\n')) {
+    let rest = paragraph.trim();
+    while (rest !== '') {
+      const part = takeSentences(rest);
+      const page = pages.at(-1);
+      if (page && countWords(...page, part) <= MAX_PRESENTED_WORDS) page.push(part);
+      else pages.push([part]);
+      rest = rest.slice(part.length).trim();
+    }
+  }
+  return pages;
+}

@@ -1,6 +1,7 @@
 /** English texts for the lesson player. Loaded with the player. */
 export const lessonPlayerTexts = {
   'lesson.place': '{{at}} of {{of}}',
+  'lesson.summaryPage': 'Page {{at}} of {{of}}',
   'lesson.close': 'Exit the lesson',
   'lesson.explore': 'Explore this run',
   'lesson.madeRoom': 'Your place in the lesson is saved.',

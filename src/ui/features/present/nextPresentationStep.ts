@@ -2,13 +2,14 @@
  * Decides what the next click does in a presented lesson. Both the navigation and the preview in
  * the presenter's window rely on this module.
  */
+import { splitSummary } from '../../../lessons/slides';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 
 /**
  * `wait`: the scene is still opening. `play`: play to the next stop. `hurry`: jump there.
- * `reveal`: show the correct answer. `scene`: open the next scene. `end`: show the summary. `stay`:
- * the lesson is over.
+ * `reveal`: show the correct answer. `scene`: open the next scene. `end`: show the summary or its
+ * next page. `stay`: the lesson is over.
  */
 export type PresentationStep = 'wait' | 'play' | 'hurry' | 'reveal' | 'scene' | 'end' | 'stay';
 
@@ -24,9 +25,10 @@ export function getNextPresentationStep(
   activeLesson: ActiveLesson,
   { playing, over, hasActed }: ScenePlaybackState,
 ): PresentationStep {
-  const { phase, loaded, at, run, revealed } = activeLesson;
+  const { phase, loaded, at, run, revealed, summaryPage = 0 } = activeLesson;
   const scene = loaded.lesson.scenes[at];
-  if (scene === undefined) return 'stay';
+  if (scene === undefined)
+    return summaryPage + 1 < splitSummary(loaded.lesson.end).length ? 'end' : 'stay';
   if (phase === 'opens') return 'wait';
   const advance = at === loaded.scenes.length - 1 ? 'end' : 'scene';
   if (phase === 'failed' || run === null) return advance;

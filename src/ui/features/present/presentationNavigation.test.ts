@@ -62,8 +62,8 @@ async function createTestApp(): Promise<App> {
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
 function describeState(app: App): string {
-  const { at = -1, revealed = false } = app.stores.lesson.getState().active ?? {};
-  return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getPendingPresentationStep(app)}`;
+  const { at = -1, revealed = false, summaryPage = 0 } = app.stores.lesson.getState().active ?? {};
+  return `${at + summaryPage} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getPendingPresentationStep(app)}`;
 }
 
 const waitUntilReady = async (app: App): Promise<string> => {
@@ -93,11 +93,15 @@ afterAll(() => {
 });
 
 describe('a presented lesson', () => {
-  const lessons = ['bully', 'ring'];
+  const lessons = [
+    ['bully', 1],
+    ['ring', 1],
+    ['tree', 2],
+  ] as const;
 
   it.each(lessons)(
     '%s advances to its end with Next and retraces every step with Back',
-    async (id) => {
+    async (id, summaryPages) => {
       const app = await createTestApp();
       const { load } = (await loadLessonCatalog()).find((one) => one.id === id)!;
       const loaded = await load();
@@ -109,7 +113,7 @@ describe('a presented lesson', () => {
       }
       const done = seen.map((one) => one.split(': ')[1]).join(' ');
       const scenes = loaded.lesson.scenes.map(({ ask }) => (ask ? '(play )+reveal ' : ''));
-      expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}end stay$`));
+      expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}(end ){${summaryPages}}stay$`));
       await advancePresentation(app);
       expect(await waitUntilReady(app), 'nothing comes after the end').toBe(seen.at(-1));
 

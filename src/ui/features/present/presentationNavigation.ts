@@ -63,6 +63,8 @@ export async function advancePresentation(app: App): Promise<void> {
   else if (active === null) playRunToNextStop(app);
   else if (step === 'play' || step === 'hurry') await playSceneToNextStop(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
+  else if (step === 'end' && active.at === active.loaded.scenes.length)
+    turnSummaryPage(app, active, 1);
   else if (step === 'scene' || step === 'end') goToLessonScene(app, active.at + 1);
 }
 
@@ -83,7 +85,8 @@ export function stepPresentationBack(app: App): void {
   const from = run?.from ?? null;
   const { playhead } = session;
   const isMoved = from !== null && (playhead.event > from.event || playhead.us > from.us);
-  if (scene === undefined || !isMoved) {
+  if (active.summaryPage) turnSummaryPage(app, active, -1);
+  else if (scene === undefined || !isMoved) {
     if (at > 0) goToLessonSceneEnd(app, at - 1);
   } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
   else {
@@ -92,6 +95,10 @@ export function stepPresentationBack(app: App): void {
     else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
+}
+
+function turnSummaryPage({ stores }: App, active: ActiveLesson, by: 1 | -1): void {
+  stores.lesson.setState({ active: { ...active, summaryPage: (active.summaryPage ?? 0) + by } });
 }
 
 function jumpTo({ session, controls }: App, stop: Playhead): void {

@@ -41,6 +41,8 @@ export interface ActiveLesson {
    */
   readonly at: number;
   readonly phase: LessonScenePhase;
+  /** The index of the summary's page that is presented. Defaults to the first. */
+  readonly summaryPage?: number;
   /** Positions the nodes in the cluster view during the lesson. */
   readonly chooseLayout?: NodeLayoutChooser;
   /**

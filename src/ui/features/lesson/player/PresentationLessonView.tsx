@@ -13,6 +13,7 @@ import {
   buildOpeningSlide,
   buildSolvedSlide,
   countSlideWords,
+  splitSummary,
 } from '../../../../lessons/slides';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
@@ -24,9 +25,6 @@ import { getOptionLetter } from '../../../../lessons/answerOptionLetters';
 import { useFitFontSize } from './useFitFontSize';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import './presentedLesson.css';
-
-/** A summary with more characters than this does not fit beside the cluster view on a small projector. */
-const MAX_SIDE_SUMMARY_LENGTH = 500;
 
 /** A scene with more words than this gets a wider column. */
 const MAX_NARROW_WORDS = 45;
@@ -40,52 +38,43 @@ interface Props {
 
 export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { loaded, at, phase, revealed } = activeLesson;
-  const { scenes, title, end = '' } = loaded.lesson;
+  const { loaded, at, phase, revealed, summaryPage = 0 } = activeLesson;
+  const { scenes, title, end = t('lesson.endSaid', { title }) } = loaded.lesson;
   const scene = scenes[at];
-  const text = useFitFontSize(`${at} ${phase} ${revealed}`);
+  const text = useFitFontSize(`${at} ${phase} ${revealed} ${summaryPage}`);
   const part = getSectionTitleAt(scenes, at);
-  const isWide = scene === undefined && end.length > MAX_SIDE_SUMMARY_LENGTH;
-  useLayoutFlag('wide-summary', isWide);
+  const pages = scene === undefined ? splitSummary(end) : [];
   const isBrief =
-    scene !== undefined &&
-    !showsGivens(activeLesson) &&
-    countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS;
+    scene === undefined ||
+    (!showsGivens(activeLesson) &&
+      countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS);
   const isCovered = useStore(useApp().stores.view, ({ panel }) => panel !== null);
   useLayoutFlag('brief-slide', isBrief && !isCovered);
   useLayoutFlag('short-say', Boolean(scene?.shortSay));
   return (
-    <section className="room" data-wide={isWide} aria-labelledby="room-title">
+    <section className="room" aria-labelledby="room-title">
       <p className="room__place">
         <span dir="auto">{part === '' ? title : part}</span>
         {scene !== undefined && <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>}
+        {pages.length > 1 && (
+          <span>{t('lesson.summaryPage', { at: summaryPage + 1, of: pages.length })}</span>
+        )}
       </p>
       <div className="room__text" ref={text}>
         <h2 dir="auto" id="room-title">
           {scene?.title ?? t('lesson.end')}
         </h2>
         {scene === undefined ? (
-          <LessonSummary activeLesson={activeLesson} />
+          <div className="room__summary" role="status">
+            {pages[summaryPage]?.map((one, index) => (
+              <Paragraph key={index} text={one} />
+            ))}
+          </div>
         ) : (
           <SceneText activeLesson={activeLesson} />
         )}
       </div>
     </section>
-  );
-}
-
-function LessonSummary({ activeLesson }: Props): ReactNode {
-  const { t } = useTranslation();
-  const { title, end = t('lesson.endSaid', { title }) } = activeLesson.loaded.lesson;
-  const lines = end.split('\n').filter((one) => one.trim());
-  return (
-    <div className="room__summary">
-      {lines.map((one, index) => (
-        <p dir="auto" key={index}>
-          <LessonText noGlossary text={one} />
-        </p>
-      ))}
-    </div>
   );
 }
 
