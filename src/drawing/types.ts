@@ -14,6 +14,7 @@ import type {
 } from '../engine/protocol';
 import type { ClusterStatus } from '../measure/clusterStatus';
 import type { LogCell } from '../session/logs/logGrid';
+import type { FigureMarks } from './figureTypes';
 import type { NodeLabelFormat } from './nodes/labelSizes';
 import type { NodeLayoutChooser } from './layout/nodeLayout';
 
@@ -549,6 +550,11 @@ export interface StageScene {
   readonly ring: readonly RingSuccessorArrow[];
   readonly ties: readonly ConnectionLineMark[];
   readonly nodes: readonly NodeDrawingData[];
+  /** The nodes for which there is no room, at the mark that stands for them. */
+  readonly folded: readonly (Point & { readonly id: NodeId })[];
+  readonly figures?: FigureMarks;
+  /** The zoom that the painter applies to figures, panels and cards. All other marks include it. */
+  readonly magnification?: StageZoom;
   readonly messages: readonly MessageDrawingData[];
   readonly breaks: readonly MessageDropMark[];
   readonly stroke: PartitionStrokePreview | null;

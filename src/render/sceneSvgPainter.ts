@@ -1,11 +1,12 @@
 /**
  * Paints the cluster view into an SVG element without React, reusing elements and writing only
- * changed attributes. The layers, bottom first, are: network, logs, card, connections, messages, nodes, dropped
+ * changed attributes. The layers, bottom first, are: cards, network, logs, figures, connections, messages, nodes, dropped
  * messages, labels, the user's stroke.
  */
 import type { StageScene } from '../drawing/types';
 import type { SvgElementFactory } from './cachedSvgElements';
 import { CachedSvgElement, appendSvgChild } from './cachedSvgElements';
+import { FigurePainter } from './figurePainter';
 import { LogGridPainter } from './logGridPainter';
 import { NetworkPainter } from './networkPainter';
 import { NodeLabelPainter } from './nodeLabelPainter';
@@ -25,6 +26,8 @@ export class StageSvgPainter {
   private readonly root: CachedSvgElement;
   private readonly nodeLayer: CachedSvgElement;
   private readonly tieLayer: CachedSvgElement;
+  private readonly magnified: readonly CachedSvgElement[];
+  private readonly figures: FigurePainter;
   private readonly logs: LogGridPainter;
   private readonly network: NetworkPainter;
   private readonly connections: ConnectionPainter;
@@ -43,9 +46,13 @@ export class StageSvgPainter {
       if (hidden) group.set('aria-hidden', 'true');
       return group;
     };
+    const cards = layer('layer-card', true);
     const under = layer('layer-ground', true);
     this.logs = new LogGridPainter(make, layer('layer-logs', true));
-    this.card = new RecordCardPainter(make, layer('layer-card', true));
+    this.card = new RecordCardPainter(make, cards);
+    const figures = layer('layer-figures', true);
+    this.figures = new FigurePainter(make, figures);
+    this.magnified = [cards, figures];
     const ties = layer('layer-ties', true);
     const messages = layer('layer-messages', true);
     const nodes = layer('layer-nodes', false);
@@ -65,6 +72,10 @@ export class StageSvgPainter {
 
   paint(scene: StageScene): void {
     this.root.set('viewBox', `0 0 ${scene.width} ${scene.height}`).set('data-us', String(scene.us));
+    const { x = 0, y = 0, scale = 1 } = scene.magnification ?? {};
+    for (const layer of this.magnified)
+      layer.set('transform', `translate(${-x} ${-y}) scale(${scale})`);
+    this.figures.paint(scene.figures);
     this.network.paint(scene);
     this.logs.paint(scene);
     this.connections.paint(scene);

@@ -16,7 +16,7 @@ export const WATCH_PARTS = ['line', 'eye', 'solid'] as const;
 /** An arrow that is too short for an eye of this size has none. */
 const MIN_EYE_SIZE = 8;
 
-function buildEyePath({ x, y }: Point, size: number): string {
+export function buildEyePath({ x, y }: Point, size: number): string {
   const half = roundToTenth(size);
   const lid = roundToTenth(size * 1.2);
   return `M${formatPoint({ x: x - half, y })}q${half} ${-lid} ${2 * half} 0q${-half} ${lid} ${-2 * half} 0Z`;

@@ -100,6 +100,13 @@ export interface NodeLayoutTopology {
   readonly layOut?: GraphLayoutFunction | undefined;
 }
 
+export interface LinkCourse {
+  readonly start: Point;
+  readonly end: Point;
+  /** How far the middle bends to the left of the direction of travel, in px. */
+  readonly bow?: number;
+}
+
 /** The final node positions and sizes of a layout, without any transition applied. */
 export interface NodeLayout {
   readonly detail: LabelDetailLevel;
@@ -110,6 +117,14 @@ export interface NodeLayout {
    */
   readonly radius: number;
   readonly nodeRadius: number;
+  /** The nodes whose radius is not `nodeRadius`. */
+  readonly radii?: ReadonlyMap<NodeId, number>;
+  /** Returns the way of a link's messages, or null for the straight line between the nodes at `a` and `b`. */
+  readonly route?: (from: NodeId, to: NodeId, a: Point, b: Point) => LinkCourse | null;
+  /** Boxes that the names of messages must not cover. */
+  readonly obstacles?: readonly Box[];
+  /** The nodes glide to their positions when this changes. */
+  readonly glideKey?: string;
   /** Radius reserved for a node, including the timer ring around it. */
   readonly clearance: number;
   readonly narrow: boolean;
@@ -370,15 +385,7 @@ export function computeNodeLayout(
       outward.set(id, out);
     }
   }
-  for (const id of topology.ids) {
-    const given = getOwnProperty(stage.positions, id);
-    if (given !== undefined) {
-      positions.set(id, {
-        x: given[0] * (stage.fullSize?.width ?? width),
-        y: given[1] * (stage.fullSize ?? stage).height,
-      });
-    }
-  }
+  applyManualPositions(positions, topology.ids, stage);
 
   const center = round?.center ?? { x: width / 2, y: stage.height / 2 };
   const wide = round?.wide ?? 1;
@@ -412,6 +419,18 @@ export function computeNodeLayout(
     reserved: stage.reserved,
     graph: topology.graph,
   };
+}
+
+export function applyManualPositions(
+  positions: Map<NodeId, Point>,
+  ids: readonly NodeId[],
+  stage: StageLayoutOptions,
+): void {
+  const { width, height } = stage.fullSize ?? stage;
+  for (const id of ids) {
+    const given = getOwnProperty(stage.positions, id);
+    if (given !== undefined) positions.set(id, { x: given[0] * width, y: given[1] * height });
+  }
 }
 
 export function areInDifferentPartitions({ groupOf }: NodeLayout, a: NodeId, b: NodeId): boolean {

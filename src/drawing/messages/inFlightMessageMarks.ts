@@ -351,7 +351,12 @@ function getRouteFinder(
   const sides = zoom ? [] : [-width, width].map((x): Box => ({ x, y: 0, w: width, h: height }));
   const paths = new MessagePathCache(plan, plan.positions);
   const eyes = listRimEyeBoxes(algorithm.presentation.chain?.(world) ?? [], plan);
-  const routes = new MessageRouteFinder(paths, [...labels, ...sides, ...eyes]);
+  const routes = new MessageRouteFinder(paths, [
+    ...labels,
+    ...sides,
+    ...eyes,
+    ...(plan.obstacles ?? []),
+  ]);
   cache.settled = { plan, places, routes };
   return routes;
 }

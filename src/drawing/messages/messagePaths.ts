@@ -81,20 +81,25 @@ export class MessagePathCache {
 
   private createPath(from: NodeId, to: NodeId): MessagePath {
     const { plan } = this;
-    const a = this.positions.get(from) ?? plan.center;
-    const b = this.positions.get(to) ?? plan.center;
+    const sender = this.positions.get(from) ?? plan.center;
+    const receiver = this.positions.get(to) ?? plan.center;
+    const course = plan.route?.(from, to, sender, receiver);
+    const [a, b] = course ? [course.start, course.end] : [sender, receiver];
     const dx = b.x - a.x;
     const dy = b.y - a.y;
     const whole = Math.hypot(dx, dy) || 1;
     const ux = dx / whole;
     const uy = dy / whole;
     const out = getMessageLaneNormal(ux, uy);
-    const offset = this.computeDetour(from, to, { ux, uy, whole }, out);
-    const leave = Math.min(Math.sqrt(plan.clearance ** 2 - offset * offset), whole / 2);
+    const offset = course ? 0 : this.computeDetour(from, to, { ux, uy, whole }, out);
+    const leave = course
+      ? 0
+      : Math.min(Math.sqrt(plan.clearance ** 2 - offset * offset), whole / 2);
     const point = (along: number): Point => ({
       x: a.x + ux * along + out.x * offset,
       y: a.y + uy * along + out.y * offset,
     });
+    const givenBow = (course?.bow ?? 0) * (out.x * uy - out.y * ux) || 0;
     const start = point(leave);
     const end = point(Math.max(leave, whole - leave));
     return {
@@ -109,7 +114,10 @@ export class MessagePathCache {
       outX: out.x,
       outY: out.y,
       length: Math.max(1, whole - 2 * leave),
-      bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
+      bow:
+        plan.detail === 'dots' && !course
+          ? this.computeBend(from, to, { ux, uy, whole }, out, offset)
+          : givenBow,
       partitionLineAt: getStopBeforePartitionGap(plan.partitionGap, start, end, leave),
     };
   }

@@ -2,7 +2,7 @@
 import type { CommandAction, NodeId, WorldView } from '../../engine/protocol';
 import { hasEdge } from '../../lib/graphs/graphSearch';
 import { distance } from '../geometry';
-import type { Point, PartitionStrokePreview } from '../types';
+import type { Point, PartitionStrokePreview, StageScene } from '../types';
 
 type NodePair = readonly [NodeId, NodeId];
 type Connectivity = Pick<WorldView, 'ids' | 'linked' | 'topology'>;
@@ -150,6 +150,15 @@ export function previewPartitionStroke(
   const from = world.ids.filter((id) => crossed.some(([a]) => a === id));
   const to = world.ids.filter((id) => crossed.some(([, b]) => b === id));
   return { points, pairs: getPairsBetween(world, from, to), groups: null, separated: [] };
+}
+
+export function previewStrokeInScene(
+  world: Connectivity,
+  { nodes, folded }: StageScene,
+  points: readonly Point[],
+): PartitionStrokePreview {
+  const positions = new Map([...nodes, ...folded].map((node) => [node.id, node]));
+  return previewPartitionStroke(world, positions, points);
 }
 
 /**

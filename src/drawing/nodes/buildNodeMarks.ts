@@ -373,7 +373,7 @@ export function buildNodeDrawingData(
     id: node.id,
     x: point.x,
     y: point.y,
-    radius: plan.nodeRadius,
+    radius: plan.radii?.get(node.id) ?? plan.nodeRadius,
     glyph: getNodeRoleIcon(context, node),
     kind: kind?.glyph ?? 'server',
     kindWord: kind?.word ?? '',

@@ -9,6 +9,7 @@ import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/renderRunSvg';
 import { renderSvgDocument } from '../../../export/svgDocument';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
+import { loadSceneBuilder } from '../../../drawing/loadSceneBuilder';
 import type { StageExportOptions } from '../../../export/clusterViewImage';
 import {
   getExportedStageHeight,
@@ -74,6 +75,7 @@ async function prepareSession(
   source: AnimationSource,
   isWanted: () => boolean,
 ): Promise<Session | null> {
+  await loadSceneBuilder(source.algorithm);
   const session = createSession(source.scenario, source.algorithm);
   const isComputed = await runInTimeSlices(
     () => session.computeTo(source.toUs, EVENTS_PER_SLICE),

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../engine/protocol';
 import {
   getPartitionCommandForStroke,
-  previewPartitionStroke,
+  previewStrokeInScene,
 } from '../../../drawing/network/partitionStroke';
 import { toRelativeStagePosition } from '../../../drawing/layout/nodeLayout';
 import type { Point, StageScene, StageViewOptions } from '../../../drawing/types';
@@ -48,10 +48,9 @@ function finishStroke(
   points: readonly Point[],
 ): void {
   if (scene === null) return;
-  const positions = new Map<NodeId, Point>(scene.nodes.map((node) => [node.id, node]));
   const command = getPartitionCommandForStroke(
     session.world,
-    previewPartitionStroke(session.world, positions, points),
+    previewStrokeInScene(session.world, scene, points),
   );
   if (command === null) return;
   markSuggestionDone('swipe');

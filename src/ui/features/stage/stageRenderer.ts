@@ -5,11 +5,8 @@
 import type { NodeId } from '../../../engine/protocol';
 import type { SvgElementFactory } from '../../../render/cachedSvgElements';
 import { StageSvgPainter, createDomSvgElementFactory } from '../../../render/sceneSvgPainter';
-import {
-  buildStageScene,
-  createStageSceneCache,
-  getTargetNodeLayout,
-} from '../../../drawing/buildScene';
+import { createStageSceneCache } from '../../../drawing/clusterScene';
+import { getSceneBuilder, loadSceneBuilder } from '../../../drawing/loadSceneBuilder';
 import { interpolateNodePositions } from '../../../drawing/layout/nodeLayout';
 import type { NodeLayout } from '../../../drawing/layout/nodeLayout';
 import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../drawing/types';
@@ -44,6 +41,7 @@ export class StageRenderer {
   /** The most recently painted drawing of the cluster, or null before the first frame. */
   scene: StageScene | null = null;
   private plan: NodeLayout | null = null;
+  private loadFailure: Error | null = null;
   private groups = '';
   private nodes = '';
   private glide: { readonly from: ReadonlyMap<NodeId, Point>; startMs: number } | null = null;
@@ -57,11 +55,18 @@ export class StageRenderer {
     this.painter = new StageSvgPainter(svg, make, describe);
   }
 
-  /** Paints one frame. Returns true while nodes are still animating to new positions. */
+  /** Paints one frame. Returns true while nodes are still moving, or the layout is loading. */
   paint(run: RunView, view: StageRendererOptions, wallMs: number): boolean {
     if (view.width <= 0 || view.height <= 0) return false;
-    const glide = this.glideAt(run, { ...view, glide: null }, wallMs);
-    this.scene = buildStageScene(run, { ...view, glide }, this.memory);
+    const builder = getSceneBuilder(run.algorithm);
+    if (builder === null) {
+      if (this.loadFailure) throw this.loadFailure;
+      loadSceneBuilder(run.algorithm).catch((error: Error) => (this.loadFailure = error));
+      return true;
+    }
+    const plan = builder.getTargetNodeLayout(run, { ...view, glide: null }, this.memory);
+    const glide = this.glideAt(run, plan, wallMs);
+    this.scene = builder.buildStageScene(run, { ...view, glide }, this.memory);
     this.painter.paint(this.scene);
     return this.glide !== null;
   }
@@ -71,12 +76,11 @@ export class StageRenderer {
   }
 
   /**
-   * Starts animating the nodes to new positions if the network partition has changed, and returns
+   * Starts animating the nodes to new positions if the partition or their order has changed, and returns
    * the animation's progress.
    */
-  private glideAt(run: RunView, view: StageViewOptions, wallMs: number): StageViewOptions['glide'] {
-    const plan = getTargetNodeLayout(run, view, this.memory);
-    const groups = groupsKey(run);
+  private glideAt(run: RunView, plan: NodeLayout, wallMs: number): StageViewOptions['glide'] {
+    const groups = `${groupsKey(run)};${plan.glideKey}`;
     const nodes = run.world.ids.join(' ');
     if (this.plan !== plan) {
       const moves = this.plan !== null && groups !== this.groups && nodes === this.nodes;

@@ -1,5 +1,6 @@
-/** Loads the code that a run needs: the algorithm, its workload, its bug and its properties. */
+/** Loads the code that a run needs: the algorithm, its workload, its bug, its layout and its properties. */
 import { loadAlgorithm } from '../../../algorithms/registry';
+import { loadSceneBuilder } from '../../../drawing/loadSceneBuilder';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
@@ -27,6 +28,7 @@ export async function loadAlgorithmWithProperties(
     loadWithOptionalWorkload(id, workload, bug),
     loadProperties(id, workload),
   ]);
+  if (algorithm !== null) await loadSceneBuilder(algorithm);
   return algorithm;
 }
 
