@@ -1,4 +1,5 @@
 /** Types for the lines, tags and headings that a declared layout adds to the cluster view. */
+import type { LegendKey } from './legend/legendSymbolIds';
 import type { Box, Point, TextMark } from './types';
 
 export interface FigureLineMark {
@@ -10,6 +11,9 @@ export interface FigureLineMark {
   readonly cornerRadius?: number;
   readonly end?: 'arrow' | 'dot' | undefined;
   readonly eye?: Point | undefined;
+  /** The line's entry in the legend, and a text key that replaces the entry's usual text. */
+  readonly legend?: LegendKey;
+  readonly word?: string;
 }
 
 /** A short text in a pill, such as "5 more". */

@@ -154,6 +154,8 @@ export interface NetworkLinkMark {
   readonly crossesPartition: boolean;
   /** True if a command changed the link's settings in either direction during the run. */
   readonly altered: boolean;
+  /** The nodes whose only visible way to the others is this line. A stroke across it cuts them off. */
+  readonly carries?: readonly NodeId[];
   readonly picked: boolean;
 }
 

@@ -194,6 +194,12 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   vote: () => <path className="vote-line" d="M-13 0H13" />,
   bar: () => renderBar(false),
   barUngranted: () => renderBar(true),
+  owns: () => (
+    <g className="figure-line is-plain">
+      <path className="watch-line" d="M-14 0H10" />
+      <circle className="watch-solid" cx={10} r={4} />
+    </g>
+  ),
   tie: () => <path className="tie" d="M-13 0H13" />,
   parent: () => <path className="tree-edge" d="M-13 0H11L4 3.5V-3.5L11 0" />,
   ringStep: () => (

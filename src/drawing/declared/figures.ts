@@ -1,13 +1,19 @@
 /** The parts that declared layouts share: a plan of fixed positions, folding, tags, tears and watch arrows. */
 import type { NodeId, WorldView } from '../../engine/protocol';
 import { getPartitionSides } from '../../lib/graphs/partitionSides';
+import type { RunView } from '../../session/types';
 import type { FigureLineMark, FigureTagMark } from '../figureTypes';
 import { estimateTextWidth } from '../fontMetrics';
 import { distance } from '../geometry';
 import type { NodeLayout } from '../layout/nodeLayout';
 import { getNodeRadiusWithRing } from '../layout/nodeSizes';
 import { NODE_LABEL_SIZE_BY_DETAIL_LEVEL } from '../nodes/labelSizes';
-import type { Point, StageViewOptions } from '../types';
+import { measureMessagePill } from '../messages/messagePillSizes';
+import {
+  getCurrentNetworkSettings,
+  hasModifiedLinkSettings,
+} from '../network/currentNetworkSettings';
+import type { MessageDrawingData, NetworkLinkMark, Point, StageViewOptions } from '../types';
 
 /** Returns a plan without a disc, in which a partition moves nothing. */
 export function createFixedPlan(
@@ -100,4 +106,63 @@ export function getWatchStyle(
   const isRunning = (id: NodeId): boolean => node(id).up && !node(id).paused;
   if (!isRunning(watcher)) return { tone: 'plain', isDashed: true, end: 'arrow' };
   return { tone: target === null || isRunning(target) ? 'ink' : 'alarm', end: 'arrow' };
+}
+
+/** True if a partition, and not only a cut link, separates two nodes. */
+export const areApart = ({ groups, linked }: WorldView, a: NodeId, b: NodeId): boolean =>
+  !linked(a, b) && !linked(b, a) && !groups.some((ids) => ids.includes(a) && ids.includes(b));
+
+/** Returns the link along a line, so that it can be picked, and shows when it is cut or altered. */
+export function buildLink(
+  run: RunView,
+  { pickedLink }: StageViewOptions,
+  a: NodeId,
+  b: NodeId,
+  from: Point,
+  to: Point,
+): NetworkLinkMark {
+  const [isForwardUp, isBackwardUp] = [run.world.linked(a, b), run.world.linked(b, a)];
+  const isReversed = isBackwardUp && !isForwardUp;
+  return {
+    a: isReversed ? b : a,
+    b: isReversed ? a : b,
+    from: isReversed ? to : from,
+    to: isReversed ? from : to,
+    state: isForwardUp === isBackwardUp ? (isForwardUp ? 'whole' : 'cut') : 'oneWay',
+    isEdge: false,
+    partitionLineAt: 0.5,
+    partitionLineEnd: 0.5,
+    crossesPartition: areApart(run.world, a, b),
+    altered: hasModifiedLinkSettings(getCurrentNetworkSettings(run), a, b),
+    picked: pickedLink !== null && pickedLink.includes(a) && pickedLink.includes(b),
+  };
+}
+
+/** Of the folded nodes' messages, keeps the oldest of each direction and kind, with a count unless it is routine. */
+export function mergeFoldedMessages(
+  messages: readonly MessageDrawingData[],
+  folded: ReadonlySet<NodeId>,
+): readonly MessageDrawingData[] {
+  if (folded.size === 0) return messages;
+  const groups = new Map<string, { readonly mark: MessageDrawingData; count: number }>();
+  for (const mark of messages) {
+    const [isFrom, isTo] = [folded.has(mark.from), folded.has(mark.to)];
+    if (isFrom && isTo) continue;
+    const isMerged = (isFrom || isTo) && !mark.picked;
+    const key = isMerged ? `${mark.angle} ${mark.form === 'tick'} ${mark.word}` : mark.name;
+    const group = groups.get(key);
+    if (group) group.count++;
+    else groups.set(key, { mark, count: 1 });
+  }
+  return [...groups.values()].map(({ mark, count }) => {
+    if (count === 1 || mark.form === 'tick') return mark;
+    const text = `×${count}`;
+    return {
+      ...mark,
+      ...measureMessagePill(mark.shape, text, 'compact'),
+      form: 'pill',
+      text,
+      isHeartbeat: false,
+    };
+  });
 }

@@ -105,6 +105,8 @@ export interface LinkCourse {
   readonly end: Point;
   /** How far the middle bends to the left of the direction of travel, in px. */
   readonly bow?: number;
+  /** True if there is no room for names, so that the messages are always dots. */
+  readonly isUnnamed?: boolean;
 }
 
 /** The final node positions and sizes of a layout, without any transition applied. */

@@ -156,6 +156,8 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
   }
   for (const step of scene.ring) collector.add(step.closed ? 'closed' : 'ringStep');
   for (const tie of scene.ties) collector.add(tie.kind, tie.word);
+  for (const { legend, word } of scene.figures?.lines ?? [])
+    if (legend) collector.add(legend, word);
   for (const mark of scene.breaks) collector.add(mark.kind === 'loss' ? 'lost' : 'broken');
   for (const node of scene.nodes) collectNode(collector, node);
   for (const mark of scene.messages) collectMessage(collector, mark);
@@ -193,6 +195,7 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'parent',
   'watch',
   'watchSilent',
+  'owns',
   'vote',
   'bar',
   'asking',

@@ -29,6 +29,7 @@ export type LegendKey =
   | 'watch'
   | 'watchSilent'
   | 'watchPaused'
+  | 'owns'
   | 'vote'
   | 'bar'
   | 'barUngranted'

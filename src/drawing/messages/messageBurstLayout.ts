@@ -342,7 +342,9 @@ export function layoutInFlightMessages(
   cache: { burst: CachedInFlightMessageLayout | null },
 ): InFlightMessageLayout {
   if (maxDetail === 'dots') return DOTS_ONLY;
-  const members = getBurstMessages(run, all);
+  const members = getBurstMessages(run, all).filter(
+    ({ from, to }) => !routes.paths.get(from, to).isUnnamed,
+  );
   const held = run.world.holding.includes('messages');
   const waiting = held ? heldObstacles(queues, run.flights()) : [];
   const heldKey = waiting.map(({ member }) => member.sent).join(' ');

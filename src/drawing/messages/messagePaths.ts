@@ -37,6 +37,7 @@ export interface MessagePath {
    * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
    */
   readonly bow: number;
+  readonly isUnnamed?: boolean | undefined;
   /** Where a message stops if the link is cut, as a fraction of the path's length. */
   readonly partitionLineAt: number;
 }
@@ -118,6 +119,7 @@ export class MessagePathCache {
         plan.detail === 'dots' && !course
           ? this.computeBend(from, to, { ux, uy, whole }, out, offset)
           : givenBow,
+      isUnnamed: course?.isUnnamed,
       partitionLineAt: getStopBeforePartitionGap(plan.partitionGap, start, end, leave),
     };
   }

@@ -125,16 +125,23 @@ function findCrossedLinks(
 /**
  * Computes what a stroke would cut. In a topology, that is the edges it crosses. The links of a full
  * mesh are not drawn, so there a stroke that gets most of the way across partitions the cluster, and a
- * shorter one does nothing.
+ * shorter one does nothing. If the stroke crosses lanes, it cuts off their nodes, which are `detached`.
  */
 export function previewPartitionStroke(
   world: Connectivity,
   positions: ReadonlyMap<NodeId, Point>,
   points: readonly Point[],
+  detached: readonly NodeId[] = [],
 ): PartitionStrokePreview {
   const before = findConnectedNodeGroups(world, []);
   let crossed = getReach(points) < MIN_STROKE_PX ? [] : findCrossedLinks(world, positions, points);
-  if (!world.topology && findConnectedNodeGroups(world, crossed).length === before.length) {
+  if (detached.length > 0)
+    crossed = getPairsBetween(
+      world,
+      detached,
+      world.ids.filter((id) => !detached.includes(id)),
+    );
+  else if (!world.topology && findConnectedNodeGroups(world, crossed).length === before.length) {
     const all = findCrossedLinks(world, positions, completeStroke(points));
     crossed = 2 * crossed.length > all.length ? all : [];
   }
@@ -154,11 +161,16 @@ export function previewPartitionStroke(
 
 export function previewStrokeInScene(
   world: Connectivity,
-  { nodes, folded }: StageScene,
+  { nodes, folded, links }: StageScene,
   points: readonly Point[],
 ): PartitionStrokePreview {
   const positions = new Map([...nodes, ...folded].map((node) => [node.id, node]));
-  return previewPartitionStroke(world, positions, points);
+  const crossed = links.filter(({ from, to }) => doesStrokeSeparate(points, from, to));
+  // Lanes are close together, so a shorter stroke counts.
+  const cutsLanes =
+    getReach(points) >= MIN_STROKE_PX / 2 && crossed.every(({ carries }) => carries);
+  const detached = cutsLanes ? crossed.flatMap(({ carries = [] }) => carries) : [];
+  return previewPartitionStroke(world, positions, points, detached);
 }
 
 /**

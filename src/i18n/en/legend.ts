@@ -38,6 +38,7 @@ export const legendTexts = {
   'legend.vote': 'vote counted',
   'legend.bar': 'time left',
   'legend.barUngranted': 'time not granted',
+  'legend.owns': 'owns',
   'legend.tie': 'connected',
   'legend.parent': 'spanning tree, pointing to the parent',
   'legend.ringStep': 'successor',
