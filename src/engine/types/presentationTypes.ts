@@ -112,6 +112,12 @@ export interface BlockingLease {
   readonly label: string;
 }
 
+/** When a lease or session ends for its holder and for its grantor. A side that has none is null. */
+export interface LeaseDeadlines {
+  readonly holder: Deadline | null;
+  readonly service: Deadline | null;
+}
+
 /** An algorithm-specific sentence that explains why there is no leader yet. */
 export interface LeaderlessExplanation extends TranslatablePhrase {
   /**
@@ -247,6 +253,8 @@ export interface Presentation {
    * there is none. Called only while there is no leader.
    */
   readonly heldBy?: (world: WorldView) => BlockingLease | null;
+  /** Returns a live node's lease or session, for the Node panel and captions. */
+  readonly lease?: (world: WorldView, node: NodeId) => LeaseDeadlines | null;
   /**
    * Returns a sentence that explains why there is no leader, or null if the algorithm has nothing
    * specific to say.
@@ -332,6 +340,8 @@ export interface Presentation {
   readonly variables: (state: LayerState) => readonly {
     readonly name: string;
     readonly value: Json;
+    /** Replaces `value` on the page. JSON output keeps `value`. */
+    readonly shown?: Json;
     readonly durable: boolean;
     readonly help?: string;
   }[];

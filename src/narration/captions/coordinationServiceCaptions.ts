@@ -19,7 +19,7 @@ export function describeLeaderUnableToRenewLease(
   node: NodeId,
 ): TranslatablePhrase | null {
   const { world, algorithm } = run;
-  const { paused, state } = world.node(node);
+  const { paused } = world.node(node);
   if (algorithm.leadershipRule !== 'granted' || world.leaderships.length === 0 || paused)
     return null;
   const byQuorum = needsQuorum(algorithm);
@@ -33,9 +33,7 @@ export function describeLeaderUnableToRenewLease(
   const values = byQuorum
     ? { node, reached, total: grantors.length, needed }
     : { node, servers: formatNameList(grantors) };
-  const lease = algorithm.presentation
-    .decorations(state, world, node)
-    .find((one) => one.kind === 'lease');
+  const lease = algorithm.presentation.lease?.(world, node);
   const countdown = getCountdown(run, lease?.service ?? null);
   return createNarrationPhrase(countdown ? `${key}Until` : key, { ...values, ...countdown });
 }

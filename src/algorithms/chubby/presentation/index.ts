@@ -1,7 +1,6 @@
-/** Defines how Chubby is drawn, using only data and pure functions. Replicas appear above the clients. */
+/** Defines how Chubby is drawn, using only data and pure functions. */
 import type {
   AnyMessage,
-  BlockingLease,
   LeaderlessExplanation,
   MessageStyle,
   WorldView,
@@ -10,9 +9,12 @@ import { formatMs, listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
 import type { PresentationOptions } from '../../../sdk/types';
 import { getMajoritySize } from '../../shared/quorum';
+import { STORE_RULE } from '../../shared/storePanel';
 import type { ClientState, Params, ReplicaState } from '../protocol/types';
-import { getClientDecorations, getReplicaDecorations } from './decorations';
+import { findLeaseDeadlines, getClientDecorations, getReplicaDecorations } from './decorations';
+import { findBlockingLease } from './masterLease';
 import { getCaptionValues } from './rules/shared';
+import { describeStore } from './store';
 import { texts } from './texts';
 
 const GRANT = { shape: 'grant', color: 'yes' } as const;
@@ -57,30 +59,6 @@ const messages: NonNullable<PresentationOptions['messages']> = {
   CONTENTS_SET: styleReply('CONTENTS_SET', 'CS', 'done', 'generation'),
   RELEASE: withCarried('generation', { initial: 'REL', shape: 'announce' }),
 };
-
-/**
- * Finds a former master's lease that still prevents an election, because too many replicas have
- * promised not to vote until it expires.
- */
-export function findBlockingLease(world: WorldView): BlockingLease | null {
-  const live = world.candidates.filter((id) => world.node(id).up);
-  const bound = live.flatMap((id) => {
-    const { state, clock } = world.node(id);
-    const { promisedTo: of, promiseUntil: untilUs } = state as ReplicaState;
-    const left = untilUs === null ? 0 : untilUs - clock.localUs;
-    return of === null || untilUs === null || left <= 0 ? [] : [{ id, of, untilUs, left }];
-  });
-  const free = live.length - getMajoritySize(world.candidates.length);
-  const last = bound.sort((a, b) => b.left - a.left)[free];
-  if (last === undefined || bound.some(({ of }) => of !== last.of)) return null;
-  const { of, id: clock, untilUs } = last;
-  const { up, state } = world.node(of);
-  // If the promised node is a running candidate, the promises are votes in its election and not an
-  // old lease.
-  if (up && (state as ReplicaState).role === 'candidate') return null;
-  const { leaseUs: wholeUs } = world.params as Params;
-  return { what: 'held.lease', of, until: { untilUs, clock }, wholeUs, label: 'mark.held' };
-}
 
 /**
  * Explains the missing master when too few replicas can vote, because restarted replicas must first
@@ -163,7 +141,6 @@ export const presentation: PresentationOptions = {
   },
   kinds: {
     replica: { glyph: 'store', place: 'service' },
-    // No badge: the only number shown on a client is the generation of its lock.
     client: { glyph: 'client', badge: () => null, variables: getClientVariables },
   },
   grants: ['VOTE', 'OPENED', 'LOCK', 'CONTENTS_SET'],
@@ -200,5 +177,8 @@ export const presentation: PresentationOptions = {
     world.node(node).kind === 'client'
       ? getClientDecorations(state as ClientState, world, node)
       : getReplicaDecorations(state as ReplicaState, world, node),
+  store: describeStore,
+  centerText: STORE_RULE,
+  lease: findLeaseDeadlines,
   texts,
 };

@@ -1,7 +1,11 @@
 /** The texts that no other declaration holds. */
 import type { Texts } from '../../../engine/protocol';
+import { lockTexts } from '../../shared/lockRows';
+import { storePanelTexts } from '../../shared/storePanel';
 
 export const texts: Texts = {
+  ...storePanelTexts,
+  ...lockTexts,
   toWin: 'A replica becomes the master once a majority has voted for it.',
 
   'word.VOTE.yes': 'Yes',
@@ -27,19 +31,28 @@ export const texts: Texts = {
   'mark.promises': 'votes',
   'mark.leader': 'master (holds the master lease)',
   'mark.claims': 'stale master',
-  'mark.spent': 'has lost the lock without knowing it',
   'held.lease': 'lease',
   'awaits.promises':
     'There is no master. After a restart, {{nodes, node}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',
   'mark.held': 'time until a new master can be elected',
-  'mark.lease': 'lease time left (outer ring: grantor, inner ring: holder)',
-  'mark.session': 'lease time left (outer ring: grantor, inner ring: holder)',
-  'mark.grace': 'time left in the grace period',
-  'mark.lockDelay': 'time left in the lock-delay',
   'mark.primary': 'primary (the client that holds the lock)',
-  'mark.lock': 'lock generation (higher is newer)',
-  'mark.lock.name': 'generation',
   'mark.tie': 'the client’s master',
+
+  'store.rule': 'The lock holder is the primary',
+  'store.rule.detail': 'The lock is freed when its session expires',
+  'store.servers': '{{servers}} replicas',
+  'store.generation': 'generation {{generation}}',
+  'store.master': 'Master',
+  'store.lease': 'by majority',
+  'store.noLease': 'no lease',
+  'store.notRenewed': 'not renewed',
+  'belief.seeks': 'looks for the master',
+  'belief.opens': 'opens a session',
+  'belief.primary': 'Primary',
+  'belief.paused': 'Paused primary',
+  'belief.stale': 'Stale primary',
+  'belief.jeopardy': 'In jeopardy',
+  'belief.grace': 'grace period ends in',
 
   'action.release': 'Release the lock',
 

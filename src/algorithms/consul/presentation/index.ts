@@ -1,14 +1,5 @@
-/**
- * Presentation of Consul: servers are drawn above the candidates, each candidate has a line to its
- * server, and each session is drawn as two countdown arcs. Contains only data and pure functions.
- */
-import type {
-  BlockingLease,
-  Deadline,
-  NodeDecoration,
-  NodeId,
-  WorldView,
-} from '../../../engine/protocol';
+/** Defines how Consul is drawn, using only data and pure functions. Raft draws its own details. */
+import type { BlockingLease, WorldView } from '../../../engine/protocol';
 import { formatMs } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
 import type { PresentationOptions } from '../../../sdk/types';
@@ -21,11 +12,19 @@ import {
   serverKind,
   serverRoles,
 } from '../../shared/raftStore/presentation';
-import { findLatestDatabase, listLiveServers } from '../../shared/raftStore/server';
+import { findLatestDatabase } from '../../shared/raftStore/server';
+import { STORE_RULE } from '../../shared/storePanel';
 import { EMPTY_LOCK_KEY } from '../protocol/database';
 import { getRenewIntervalUs } from '../protocol/params';
 import { raft } from '../protocol/server';
 import type { ClientState, Database, Params, ServerState } from '../protocol/types';
+import {
+  describeStore,
+  findLockDelay,
+  findServerSessionExpiry,
+  findSessionDeadlines,
+  getClientDecorations,
+} from './store';
 import { texts } from './texts';
 
 const GRANT = { shape: 'grant', color: 'yes' } as const;
@@ -60,24 +59,11 @@ const messages: NonNullable<PresentationOptions['messages']> = {
 };
 
 /**
- * Returns when a session expires on the Raft leader's clock, or null if no running server has a
- * timer for it.
- */
-function findServerSessionExpiry(session: number, world: WorldView): Deadline | null {
-  for (const id of listLiveServers(world)) {
-    const { timers } = world.node(id).state as ServerState;
-    const found = timers.find((one) => one.session === session);
-    if (found !== undefined) return { untilUs: found.endUs, clock: id };
-  }
-  return null;
-}
-
-/**
  * While there is no leader, finds what blocks the lock: a former holder's session or the
  * lock-delay.
  */
 function findLockBlocker(world: WorldView): BlockingLease | null {
-  const { ttlUs, lockDelayUs } = world.params as Params;
+  const { ttlUs } = world.params as Params;
   const key = findLatestDatabase<Database>(world)?.key ?? null;
   if (key !== null && key.holder !== null && key.session !== null) {
     const { holder: of, session } = key;
@@ -89,49 +75,8 @@ function findLockBlocker(world: WorldView): BlockingLease | null {
     const wholeUs = 2 * ttlUs;
     return { what: 'held.session', of, isOld: up, until, wholeUs, label: 'mark.held' };
   }
-  for (const id of listLiveServers(world)) {
-    const { role, freeAt } = world.node(id).state as ServerState;
-    if (role !== 'leader' || freeAt === null) continue;
-    const until = { untilUs: freeAt, clock: id };
-    return { what: 'held.lock', of: null, until, wholeUs: lockDelayUs, label: 'mark.lockDelay' };
-  }
-  return null;
-}
-
-function getClientDecorations(
-  s: ClientState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
-  const { ttlUs } = world.params as Params;
-  const decorations: NodeDecoration[] = [];
-  if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
-  if (s.lockIndex !== null) {
-    const key = findLatestDatabase<Database>(world)?.key;
-    const spent = key !== undefined && key?.holder !== node;
-    decorations.push({ kind: 'token', value: s.lockIndex, spent, label: 'mark.lock' });
-  }
-  if (s.session !== null) {
-    decorations.push({
-      kind: 'lease',
-      wholeUs: 2 * ttlUs,
-      holder: s.sessionEnd === null ? null : { untilUs: s.sessionEnd, clock: node },
-      service: findServerSessionExpiry(s.session, world),
-      label: 'mark.session',
-    });
-  }
-  return decorations;
-}
-
-function getLockDelayArc(
-  { role, freeAt }: ServerState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
-  if (role !== 'leader' || freeAt === null || world.node(node).clock.localUs >= freeAt) return [];
-  const { lockDelayUs: wholeUs } = world.params as Params;
-  const until = { untilUs: freeAt, clock: node };
-  return [{ kind: 'arc', until, wholeUs, label: 'mark.lockDelay' }];
+  const delay = findLockDelay(world);
+  return delay && { what: 'held.lock', of: null, ...delay, label: 'mark.lockDelay' };
 }
 
 function getClientVariables(s: ClientState): Variables {
@@ -202,7 +147,10 @@ export const presentation: PresentationOptions = {
   summaryVariables: ['session', 'holder', 'raft.currentTerm', 'raft.votedFor'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? [...getLockDelayArc(state as ServerState, world, node), ...raft.decorations(world, node)]
+      ? raft.decorations(world, node)
       : getClientDecorations(state as ClientState, world, node),
+  store: describeStore,
+  centerText: STORE_RULE,
+  lease: findSessionDeadlines,
   texts,
 };

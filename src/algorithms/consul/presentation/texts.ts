@@ -1,8 +1,10 @@
 /** The texts that no other declaration holds. */
 import type { Texts } from '../../../engine/protocol';
 import { storeTexts } from '../../shared/raftStore/presentation';
+import { lockTexts } from '../../shared/lockRows';
 
 export const texts: Texts = {
+  ...lockTexts,
   ...storeTexts,
 
   'word.SessionCreateReply': 'Session created',
@@ -25,18 +27,25 @@ export const texts: Texts = {
   'mark.leader': 'leader (holds the lock)',
   'mark.claims': 'stale leader (no longer holds the lock)',
   'mark.storeCandidate': 'Raft candidate: requests votes',
-  'mark.danger': 'session will expire earlier than the client expects',
-  'mark.spent': 'does not know it has lost the lock',
   'held.session': 'session',
   'held.lock': 'lock',
   'mark.held': 'time until the old leader loses the lock',
-  'mark.session': 'session time left (outer ring: server, inner ring: client)',
   'mark.lockDelay': 'time until the lock-delay ends',
-  'mark.lock': 'LockIndex (higher is newer)',
-  'mark.lock.name': 'LockIndex',
 
   'doubt.noLeader':
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',
+
+  'store.rule': 'The lock holder leads',
+  'store.rule.detail': 'The lock is freed when its session expires',
+  'store.generation': 'LockIndex {{generation}}',
+  'belief.create': 'opens a session',
+  'belief.acquire': 'requests the lock',
+  'belief.query': 'reads the lock',
+  'belief.why': 'reads the lock',
+  'belief.release': 'releases the lock',
+  'belief.destroy': 'ends its session',
+  'belief.retries': 'tries again in',
+  'belief.ignores': 'ignores the expiry',
 
   'action.release': 'Release the lock',
   'action.destroy': 'Destroy its session',

@@ -1,15 +1,9 @@
-/**
- * Defines how etcd is drawn, using only data and pure functions. Servers appear above the
- * candidates, each candidate has a line to its server, and each lease is two countdown arcs. The
- * queue of election keys is also shown. Raft draws its own details.
- */
+/** Defines how etcd is drawn, using only data and pure functions. Raft draws its own details. */
 import type {
   AnyMessage,
   BlockingLease,
-  Deadline,
   LeaderlessExplanation,
   MessageStyle,
-  NodeDecoration,
   NodeId,
   TranslatablePhrase,
   WorldView,
@@ -26,10 +20,17 @@ import {
   serverKind,
   serverRoles,
 } from '../../shared/raftStore/presentation';
-import { findLatestDatabase, listLiveServers } from '../../shared/raftStore/server';
+import { findLatestDatabase } from '../../shared/raftStore/server';
+import { STORE_RULE } from '../../shared/storePanel';
 import { getQueue, isInQueue } from '../protocol/database';
 import { raft } from '../protocol/server';
 import type { ClientState, Database, Params, ServerState } from '../protocol/types';
+import {
+  describeStore,
+  findLeaseDeadlines,
+  findServerLeaseExpiry,
+  getClientDecorations,
+} from './store';
 import { texts } from './texts';
 
 const styleWriteReply =
@@ -76,20 +77,6 @@ const messages: NonNullable<PresentationOptions['messages']> = {
 };
 
 /**
- * Returns when a lease expires on the Raft leader's clock, or null if no running server tracks it.
- */
-function findServerLeaseExpiry(lease: number | null, world: WorldView): Deadline | null {
-  const { wallClock } = world.params as Params;
-  for (const id of listLiveServers(world)) {
-    const { state, clock } = world.node(id);
-    const found = (state as ServerState).expiries.find((one) => one.lease === lease);
-    const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
-    if (found !== undefined) return { untilUs: found.endUs - aheadUs, clock: id };
-  }
-  return null;
-}
-
-/**
  * While there is no leader, finds a former leader's lease that keeps its key at the front of the
  * queue.
  */
@@ -127,37 +114,6 @@ function describeDroppedCandidate(world: WorldView, leader: NodeId): Translatabl
     return up && role === 'waiting' && !isInQueue(database, (state as ClientState).rev);
   });
   return node === undefined ? null : { key: 'under.dropped', values: { leader, node } };
-}
-
-function getClientDecorations(
-  s: ClientState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
-  const decorations: NodeDecoration[] = [];
-  if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
-  const database = findLatestDatabase<Database>(world);
-  const keys = database === null ? [] : getQueue(database);
-  const place = keys.findIndex(({ createRev }) => createRev === s.rev);
-  if (s.rev !== null && place > 0) {
-    decorations.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
-  } else if (s.rev !== null) {
-    const spent = database !== null && place < 0;
-    decorations.push({ kind: 'token', value: s.rev, spent, label: 'mark.key' });
-  }
-  if (s.before !== null && s.before.owner !== node && world.ids.includes(s.before.owner)) {
-    decorations.push({ kind: 'sight', to: s.before.owner, label: 'mark.sight' });
-  }
-  if (s.lease !== null && s.leaseEnd !== null) {
-    decorations.push({
-      kind: 'lease',
-      wholeUs: s.leaseLengthUs,
-      holder: { untilUs: s.leaseEnd, clock: node },
-      service: findServerLeaseExpiry(s.lease, world),
-      label: 'mark.lease',
-    });
-  }
-  return decorations;
 }
 
 function describeSession({ lease, isDone }: ClientState): string | null {
@@ -234,6 +190,8 @@ export const presentation: PresentationOptions = {
     world.node(node).kind === 'replica'
       ? raft.decorations(world, node)
       : getClientDecorations(state as ClientState, world, node),
-  hasQueue: true,
+  store: describeStore,
+  centerText: STORE_RULE,
+  lease: findLeaseDeadlines,
   texts,
 };

@@ -35,7 +35,6 @@ export const texts: Texts = {
 
   'mark.leader': 'leader (first in the queue)',
   'mark.claims': 'stale leader (not first in the queue)',
-  'mark.spent': 'does not know its key was deleted',
   'held.lease': 'lease',
   'under.dropped':
     '{{leader, Node}} is the leader. {{node, Node}} has not noticed that its lease has expired and its key is gone.',
@@ -44,11 +43,21 @@ export const texts: Texts = {
   'awaits.next':
     'There is no leader because {{of, node}}’s lease lasts about {{left, duration}} more, and the next candidate, {{next, node}}, is paused.',
   'mark.held': 'time until the blocking lease expires',
-  'mark.lease': 'lease time left (outer ring: server, inner ring: client)',
-  'mark.key': 'fencing token (higher is newer)',
-  'mark.key.name': 'token',
-  'mark.queue': 'position in the queue',
-  'mark.sight': 'watch on another candidate’s key',
+
+  'store.rule': 'The oldest key leads',
+  'store.rule.detail': 'A key is deleted when its lease expires',
+  'store.left': 'Lease left',
+  'store.empty': 'No keys',
+  'store.key': 'key {{rev}}',
+  'store.oldest': 'leader key',
+  'store.resigned': 'resigned',
+  'belief.asks': 'requests a lease',
+  'belief.creates': 'creates a key',
+  'belief.reads': 'reads the queue',
+  'belief.watches': 'watches key {{rev}}',
+  'belief.renews': 'renews its lease',
+  'belief.ignores': 'ignores the expiry',
+  'belief.resigns': 'deletes its key',
 
   'action.resign': 'Resign',
   'action.close': 'Close its session',

@@ -1,7 +1,10 @@
 /** The texts that no other declaration holds. */
 import type { Texts } from '../../../engine/protocol';
+import { storePanelTexts } from '../../shared/storePanel';
 
 export const texts: Texts = {
+  ...storePanelTexts,
+
   'word.GetReply': 'Held by',
   'word.GetReply.free': 'Free',
   'word.GetReply.none': 'Not found',
@@ -17,11 +20,7 @@ export const texts: Texts = {
 
   'mark.leader': 'leader (holds the lease)',
   'mark.claims': 'stale leader (no longer holds the lease)',
-  'mark.spent': 'does not know it has lost the lease',
-  'mark.lease': 'lease time left (outer ring: other candidates, inner ring: leader)',
   'mark.observed': 'time until the lease can be taken over',
-  'mark.transitions': 'number of leader transitions',
-  'mark.transitions.name': 'transitions',
   'mark.tie': 'connection to the API server',
 
   'doubt.lease':
@@ -32,6 +31,19 @@ export const texts: Texts = {
     'client-go accepts these settings, but a leader can keep acting for renewDeadlineMs + retryPeriodMs after its last renewal. The lease does not outlast that period, so another candidate can take over before the leader steps down.',
   'doubt.retry':
     'client-go rejects these settings. renewDeadlineMs must be more than 1.2 times retryPeriodMs, or a single lost renewal makes the leader step down.',
+
+  'store.rule': 'The Lease’s holder leads',
+  'store.rule.detail': 'Others take over if it stops changing',
+  'store.transitions': 'Transitions',
+  'store.empty': 'No Lease object',
+  'store.version': 'version {{version}}',
+  'store.released': 'released',
+  'belief.renews': 'must renew within',
+  'belief.retries': 'tries to renew',
+  'belief.writes': 'writes its name',
+  'belief.polls': 'polls the Lease',
+  'belief.saw': 'Saw version {{version}}',
+  'belief.waits': 'may take over in',
 
   'action.release': 'Release and exit',
 

@@ -42,7 +42,7 @@ export const leaseScenarios = defineScenarios(base, {
   'lease-best': {
     title: 'Uncontested lease',
     description:
-      'Only n1 requests the lease, and it acquires the lease in two round trips. It starts its timer before sending Propose, so its timer (inner ring) expires before any acceptor’s timer (outer ring).',
+      'Only n1 requests the lease, and it acquires the lease in two round trips. It starts its timer before sending Propose, so its timer expires before any acceptor’s timer.',
     highlight: {
       when: 'seated',
       node: 'n1',
@@ -123,7 +123,7 @@ export const leaseScenarios = defineScenarios(base, {
   'lease-drift': {
     title: 'Clock drift',
     description:
-      'n1’s clock runs slow, the other clocks run fast, and n1 is partitioned from the other nodes. The 7-second lease expires on the acceptors (outer ring) before it expires on n1 (inner ring), so another node acquires the lease while n1 still holds it.',
+      'n1’s clock runs slow, the other clocks run fast, and n1 is partitioned from the other nodes. The 7-second lease expires on the acceptors before it expires on n1, so another node acquires the lease while n1 still holds it.',
     highlight: {
       when: 'rivals',
       node: 'n3',

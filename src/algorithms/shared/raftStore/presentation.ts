@@ -2,6 +2,7 @@
 import type { Json, Texts } from '../../../engine/protocol';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
+import { storePanelTexts } from '../storePanel';
 import type { StoreClientState } from './client';
 import type { StoreServerState } from './server';
 
@@ -31,6 +32,7 @@ export function listNodeVariables(
 }
 
 export const storeTexts: Texts = {
+  ...storePanelTexts,
   'quiet.word.NotLeader':
     '{{node, Node}}’s request was rejected because {{from, node}} was not the Raft leader.',
   'quiet.word.NotLeader.alone':

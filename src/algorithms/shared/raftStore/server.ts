@@ -89,6 +89,16 @@ export function listLiveServers(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'replica' && world.node(id).up);
 }
 
+/** Returns the live server that acts as the Raft leader in the highest term, and so times the leases. */
+export function findLeadingServer(world: WorldView): NodeId | null {
+  let latest: StoreServerState | null = null;
+  for (const id of listLiveServers(world)) {
+    const server = world.node(id).state as StoreServerState;
+    if (server.role === 'leader' && server.term > (latest?.term ?? -1)) latest = server;
+  }
+  return latest?.stable.id ?? null;
+}
+
 /** Returns the database of the live server that has applied the most entries, or null if none has applied any. */
 export function findLatestDatabase<Database>(world: WorldView): Database | null {
   let latest: StoreServerState<Database> | null = null;

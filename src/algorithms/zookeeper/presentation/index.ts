@@ -1,24 +1,26 @@
-/**
- * Presentation of the ZooKeeper recipe, as data and pure functions. Servers appear above the
- * candidates, and each candidate is linked to its server and its watched znode. A session is two
- * arcs: the server's timeout outside and the client's inside. The embedded FLE layer supplies its
- * own styles.
- */
+/** Presentation of the ZooKeeper recipe, as data and pure functions. The embedded FLE layer supplies its own styles. */
 import type {
   BlockingLease,
-  Deadline,
   LayerState,
   NodeDecoration,
   NodeId,
   WorldView,
 } from '../../../engine/protocol';
+import { formatZnode } from '../../../lib/formatZnode';
 import { formatMs, listVariables } from '../../../sdk/styles';
 import type { KindOptions, Variables } from '../../../sdk/styles';
 import type { PresentationOptions } from '../../../sdk/types';
+import { STORE_RULE } from '../../shared/storePanel';
 import { getLatestDataTree } from '../protocol/dataTree';
-import { findNewestDataTree, listServerNodes } from '../protocol/effectiveLeader';
+import { findNewestDataTree } from '../protocol/effectiveLeader';
 import { fle } from '../protocol/layers';
 import type { ClientState, Params, ServerState } from '../protocol/types';
+import {
+  describeStore,
+  findSessionDeadlines,
+  findSessionExpiry,
+  getClientDecorations,
+} from './store';
 import { texts } from './texts';
 
 const messages: NonNullable<PresentationOptions['messages']> = {
@@ -55,20 +57,6 @@ const messages: NonNullable<PresentationOptions['messages']> = {
 const ROUTINE_MESSAGES = ['Ping', 'PingReply', 'GetChildren', 'GetChildrenReply', 'Touch'];
 
 /**
- * Returns when the ensemble leader will expire the session, or null if no live server tracks it.
- */
-function findSessionExpiry(session: number | null, world: WorldView): Deadline | null {
-  for (const { id, up, state, clock } of listServerNodes(world)) {
-    const tracked = (state as ServerState).tracked.find((one) => one.session === session);
-    if (!up || tracked === undefined) continue;
-    const { wallClock } = world.params as Params;
-    const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
-    return { untilUs: tracked.expireUs - aheadUs, clock: id };
-  }
-  return null;
-}
-
-/**
  * Finds the session that blocks a new leader: the first candidate in the queue is down or
  * disconnected, and its znode remains until its session expires.
  */
@@ -93,46 +81,6 @@ function findBlockingSession(world: WorldView): BlockingLease | null {
   };
 }
 
-function getClientDecorations(
-  s: ClientState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
-  const { sessionTimeoutUs, careful } = world.node(node).params as Params;
-  const decorations: NodeDecoration[] = [];
-  if (s.link === 'connected') decorations.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
-  const nodes = findNewestDataTree(world)?.nodes ?? [];
-  const place = nodes.findIndex((one) => one.owner === node && one.node === s.node);
-  // Each candidate shows one number: its queue position while waiting, or its fencing token while
-  // leading.
-  if (place >= 0 && !s.leads) {
-    decorations.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
-  }
-  const watched = nodes.find((one) => one.node === s.watching);
-  if (watched !== undefined && watched.owner !== node) {
-    decorations.push({ kind: 'sight', to: watched.owner, label: 'mark.sight' });
-  }
-  if (s.leads && s.czxid !== null) {
-    decorations.push({ kind: 'token', value: s.czxid, spent: place < 0, label: 'mark.token' });
-  }
-  // Pick the timer that limits how long the client trusts its session: the read timeout while
-  // connected, or the session timeout while disconnected (if `careful` is off).
-  const timer = s.link === 'connected' ? 'silence' : 'expiry';
-  const isArmed = world.node(node).timers.some(({ name }) => name === timer);
-  const holder = isArmed && !(careful && timer === 'expiry') ? { timer, of: node } : null;
-  const service = findSessionExpiry(s.session, world);
-  if (s.session !== null && (holder !== null || service !== null)) {
-    decorations.push({
-      kind: 'lease',
-      wholeUs: sessionTimeoutUs,
-      holder,
-      service,
-      label: 'mark.session',
-    });
-  }
-  return decorations;
-}
-
 function getDecorations(
   state: LayerState,
   world: WorldView,
@@ -143,13 +91,21 @@ function getDecorations(
   return kind === 'replica' ? fle.decorations(world, node).filter((one) => one.kind !== 'log') : [];
 }
 
-const formatZnode = (node: number | null): string | null => (node === null ? null : `n_${node}`);
+type ZnodeFormat = (node: number) => string;
 
-function getServerVariables(s: ServerState): Variables {
+/** JSON output keeps its released form, "n_3", while the page shows "0003". */
+function showZnodes<State>(list: (s: State, format: ZnodeFormat) => Variables) {
+  return (s: State): Variables => {
+    const shown = list(s, formatZnode);
+    return list(s, (node) => `n_${node}`).map((one, i) => ({ ...one, shown: shown[i]!.value }));
+  };
+}
+
+function getServerVariables(s: ServerState, format: ZnodeFormat): Variables {
   const { zxid, sessions, nodes } = getLatestDataTree(s);
   const tree = {
     zxid,
-    nodes: nodes.map(({ node, owner }) => `${formatZnode(node)}: ${owner}`),
+    nodes: nodes.map(({ node, owner }) => `${format(node)}: ${owner}`),
     sessions: sessions.map(({ session, client }) => `${session}: ${client}`),
   };
   return [
@@ -157,28 +113,32 @@ function getServerVariables(s: ServerState): Variables {
     ...listVariables(tree, { durable: s.stable.tree !== null }),
     ...listVariables({
       connections: s.conns.map(({ client }) => client),
-      watches: s.watches.map(({ node, client }) => `${client} watches ${formatZnode(node)}`),
+      watches: s.watches.map(({ node, client }) => `${client} watches ${format(node)}`),
       expires: s.tracked.map(({ session, expireUs }) => `${session}: ${formatMs(expireUs)}`),
       touched: s.touched,
     }),
   ];
 }
 
-function getClientVariables(s: ClientState): Variables {
+function getClientVariables(s: ClientState, format: ZnodeFormat): Variables {
   return listVariables({
     link: s.link,
     session: s.session,
-    node: formatZnode(s.node),
+    node: s.node === null ? null : format(s.node),
     guid: s.guid,
     czxid: s.czxid,
     leads: s.leads,
-    watching: formatZnode(s.watching),
+    watching: s.watching === null ? null : format(s.watching),
     first: s.first?.owner ?? null,
     asked: s.asked,
   });
 }
 
-const server: KindOptions = { glyph: 'store', place: 'service', variables: getServerVariables };
+const server: KindOptions = {
+  glyph: 'store',
+  place: 'service',
+  variables: showZnodes(getServerVariables),
+};
 
 export const presentation: PresentationOptions = {
   roles: {
@@ -223,9 +183,11 @@ export const presentation: PresentationOptions = {
   leadsBy: 'why.smallest',
   heldBy: findBlockingSession,
   mainSteps: ['EX1', 'EL4', 'EL1'],
-  variables: getClientVariables,
+  variables: showZnodes(getClientVariables),
   keyVariables: ['node', 'watching', 'zxid'],
   decorations: getDecorations,
-  hasQueue: true,
+  store: describeStore,
+  centerText: STORE_RULE,
+  lease: findSessionDeadlines,
   texts,
 };

@@ -1,7 +1,10 @@
 /** The texts that no other declaration holds. */
 import type { Texts } from '../../../engine/protocol';
+import { storePanelTexts } from '../../shared/storePanel';
 
 export const texts: Texts = {
+  ...storePanelTexts,
+
   'word.Connect.new': 'New session',
   'word.Connect.again': 'Reconnect',
   'word.ConnectReply.yes': 'Connected',
@@ -15,16 +18,24 @@ export const texts: Texts = {
   'attempt.transaction': 'transaction',
   'mark.leader': 'leader (first in the queue)',
   'mark.claims': 'stale leader (no longer first in the queue)',
-  'mark.danger': 'session will expire earlier than the client expects',
-  'mark.spent': 'does not know its znode was deleted',
   'mark.tie': 'connection to a server',
-  'mark.queue': 'position in the queue',
-  'mark.sight': 'watch on another candidate’s znode',
-  'mark.token': 'fencing token (higher is newer)',
-  'mark.token.name': 'token',
   'held.session': 'session',
   'mark.held': 'time until the blocking session expires',
-  'mark.session': 'session timeout (outer ring: server, inner ring: client)',
+
+  'store.rule': 'The lowest znode leads',
+  'store.rule.detail': 'A znode is deleted when its session expires',
+  'store.left': 'Session left',
+  'store.empty': 'No znodes',
+  'store.lowest': 'lowest',
+  'store.resigned': 'resigned',
+  'belief.connects': 'opens a session',
+  'belief.reconnects': 'tries to reconnect',
+  'belief.creates': 'creates a znode',
+  'belief.reads': 'reads the queue',
+  'belief.setsWatch': 'sets a watch',
+  'belief.watches': 'watches {{znode}}',
+  'belief.renews': 'renews its session',
+  'belief.resigns': 'deletes its znode',
 
   'action.resign': 'Resign',
 

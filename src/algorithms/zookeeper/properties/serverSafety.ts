@@ -3,6 +3,7 @@
  * fencing tokens increase (Z6), and deleting a znode notifies only its successor (Z4).
  */
 import type { Step } from '../../../engine/protocol';
+import { formatZnode } from '../../../lib/formatZnode';
 import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
@@ -32,11 +33,11 @@ function getChangedTree(step: Step): DataTree | null {
 function findQueueProblem({ nodes, sessions, counter }: DataTree): string {
   let last = -1;
   for (const { node, session } of nodes) {
-    if (node <= last) return `znode ${node} comes after znode ${last}`;
+    if (node <= last) return `znode ${formatZnode(node)} comes after znode ${formatZnode(last)}`;
     if (node >= counter)
-      return `znode ${node} is not lower than the next sequence number, ${counter}`;
+      return `znode ${formatZnode(node)} is not lower than the next sequence number, ${formatZnode(counter)}`;
     if (!sessions.some((one) => one.session === session)) {
-      return `znode ${node} belongs to session ${session}, which is closed`;
+      return `znode ${formatZnode(node)} belongs to session ${session}, which is closed`;
     }
     last = node;
   }
@@ -80,7 +81,7 @@ export const oneZnodePerSession = defineProperty({
     for (const [place, { session, node, owner }] of nodes.entries()) {
       const other = nodes.findIndex((one) => one.session === session);
       if (other === place) continue;
-      const why = `${formatNode(owner)}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
+      const why = `${formatNode(owner)}’s session ${session} owns both znode ${formatZnode(nodes[other]!.node)} and znode ${formatZnode(node)}`;
       return { why, nodes: [owner] };
     }
     return true;
@@ -147,7 +148,7 @@ export const notifiesOnlySuccessor = defineProperty({
       if (after.tree.nodes.some((one) => one.node === node)) continue;
       const notified = findNotifiedWatchers(step, node);
       if (notified.length <= 1) continue;
-      const why = `Deleting ${formatNode(owner)}’s znode ${node} notified several candidates (${notified.join(', ')})`;
+      const why = `Deleting ${formatNode(owner)}’s znode ${formatZnode(node)} notified several candidates (${notified.join(', ')})`;
       return { why, nodes: notified };
     }
     return true;

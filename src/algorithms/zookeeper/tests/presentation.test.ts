@@ -1,5 +1,5 @@
 /**
- * Tests the ZooKeeper recipe's presentation: queue positions, watches, and the client and server
+ * Tests the ZooKeeper recipe's presentation: znodes, watches, and the client and server
  * views of a session.
  */
 import { describe, expect, it } from 'vitest';
@@ -54,39 +54,30 @@ describe('presentation', () => {
     }
   });
 
-  it('shows the leader’s token, and each waiting candidate’s position and watched predecessor', () => {
-    const run = startRun(1).to(1000);
-    const order = run.server('s1').tree.nodes.map(({ owner }) => owner);
-    for (const [place, id] of order.entries()) {
-      const marks = getDecorations(run, id);
-      const queue = marks.find((one) => one.kind === 'queue');
-      const sight = marks.find((one) => one.kind === 'sight');
-      if (place === 0) expect([queue, sight]).toEqual([undefined, undefined]);
-      else {
-        expect(queue).toMatchObject({ place: place + 1 });
-        expect(sight).toMatchObject({ to: order[place - 1] });
-      }
-    }
-    const [first = ''] = order;
-    expect(getDecorations(run, first).find((one) => one.kind === 'token')).toMatchObject({
-      value: run.client(first).czxid,
-    });
+  it.each([
+    ['successor', [undefined, '0', '1', '2']],
+    ['herd', [undefined, '0', '0', '0']],
+  ])('points each watch at a znode in the %s variant', (variant, rows) => {
+    const run = startRun(1, variant).to(1000);
+    const watches = run
+      .server('s1')
+      .tree.nodes.map(({ owner }) =>
+        getDecorations(run, owner).find((one) => one.kind === 'watchRow'),
+      );
+    expect(watches.map((one) => one?.row)).toEqual(rows);
   });
 
-  it('shows every candidate watching the first znode in the herd variant', () => {
-    const run = startRun(1, 'herd').to(1000);
-    const [first, ...others] = run.server('s1').tree.nodes.map(({ owner }) => owner);
-    for (const id of others) {
-      expect(getDecorations(run, id).find((one) => one.kind === 'sight')).toMatchObject({
-        to: first,
-      });
-    }
+  it('shows a znode as 0003, and keeps n_3 as its JSON value', () => {
+    const run = startRun(1).to(1000);
+    const last = run.client(run.server('s1').tree.nodes[3]!.owner);
+    const variable = presentation.variables(last).find(({ name }) => name === 'node');
+    expect(variable).toMatchObject({ value: 'n_3', shown: '0003' });
   });
 
   it('shows both session timeouts and each candidate’s server connection', () => {
     const run = startRun(3).to(1000);
     for (const id of run.kernel.view.candidates) {
-      const lease = getDecorations(run, id).find((one) => one.kind === 'lease');
+      const lease = presentation.lease?.(run.view, id);
       expect(lease).toMatchObject({
         holder: { timer: 'silence', of: id },
         service: { clock: 's3' },
@@ -108,7 +99,7 @@ describe('presentation', () => {
         commands: [cut],
       }).to(1000);
       const [{ node: leader } = { node: '' }] = run.kernel.view.leaderships;
-      const lease = getDecorations(run.to(1450), leader).find((one) => one.kind === 'lease');
+      const lease = presentation.lease?.(run.to(1450).view, leader);
       expect(lease).toMatchObject({ holder: careful ? null : { timer: 'expiry', of: leader } });
     }
   });

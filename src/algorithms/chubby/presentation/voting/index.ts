@@ -57,8 +57,15 @@ function isRoutine({ type, round }: AnyMessage): boolean {
 
 const QUIET = { shape: 'routine', color: 'quiet' } as const;
 
-// The card replaces the arc of a blocking lease, and there is only one kind of node.
-const { heldBy: _heldBy, kinds: _kinds, ...shared } = presentation;
+// Without clients there is no store, and only one kind of node. The captions describe the lease.
+const {
+  heldBy: _heldBy,
+  kinds: _kinds,
+  store: _store,
+  centerText: _rule,
+  lease: _lease,
+  ...shared
+} = presentation;
 
 export const voting: SpecialCaseDefinition = {
   when: { clients: 0 },

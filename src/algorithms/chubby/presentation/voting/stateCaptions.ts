@@ -7,7 +7,8 @@ import type {
 } from '../../../../engine/protocol';
 import { formatNameList } from '../../../../lib/formatNameList';
 import { getMajoritySize } from '../../../shared/quorum';
-import { findBlockingLease, findRestartWait } from '../index';
+import { findRestartWait } from '../index';
+import { findBlockingLease } from '../masterLease';
 import { ANNOUNCEMENT_ROUND, FIRST_RENEWAL_ROUND, listLiveReplicas } from './replicas';
 import type { LiveReplica } from './replicas';
 

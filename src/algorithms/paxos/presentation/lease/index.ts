@@ -6,6 +6,7 @@ import type {
   AnyMessage,
   BlockingLease,
   Deadline,
+  LeaseDeadlines,
   MessageStyle,
   NodeDecoration,
   NodeId,
@@ -19,7 +20,6 @@ import {
   getBallotProposerPosition,
   getBallotRunCounter,
 } from '../../protocol/lease/ballotEncoding';
-import { holdsLease } from '../../protocol/lease/findLeaseholder';
 import type { LeaseState } from '../../protocol/lease/types';
 import type { LeaseParams } from '../../protocol/types';
 import { ANNOUNCEMENT, GRANT, REFUSAL, createReplyRing } from '../visuals';
@@ -105,22 +105,29 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
   return null;
 }
 
+function findLeaseDeadlines(world: WorldView, node: NodeId): LeaseDeadlines | null {
+  const { candidate, state } = world.node(node);
+  const { held } = state as LeaseState;
+  if (!candidate || held === null) return null;
+  const holder = { timer: 'lease', of: node, key: held.timer };
+  return { holder, service: findProtectionEnd(world, node) };
+}
+
 function getDecorations(s: LeaseState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
   const all = world.candidates;
   const wholeUs = (world.params as LeaseParams).leaseUs;
-  if (s.held !== null) {
-    const holder: Deadline = { timer: 'lease', of: node, key: s.held.timer };
-    const service = findProtectionEnd(world, node);
-    return [{ kind: 'lease', wholeUs, holder, service, label: 'lease.lease' }];
+  const lease = findLeaseDeadlines(world, node);
+  if (lease?.holder) {
+    const isUngranted = lease.service === null;
+    const note = { key: isUngranted || world.node(node).paused ? 'lease.stillHas' : 'lease.holds' };
+    return [{ kind: 'belief', note, countdown: { until: lease.holder, wholeUs, isUngranted } }];
   }
   if (s.phase === 'prepare') return [createReplyRing(all, s.open, s.against, 'lease.open')];
   if (s.phase === 'propose') return [createReplyRing(all, s.accepts, s.against, 'lease.accepts')];
   if (s.silent) return [{ kind: 'window', timer: 'silence', label: 'lease.silence' }];
-  const { accepted } = s;
-  // Show the time left only for a former holder's lease, which blocks other proposers until it
-  // expires.
-  if (accepted === null || holdsLease(world, accepted.owner)) return [];
-  return [{ kind: 'arc', until: { timer: 'accepted', of: node }, wholeUs, label: 'lease.left' }];
+  if (s.accepted === null) return [];
+  const title = { key: 'lease.granted', values: { owner: s.accepted.owner } };
+  return [{ kind: 'countdown', title, until: { timer: 'accepted', of: node }, wholeUs }];
 }
 
 /** The node list is not available here, so ballots show the proposer's position instead of its ID. */
@@ -175,6 +182,8 @@ export const presentation: PresentationOptions = {
   variables: getVariables,
   keyVariables: ['highestPromised'],
   decorations: getDecorations,
+  hasCountdowns: true,
+  lease: findLeaseDeadlines,
   getCaptionValues: getLeaseCaptionValues,
   texts,
 };

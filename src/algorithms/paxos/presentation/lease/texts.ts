@@ -18,7 +18,9 @@ export const texts: Texts = {
 
   'lease.open': 'replies that the lease is free',
   'lease.accepts': 'acceptances received',
-  'lease.lease': 'lease time left (outer ring: acceptors, inner ring: holder)',
+  'lease.holds': 'holds the lease for',
+  'lease.stillHas': 'believes it still has',
+  'lease.granted': 'Granted to {{owner}}',
   'lease.silence': 'time until a restarted acceptor may reply',
   'held.lease': 'lease',
   'lease.left': 'time until the lease expires',

@@ -26,28 +26,25 @@ describe('decorations', () => {
     expect(getDecorations(run.to(25), 'n1')).toMatchObject([vote('lease.accepts')]);
   });
 
-  it('shows the holder’s timer on the inner ring and the acceptors’ on the outer ring', () => {
+  it('shows the holder’s timer as a bar, which ends before the acceptors’ timers', () => {
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(45);
-    expect(getDecorations(run, 'n1')).toEqual([
-      {
-        kind: 'lease',
-        wholeUs: 7_000_000,
-        holder: { timer: 'lease', of: 'n1', key: 'a' },
-        // The lease blocks other proposers while two of the three acceptors honor it, so it ends
-        // with the second-to-last acceptor timer.
-        service: { timer: 'accepted', of: 'n3' },
-        label: 'lease.lease',
-      },
-    ]);
     const { view } = run.paxos.kernel;
+    const holder = { timer: 'lease', of: 'n1', key: 'a' };
+    expect(getDecorations(run, 'n1')).toMatchObject([
+      { kind: 'belief', countdown: { until: holder, wholeUs: 7_000_000, isUngranted: false } },
+    ]);
+    // The lease blocks other proposers while two of the three acceptors honor it, so it ends
+    // with the second-to-last acceptor timer.
+    const service = { timer: 'accepted', of: 'n3' };
+    expect(presentation.lease?.(view, 'n1')).toEqual({ holder, service });
     const due = (node: string, timer: string): number =>
       view.node(node).timers.find(({ name }) => name === timer)?.dueUs ?? 0;
     expect(due('n3', 'accepted') - due('n1', 'lease')).toBe(10_000);
   });
 
-  it('omits the outer ring when the acceptors have forgotten the lease', () => {
+  it('hatches the bar when the acceptors have forgotten the lease', () => {
     const run = runLeasePreset('lease-amnesia').to(2300);
-    expect(getDecorations(run, 'n1')).toMatchObject([{ kind: 'lease', service: null }]);
+    expect(getDecorations(run, 'n1')).toMatchObject([{ countdown: { isUngranted: true } }]);
   });
 
   it('shows the restart wait on a restarted acceptor', () => {
@@ -59,10 +56,13 @@ describe('decorations', () => {
 
   it('shows the remaining lease time on acceptors after the holder crashes', () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
-    const run = createLeaseRun({ leader: 'n1', commands }).to(400);
-    expect(getDecorations(run, 'n2')).toEqual([]);
+    const run = createLeaseRun({ leader: 'n1', commands });
     expect(getDecorations(run.to(600), 'n2')).toMatchObject([
-      { kind: 'arc', until: { timer: 'accepted', of: 'n2' }, label: 'lease.left' },
+      {
+        kind: 'countdown',
+        until: { timer: 'accepted', of: 'n2' },
+        title: { values: { owner: 'n1' } },
+      },
     ]);
   });
 });

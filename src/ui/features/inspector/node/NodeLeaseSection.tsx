@@ -1,12 +1,12 @@
 /**
  * Shows the time left on a node's leases, as measured by the holder's clock and by the coordination
- * service's clock. The cluster view draws the same times as arcs.
+ * service's clock.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type {
   NodeView,
-  NodeDecoration,
+  LeaseDeadlines,
   Deadline,
   Micros,
   WorldView,
@@ -44,11 +44,7 @@ function getRemainingTime(
   return { clock, trueLeft, left: Math.round(trueLeft + (trueLeft * ppm) / 1_000_000) };
 }
 
-function getRowsForLease(
-  lease: Extract<NodeDecoration, { kind: 'lease' }>,
-  world: WorldView,
-  us: Micros,
-): LeaseRow[] {
+function getRowsForLease(lease: LeaseDeadlines, world: WorldView, us: Micros): LeaseRow[] {
   const holder = getRemainingTime(lease.holder, world, us);
   const service = getRemainingTime(lease.service, world, us);
   const rows: LeaseRow[] = [];
@@ -62,20 +58,20 @@ function getRowsForLease(
   return rows;
 }
 
-/**
- * Returns one table row for each of the node's leases, and for each countdown drawn around the
- * node.
- */
+/** Returns the rows for the node's lease or, if it has none, for the countdowns drawn with it. */
 export function getLeaseRows(
   { algorithm, world, playhead }: RunView,
   node: NodeView,
 ): readonly LeaseRow[] {
   if (!node.up) return [];
+  const lease = algorithm.presentation.lease?.(world, node.id) ?? null;
+  if (lease !== null) return getRowsForLease(lease, world, playhead.us);
   return algorithm.presentation
     .decorations(node.state, world, node.id)
     .flatMap((one): readonly LeaseRow[] => {
-      if (one.kind === 'lease') return getRowsForLease(one, world, playhead.us);
-      const left = one.kind === 'arc' ? getRemainingTime(one.until, world, playhead.us) : null;
+      const timed = one.kind === 'belief' ? one.countdown : one;
+      const until = timed !== undefined && 'until' in timed ? timed.until : null;
+      const left = getRemainingTime(until, world, playhead.us);
       return left === null ? [] : [{ key: 'arc', clock: left.clock, left: left.left }];
     });
 }

@@ -32,11 +32,12 @@ export function diffVariables(
     before === null ? [] : presentation.variables(before).map((one) => [one.name, one]),
   );
   const diffs: VariableDiff[] = [];
-  for (const { name, value, durable, help = '' } of presentation.variables(now)) {
-    const current = formatStateValue(value, language);
+  for (const { name, value, shown = value, durable, help = '' } of presentation.variables(now)) {
+    const current = formatStateValue(shown, language);
     const old = earlier.get(name);
     earlier.delete(name);
-    const was = old === undefined ? NO_VALUE_TEXT : formatStateValue(old.value, language);
+    const was =
+      old === undefined ? NO_VALUE_TEXT : formatStateValue(old.shown ?? old.value, language);
     diffs.push({
       name,
       value: current,
@@ -45,11 +46,11 @@ export function diffVariables(
       help,
     });
   }
-  for (const { name, value, durable, help = '' } of earlier.values()) {
+  for (const { name, value, shown = value, durable, help = '' } of earlier.values()) {
     diffs.push({
       name,
       value: NO_VALUE_TEXT,
-      was: formatStateValue(value, language),
+      was: formatStateValue(shown, language),
       durable,
       help,
     });

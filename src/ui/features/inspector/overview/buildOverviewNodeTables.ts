@@ -67,7 +67,7 @@ function buildTable(
         const variable = values.find((one) => one.name === name);
         // A crash erases volatile state.
         return node.up || variable?.durable === true
-          ? formatStateValue(variable?.value, programLanguage)
+          ? formatStateValue(variable?.shown ?? variable?.value, programLanguage)
           : NO_VALUE_TEXT;
       }),
       ...(hasLeader ? [formatStateValue(node.up ? node.belief.leader : null)] : []),

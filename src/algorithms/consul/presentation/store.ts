@@ -1,0 +1,110 @@
+/** The lock and the sessions that Consul stores, and what each candidate believes about them. */
+import type {
+  Countdown,
+  Deadline,
+  LeaseDeadlines,
+  NodeBelief,
+  NodeDecoration,
+  NodeId,
+  RecordCardRow,
+  StorePanel,
+  WorldView,
+} from '../../../engine/protocol';
+import { LOCK_HEADINGS, WATCHES_LOCK, createLockRow, listSessionRows } from '../../shared/lockRows';
+import { findLatestDatabase, findLeadingServer } from '../../shared/raftStore/server';
+import {
+  canReach,
+  createStorePanel,
+  describeEmptyStore,
+  describeExpiry,
+  describeLeaderBelief,
+} from '../../shared/storePanel';
+import type { ClientState, Database, Params, ServerState } from '../protocol/types';
+
+/** Returns when a session expires on the Raft leader's clock, or null if it has no timer for it. */
+export function findServerSessionExpiry(
+  session: number,
+  world: WorldView,
+  leader: NodeId | null = findLeadingServer(world),
+): Deadline | null {
+  if (leader === null) return null;
+  const { timers } = world.node(leader).state as ServerState;
+  const found = timers.find((one) => one.session === session);
+  return found === undefined ? null : { untilUs: found.endUs, clock: leader };
+}
+
+export function findLockDelay(world: WorldView): Countdown | null {
+  const leader = findLeadingServer(world);
+  if (leader === null) return null;
+  const { state, clock } = world.node(leader);
+  const { freeAt } = state as ServerState;
+  if (freeAt === null || clock.localUs >= freeAt) return null;
+  const { lockDelayUs: wholeUs } = world.params as Params;
+  return { until: { untilUs: freeAt, clock: leader }, wholeUs };
+}
+
+function listRows(world: WorldView, database: Database, leader: NodeId | null): RecordCardRow[] {
+  const { sessions, lastSession, key } = database;
+  const lock = { sessions, lastSession, holder: key?.session ?? null };
+  // The servers wait twice the TTL.
+  const wholeUs = 2 * (world.params as Params).ttlUs;
+  return [
+    createLockRow(lock, key?.lockIndex ?? 0, findLockDelay(world)),
+    ...listSessionRows(world, world.candidates, lock, (session) =>
+      describeExpiry(findServerSessionExpiry(session, world, leader), wholeUs),
+    ),
+  ];
+}
+
+export function describeStore(world: WorldView): StorePanel {
+  const database = findLatestDatabase<Database>(world);
+  const leader = findLeadingServer(world);
+  return createStorePanel(world, 'Consul', leader, {
+    ...LOCK_HEADINGS,
+    rows: database === null ? [] : listRows(world, database, leader),
+    whenEmpty: describeEmptyStore(world, database !== null),
+  });
+}
+
+const hasBlockingQuery = ({ awaited }: ClientState): boolean => (awaited?.index ?? 0) > 0;
+
+function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBelief {
+  const { ttlUs, retryUs } = world.node(node).params as Params;
+  if (s.role === 'leader') {
+    if (s.sessionEnd === null) return { note: { key: 'belief.ignores' } };
+    const database = findLatestDatabase<Database>(world);
+    const isUngranted = database !== null && database.key?.session !== s.session;
+    const countdown = {
+      until: { untilUs: s.sessionEnd, clock: node },
+      wholeUs: ttlUs,
+      isUngranted,
+    };
+    return describeLeaderBelief(countdown, canReach(world, node, findLeadingServer(world)));
+  }
+  if (hasBlockingQuery(s)) return { note: { key: 'belief.watches' } };
+  if (s.awaited !== null) return { note: { key: `belief.${s.awaited.what}` } };
+  if (s.session === null) return {};
+  const countdown = { until: { timer: 'retry', of: node }, wholeUs: retryUs };
+  return { note: { key: 'belief.retries' }, countdown };
+}
+
+export function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
+  const found: NodeDecoration[] = [{ kind: 'belief', ...describeBelief(s, world, node) }];
+  if (s.store !== null) found.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
+  if (hasBlockingQuery(s)) found.push(WATCHES_LOCK);
+  return found;
+}
+
+export function findSessionDeadlines(world: WorldView, node: NodeId): LeaseDeadlines | null {
+  const { candidate, state } = world.node(node);
+  const { session, sessionEnd } = state as ClientState;
+  if (!candidate || session === null) return null;
+  return {
+    holder: sessionEnd === null ? null : { untilUs: sessionEnd, clock: node },
+    service: findServerSessionExpiry(session, world),
+  };
+}
