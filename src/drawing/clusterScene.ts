@@ -11,7 +11,7 @@ import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './layout
 import { buildGroupTints, buildPaperMark } from './backgroundMarks';
 import { buildLogGridMark, layOutLogGrid } from './nodes/logGridMarks';
 import { buildCenterTextMark } from './centerTextMark';
-import { buildRecordCardMark, layOutRecordCard } from './nodes/recordCardMarks';
+import { buildCornerCardMarks, layOutRecordCard } from './records/cornerCard';
 import { getNodeIdFontPx } from './layout/nodeSizes';
 import { buildMessageDropMarks } from './messages/messageDropMarks';
 import type { MessageMarkCache } from './messages/inFlightMessageMarks';
@@ -401,7 +401,8 @@ export function buildClusterScene(
     breaks: buildMessageDropMarks(run, paths),
     stroke: view.stroke && previewPartitionStroke(run.world, positions, view.stroke),
     logs,
-    card: layout.card && !view.zoom ? buildRecordCardMark(run, layout.card, view.words) : null,
+    panels: [],
+    cards: layout.card && !view.zoom ? buildCornerCardMarks(run, layout.card, view.words) : [],
     centerText: view.isBare
       ? null
       : buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),

@@ -50,3 +50,9 @@ function measureInFontUnits(text: string, bold: boolean): number {
 export function estimateTextWidth(text: string, sizePx: number, bold = false): number {
   return (measureInFontUnits(text, bold) * sizePx) / 1000;
 }
+
+/** Returns the largest size up to `maxPx` at which a text fits a width, but at least `MIN_FONT_PX`. */
+export function fitFontPx(text: string, maxPx: number, bold: boolean, width: number): number {
+  const fitting = Math.floor(width / (estimateTextWidth(text, 1, bold) || 1));
+  return Math.max(MIN_FONT_PX, Math.min(maxPx, fitting));
+}

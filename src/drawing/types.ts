@@ -8,13 +8,13 @@ import type {
   NodeKindGlyph,
   MessageShape,
   NodeId,
-  RecordCardRow,
   RoleGlyph,
   Micros,
 } from '../engine/protocol';
 import type { ClusterStatus } from '../measure/clusterStatus';
 import type { LogCell } from '../session/logs/logGrid';
 import type { FigureMarks } from './figureTypes';
+import type { PanelMark, RecordCardMark } from './records/types';
 import type { NodeLabelFormat } from './nodes/labelSizes';
 import type { NodeLayoutChooser } from './layout/nodeLayout';
 
@@ -254,6 +254,13 @@ export interface CountdownMark {
   readonly longestValue: string;
 }
 
+export interface CountdownLayout {
+  readonly track: Box;
+  /** Null if only the bar fits. */
+  readonly valueAt: Point | null;
+  readonly fontPx: number;
+}
+
 /** The label beside a node. Its box depends on the layout, not on the values shown. */
 export interface NodeLabelMark {
   readonly box: Box;
@@ -272,6 +279,13 @@ export interface NodeLabelMark {
   /** A remark that is shown only if there is room, such as "was the leader". */
   readonly note: string;
   readonly countdown: (CountdownMark & { readonly title: string; readonly note: string }) | null;
+  /** What the node believes. It replaces every other part except the vote count. */
+  readonly statement: {
+    readonly title: string;
+    readonly isAlarm: boolean;
+    readonly note: string;
+    readonly bar: CountdownMark | null;
+  } | null;
 }
 
 /**
@@ -502,11 +516,14 @@ export interface LogGridMark extends LogGridLayout {
   readonly votes: readonly string[];
 }
 
-/** A line of text. The point is the middle of its left edge. */
+/** A line of text. The point is the middle of its left edge, unless `align` moves it. */
 export interface TextMark extends Point {
   readonly text: string;
   readonly fontPx: number;
   readonly isBold: boolean;
+  /** By default, bold text is `ink` and other text `muted`. `inverse` is for a strong background. */
+  readonly tone?: 'ink' | 'muted' | 'alarm' | 'deleted' | 'inverse';
+  readonly align?: 'start' | 'middle' | 'end';
 }
 
 export interface CenterTextMark {
@@ -519,21 +536,6 @@ export interface RecordCardLayout extends Pick<LogGridLayout, 'cluster'> {
   readonly box: Box;
   /** True if the heading and one record share a row below the cluster. */
   readonly isStrip: boolean;
-}
-
-export interface RecordRowMark {
-  readonly box: Box;
-  readonly status: RecordCardRow['status'];
-  readonly name: TextMark;
-  readonly crown: Point | null;
-  readonly note: TextMark | null;
-  readonly bar: { readonly mark: CountdownMark; readonly box: Box } | null;
-}
-
-export interface RecordCardMark {
-  readonly box: Box;
-  readonly texts: readonly TextMark[];
-  readonly rows: readonly RecordRowMark[];
 }
 
 export interface StageScene {
@@ -561,7 +563,8 @@ export interface StageScene {
   readonly breaks: readonly MessageDropMark[];
   readonly stroke: PartitionStrokePreview | null;
   readonly logs: LogGridMark | null;
-  readonly card: RecordCardMark | null;
+  readonly panels: readonly PanelMark[];
+  readonly cards: readonly RecordCardMark[];
   readonly centerText: CenterTextMark | null;
   readonly counts: InFlightMessageCounts;
 }

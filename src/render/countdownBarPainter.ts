@@ -1,6 +1,5 @@
 /** Paints countdown bars with their values. */
-import { layOutCountdown } from '../drawing/nodes/countdownBars';
-import type { Box, CountdownMark } from '../drawing/types';
+import type { Box, CountdownLayout, CountdownMark } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { formatPoint } from './stageSvgPaths';
@@ -32,14 +31,14 @@ export class CountdownBarPainter extends SvgElementPool<BarElements> {
     });
   }
 
-  add(mark: CountdownMark, line: Box, fontPx: number): void {
+  add(mark: CountdownMark, { track: box, valueAt, fontPx }: CountdownLayout): void {
     const { root, track, fill, hatch, value } = this.next();
-    const { track: box, valueX } = layOutCountdown(mark, line, fontPx);
     const left = { ...box, w: Math.max(2, box.w * mark.share) };
     root.set('class', mark.isLow ? 'countdown-bar is-low' : 'countdown-bar');
     track.setBox(box).set('rx', box.h / 2);
     fill.setBox(left).set('rx', box.h / 2);
     hatch.set('d', mark.isUngranted ? buildBarHatchPath(left) : '');
-    value.show(valueX !== null).setLine(mark.value, valueX ?? 0, line.y + line.h / 2, fontPx);
+    value.show(valueAt !== null);
+    if (valueAt) value.setLine(mark.value, valueAt.x, valueAt.y, fontPx);
   }
 }

@@ -3,6 +3,7 @@
  * only when it changes. Screen readers skip the labels, because each node's button has the same
  * information.
  */
+import { layOutCountdown } from '../drawing/nodes/countdownBars';
 import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../drawing/nodes/nodeLabelLayout';
 import type { Box, NodeLogEntriesMark, NodeDrawingData, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
@@ -68,7 +69,7 @@ export class NodeLabelPainter {
     for (const box of getNodeLabelBoxes(node)) {
       const cells = box.what === 'cells' ? label.cells : null;
       if (cells !== null) paintCells(parts, cells, box);
-      if (box.what === 'bar' && label.countdown) parts.bars.add(label.countdown, box, box.fontPx);
+      if (box.bar) parts.bars.add(box.bar, layOutCountdown(box.bar.longestValue, box, box.fontPx));
       if (box.text === '') continue;
       const x = box.x + (cells ? cells.terms.length * LOG_CELL_SIZE + 2 : 0);
       parts.texts

@@ -8,9 +8,13 @@ export class TextMarkPainter extends SvgElementPool<{ readonly root: CachedSvgEl
     super(() => ({ root: appendSvgChild(make, parent, 'text') }));
   }
 
-  add({ text, x, y, fontPx, isBold }: TextMark, state = ''): void {
+  add(
+    { text, x, y, fontPx, isBold, tone, align = 'start' }: TextMark,
+    state = tone ? `is-${tone}` : '',
+  ): void {
     this.next()
       .root.set('class', `stage-text${isBold ? ' is-bold' : ''} ${state}`)
+      .set('text-anchor', align)
       .setLine(text, x, y, fontPx);
   }
 }

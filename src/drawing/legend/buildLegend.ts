@@ -130,10 +130,10 @@ function collectBar(collector: LegendCollector, { isUngranted }: CountdownMark):
 
 function collectLabelPart(
   collector: LegendCollector,
-  { plate, ring, label }: NodeDrawingData,
-  { what, isShort }: LabelPartBox,
+  { plate, ring }: NodeDrawingData,
+  { what, isShort, bar }: LabelPartBox,
 ): void {
-  if (what === 'bar' && label?.countdown) collectBar(collector, label.countdown);
+  if (bar) collectBar(collector, bar);
   if (what === 'cells') collector.add('cells');
   if (what === 'tally' && isShort) collector.add(ring?.kind === 'voters' ? 'tally' : 'agreed');
   if (what !== 'value' || plate === null) return;
@@ -146,7 +146,8 @@ function collectLabelPart(
 export function buildStageLegend(scene: StageScene): StageLegendContent {
   const collector = new LegendCollector();
   if (scene.logs !== null) collector.add('cells');
-  for (const { bar } of scene.card?.rows ?? []) if (bar) collectBar(collector, bar.mark);
+  for (const { bar } of scene.cards.flatMap(({ rows }) => rows))
+    if (bar) collectBar(collector, bar.mark);
   if (scene.partitionGap !== null) collector.add('partition');
   for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
   for (const link of scene.links) {

@@ -19,6 +19,7 @@ import { findBlockingLease } from '../../narration/cluster-status/leadershipObst
 import { getStatus } from '../../measure/measureAtPlayhead';
 import { isNewlyElected } from '../../narration/key-events/newlyElectedLeader';
 import type { RunView } from '../../session/types';
+import { buildStatement } from './beliefLabels';
 import { buildNodeCountdown } from './countdownBars';
 import { formatNodeTitle } from './formatNodeLabelTexts';
 import type { NodeLabelPlacement } from './nodeLabelPlacement';
@@ -340,6 +341,7 @@ function buildLabelMark(
     note: hasCrashedAsLeader(context, node)
       ? (context.face.texts.en['mark.wasLeader'] ?? 'was the leader')
       : '',
+    statement: buildStatement(context.run, mark, decorations, view.words),
     countdown: buildNodeCountdown(context.run, decorations, view.words),
   };
 }

@@ -4,7 +4,13 @@ import { getRemainingUs } from '../../narration/timerRemainingTime';
 import { getTimeUnit } from '../../scenario/displayUnit';
 import type { RunView } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
-import type { Box, CountdownMark, NodeLabelMark, StageViewOptions } from '../types';
+import type {
+  Box,
+  CountdownLayout,
+  CountdownMark,
+  NodeLabelMark,
+  StageViewOptions,
+} from '../types';
 import { appendTimeUnit } from '../../lib/textFormats';
 
 const MAX_BAR_WIDTH = 88;
@@ -25,8 +31,9 @@ function formatTimeLeft({ scenario }: RunView, us: Micros, wholeUs: Micros): str
 export function buildCountdownMark(
   run: RunView,
   { until, wholeUs, isUngranted = false }: Countdown,
+  atUs = run.playhead.us,
 ): CountdownMark | null {
-  const us = getRemainingUs(run.world, run.playhead.us, until);
+  const us = getRemainingUs(run.world, atUs, until);
   if (us === null || us <= 0) return null;
   const share = Math.min(1, us / wholeUs);
   return {
@@ -58,17 +65,18 @@ export function buildNodeCountdown(
   return null;
 }
 
-/** Divides a line between a bar and its value. `valueX` is null if only the bar fits. */
+/** Divides a line between a bar and its value. */
 export function layOutCountdown(
-  { longestValue }: CountdownMark,
+  longestValue: string,
   { x, y, w, h }: Box,
   fontPx: number,
-): { readonly track: Box; readonly valueX: number | null } {
+): CountdownLayout {
   const free = w - VALUE_GAP - estimateTextWidth(longestValue, fontPx, true);
   const hasValue = free >= MIN_BAR_WIDTH;
   const width = Math.min(MAX_BAR_WIDTH, hasValue ? free : w);
   return {
     track: { x, y: y + (h - BAR_HEIGHT) / 2, w: width, h: BAR_HEIGHT },
-    valueX: hasValue ? x + width + VALUE_GAP : null,
+    valueAt: hasValue ? { x: x + width + VALUE_GAP, y: y + h / 2 } : null,
+    fontPx,
   };
 }

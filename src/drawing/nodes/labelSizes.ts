@@ -29,7 +29,9 @@ const MEDIUM: NodeLabelSize = { ...WIDE, w: 120 };
 const NARROW: NodeLabelSize = { ...WIDE, w: 86 };
 const SHORT: NodeLabelSize = { ...WIDE, form: 'short', w: 68 };
 /** A countdown takes two lines: its title and its bar. */
-export const ROOMY_LABEL_SIZE: NodeLabelSize = { ...WIDE, h: 3 * LABEL_LINE_HEIGHT };
+const ROOMY_LABEL_SIZE: NodeLabelSize = { ...WIDE, h: 3 * LABEL_LINE_HEIGHT };
+/** Two large lines and a bar. */
+export const BELIEF_LABEL_SIZE: NodeLabelSize = { form: 'rows', w: 160, h: 66 };
 const COUNTDOWN_SIZES = [ROOMY_LABEL_SIZE, { ...MEDIUM, h: ROOMY_LABEL_SIZE.h }];
 const NARROW_COUNTDOWN: NodeLabelSize = { ...WIDE, w: 112 };
 const LINE: NodeLabelSize = { form: 'line', w: 100, h: LABEL_LINE_HEIGHT };

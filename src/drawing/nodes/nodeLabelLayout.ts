@@ -1,12 +1,14 @@
 /** Fits the parts of a node's label into its box. The least important parts are left out first. */
-import { MIN_FONT_PX, estimateTextWidth } from '../fontMetrics';
+import { MIN_FONT_PX, estimateTextWidth, fitFontPx } from '../fontMetrics';
 import { formatLastLogIndex, formatVoteTally } from './formatNodeLabelTexts';
-import { LABEL_LINE_HEIGHT, ROOMY_LABEL_SIZE } from './labelSizes';
+import { BELIEF_LABEL_SIZE, LABEL_LINE_HEIGHT } from './labelSizes';
 import { getNodeIdFontPx } from '../layout/nodeSizes';
-import type { Box, NodeDrawingData, NodeLabelMark } from '../types';
+import type { Box, CountdownMark, NodeDrawingData, NodeLabelMark } from '../types';
 
 const FONT_PX = 14;
 const ROOMY_FONT_PX = 16;
+const ROOMY_TITLE_PX = 18;
+const MIN_ROOMY_WIDTH = 140;
 /** The width of a countdown bar with its value, in font sizes. */
 const BAR_LINE_WIDTH = 8.5;
 export const LOG_CELL_SIZE = 17;
@@ -37,6 +39,8 @@ interface LabelPart {
   readonly isAlarm: boolean;
   /** True if the text is abbreviated, such as "2 of 5" for "2 votes, needs 3". */
   readonly isShort: boolean;
+  readonly fontPx?: number;
+  readonly bar?: CountdownMark;
 }
 
 export interface LabelPartBox extends LabelPart, Box {
@@ -121,6 +125,36 @@ function fitParts(parts: Lines, box: Box, order: readonly string[]): Lines {
   return lines;
 }
 
+function createBarPart(bar: CountdownMark, box: Box, fontPx: number): LabelPart {
+  const w = Math.min(box.w, BAR_LINE_WIDTH * fontPx);
+  return { what: 'bar', text: '', w, isAlarm: false, isShort: false, bar, fontPx };
+}
+
+/** Returns the lines of what a node believes. In a low box, the note is left out first, and then the bar. */
+function fitStatement(
+  { id, radius }: NodeDrawingData,
+  { box, tally }: NodeLabelMark,
+  { title, isAlarm, note, bar }: NonNullable<NodeLabelMark['statement']>,
+  basePx: number,
+): Lines {
+  const fit = (what: LabelPart['what'], text: string, width = box.w): readonly LabelPart[] => {
+    const isBold = isHeading({ what });
+    const maxPx = isBold && basePx === ROOMY_FONT_PX ? ROOMY_TITLE_PX : basePx;
+    const fontPx = fitFontPx(text, maxPx, isBold, width);
+    const w = estimateTextWidth(text, fontPx, isBold);
+    const part = { what, text, w, fontPx, isAlarm: isAlarm && what === 'title', isShort: false };
+    return w > 0 && (w <= width || what === 'name') ? [part] : [];
+  };
+  const name = getNodeIdFontPx(id, radius) === 0 ? fit('name', id, box.w / 2) : [];
+  const first = [...name, ...fit('title', title, box.w - getLineWidth(name) - PART_GAP)];
+  const second = tally ? fit('tally', formatVoteTally(tally, false)) : fit('note', note);
+  const third = bar ? [createBarPart(bar, box, basePx)] : [];
+  const kept = (tally ? [first, second, third] : [first, third, second])
+    .filter((line) => line.length > 0)
+    .slice(0, Math.max(1, box.h / LABEL_LINE_HEIGHT));
+  return [first, second, third].filter((line) => kept.includes(line));
+}
+
 /**
  * Returns the lines of a label. A countdown takes the last two, or one if its title does not fit. It
  * never displaces a name, a warning or a vote count.
@@ -136,7 +170,7 @@ function fitLines(node: NodeDrawingData, label: NodeLabelMark, fontPx: number): 
   const { title, note } = countdown;
   const bar = [
     ...createLine('countdown', title, estimateTextWidth(title, fontPx, true)),
-    ...createLine('bar', '', Math.min(box.w, BAR_LINE_WIDTH * fontPx)),
+    [createBarPart(countdown, box, fontPx)],
   ];
   const isNeeded = parts
     .flat()
@@ -152,8 +186,10 @@ function fitLines(node: NodeDrawingData, label: NodeLabelMark, fontPx: number): 
   return [...first, ...bar];
 }
 
+const isRoomy = ({ w, h }: Box): boolean => w >= MIN_ROOMY_WIDTH && h > 2 * LABEL_LINE_HEIGHT;
+
 function getFontPx({ box, form, countdown }: NodeLabelMark): number {
-  if (box.w >= ROOMY_LABEL_SIZE.w && box.h >= ROOMY_LABEL_SIZE.h) return ROOMY_FONT_PX;
+  if (isRoomy(box)) return ROOMY_FONT_PX;
   const isTight = countdown !== null && estimateTextWidth(countdown.title, FONT_PX, true) > box.w;
   return form === 'rows' && !isTight ? FONT_PX : MIN_FONT_PX;
 }
@@ -175,8 +211,15 @@ export function getNodeLabelBoxes(node: NodeDrawingData): readonly LabelPartBox[
   if (label === null) return [];
   const { box } = label;
   const fontPx = getFontPx(label);
-  const lines = fitLines(node, label, fontPx);
-  const h = Math.min(box.h, LABEL_LINE_HEIGHT);
+  const crash = { title: label.title, isAlarm: true, note: label.note, bar: null };
+  const statement = label.statement ?? (!node.up && isRoomy(box) ? crash : null);
+  const lines = statement
+    ? fitStatement(node, label, statement, fontPx)
+    : fitLines(node, label, fontPx);
+  const h = Math.min(
+    box.h / lines.length,
+    isRoomy(box) ? BELIEF_LABEL_SIZE.h / 3 : LABEL_LINE_HEIGHT,
+  );
   // The lines stay as close to their node as the box allows.
   const top = Math.max(
     box.y,
@@ -192,7 +235,7 @@ export function getNodeLabelBoxes(node: NodeDrawingData): readonly LabelPartBox[
         ...part,
         text: hasComma ? `${part.text},` : part.text,
         of: node.id,
-        fontPx,
+        fontPx: part.fontPx ?? fontPx,
         x,
         y: top + row * h,
         h,

@@ -125,15 +125,15 @@ it('counts down to the instant at which the node acts', async () => {
 
 it('draws a line for each counted vote, and hatches the lease until it is won', async () => {
   const run = await runUntil(VOTING, 4000);
-  const won = draw(run).card!.rows.find(({ status }) => status === 'leading')!;
+  const won = draw(run).cards[0]!.rows.find(({ status }) => status === 'leading')!;
   const master = run.world.leaderships[0]!.node;
-  expect([won.name.text, won.bar!.mark.isUngranted]).toEqual([master, false]);
+  expect([won.texts[0]!.text, won.bar!.mark.isUngranted]).toEqual([master, false]);
   const scene = Array.from({ length: 60 }, (_, event) => {
     run.seekEvent(event);
     return draw(run);
   }).find((one) => findNode(one, master).label?.tally?.have === 2)!;
   expect(scene.ties.filter(({ kind, to }) => kind === 'vote' && to === master)).toHaveLength(1);
-  expect(scene.card!.rows.at(-1)!.bar!.mark.isUngranted).toBe(true);
+  expect(scene.cards[0]!.rows.at(-1)!.bar!.mark.isUngranted).toBe(true);
 });
 
 it('names the master’s announcement, and keeps its first write in the background', async () => {
@@ -148,7 +148,7 @@ it.each([LAPTOP, PHONE])('keeps labels, bars and the card apart at $width px', a
   for (const nodes of [3, 5, 6, 9]) {
     for (const commands of [[], split('n1', 'n2')]) {
       const scene = draw(await runUntil({ ...VOTING, nodes, commands }, 4000), size);
-      const { box } = scene.card!;
+      const { box } = scene.cards[0]!;
       expect(findLayoutProblems(scene, size.width)).toEqual([]);
       expect(isBoxWithinBounds(box, size.width, size.height)).toBe(true);
       expect(getSceneBoundingBoxes(scene).boxes.filter((one) => doBoxesOverlap(one, box))).toEqual(

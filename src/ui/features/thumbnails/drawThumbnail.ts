@@ -69,7 +69,7 @@ function simplifyScene(scene: StageScene): StageScene {
         }
       : message,
   );
-  return { ...scene, nodes, messages, card: null };
+  return { ...scene, nodes, messages, cards: scene.panels.length > 0 ? scene.cards : [] };
 }
 
 /** The painter makes each node a button, but a thumbnail is only a part of one. */
