@@ -11,6 +11,7 @@ import {
   getLayoutKey,
 } from './clusterScene';
 import { magnifyScene } from './declared/magnifyScene';
+import { storeLayout } from './declared/store/storeLayout';
 import type { DeclaredLayout, LayoutFrame } from './declared/types';
 import { getClusterTopology } from './layout/chooseNodeLayout';
 import type { NodeLayout } from './layout/nodeLayout';
@@ -21,7 +22,7 @@ import type { StageScene, StageViewOptions } from './types';
 export { createStageSceneCache };
 
 /** The first that applies is used, so a workload's comes before the store's. */
-const LAYOUTS: readonly DeclaredLayout[] = [];
+const LAYOUTS: readonly DeclaredLayout[] = [storeLayout];
 
 function findFrame(run: RunView, view: StageViewOptions): LayoutFrame | null {
   for (const layout of LAYOUTS) {

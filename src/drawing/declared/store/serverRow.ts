@@ -1,0 +1,148 @@
+/** The top of a store's paper: its name, its servers, and the lines and tears between them. */
+import type { NodeId, StorePanel } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+import type { FigureLineMark } from '../../figureTypes';
+import { estimateTextWidth } from '../../fontMetrics';
+import { trimSegment } from '../../geometry';
+import type { LinkCourse } from '../../layout/nodeLayout';
+import type {
+  Box,
+  NetworkLinkMark,
+  NodeDrawingData,
+  Point,
+  StageViewOptions,
+  TextMark,
+} from '../../types';
+import { areApart, buildLink, buildTear, getPointBetween, isCut } from '../figures';
+
+const PADDING = 16;
+const TITLE_WIDTH = 104;
+const TITLE_LINE_HEIGHT = 26;
+const MIN_SPACING = 54;
+const MAX_SPACING = 92;
+
+/** A server's radius, and the heights of the arcs above the servers and of the roles below them. */
+const SIZES = {
+  large: { radius: 23, above: 36, below: 32, rolePx: 15 },
+  medium: { radius: 20.5, above: 20, below: 23, rolePx: 13 },
+  small: { radius: 16, above: 16, below: 7, rolePx: 0 },
+};
+
+export interface ServerRow {
+  readonly box: Box;
+  readonly textBox: Box;
+  readonly radius: number;
+  readonly rolePx: number;
+  readonly spacing: number;
+  readonly positions: ReadonlyMap<NodeId, Point>;
+  /** Neighbors are joined directly, and the others by an arc over those between them. */
+  readonly getCourse: (a: Point, b: Point) => LinkCourse;
+}
+
+/** The title goes beside the servers if it fits, unless it `needsLine`. */
+export function layOutServerRow(
+  servers: readonly NodeId[],
+  { x, y, w }: Omit<Box, 'h'>,
+  size: keyof typeof SIZES,
+  needsLine = false,
+): ServerRow {
+  const { above, below, rolePx } = SIZES[size];
+  const count = servers.length;
+  const isStacked = count > 1 && (needsLine || w - TITLE_WIDTH - PADDING < count * MIN_SPACING);
+  const left = isStacked ? PADDING / 2 : TITLE_WIDTH + PADDING / 2;
+  const room = w - left - PADDING / 2;
+  const spacing = Math.min(MAX_SPACING, room / count);
+  const radius = count === 1 ? SIZES[size].radius : Math.min(SIZES[size].radius, spacing * 0.42);
+  const middle = count === 1 ? 1.46 * radius : (isStacked ? TITLE_LINE_HEIGHT : 0) + above + radius;
+  const first = count === 1 ? PADDING + radius : left + (room - (count - 1) * spacing) / 2;
+  const textX = count === 1 ? first + radius + 12 : PADDING;
+  return {
+    box: { x, y, w, h: count === 1 ? 2 * middle : middle + radius + below },
+    textBox: {
+      x: x + textX,
+      y: y + (isStacked ? 6 : middle - 23),
+      w: count === 1 || isStacked ? w - textX - PADDING : TITLE_WIDTH - 8,
+      h: isStacked ? TITLE_LINE_HEIGHT : 46,
+    },
+    radius,
+    rolePx: count === 1 ? 0 : rolePx,
+    spacing,
+    positions: new Map(
+      servers.map((id, at) => [id, { x: x + first + at * spacing, y: y + middle }]),
+    ),
+    getCourse: (a, b) => {
+      const steps = Math.round((b.x - a.x) / spacing);
+      const [start, end] = trimSegment(a, b, radius);
+      if (Math.abs(steps) < 2 || a.y !== b.y) return { start, end, isUnnamed: true };
+      return {
+        start: { x: a.x, y: a.y - radius },
+        end: { x: b.x, y: b.y - radius },
+        bow: Math.sign(steps) * above * (0.9 - 0.6 / Math.abs(steps)),
+        isUnnamed: true,
+      };
+    },
+  };
+}
+
+/** Names the role of the leading server or, while there is none, of those that campaign. */
+function buildRoleTexts(
+  { box, rolePx: fontPx, spacing }: ServerRow,
+  { leader }: StorePanel,
+  servers: readonly NodeDrawingData[],
+): readonly TextMark[] {
+  return servers.flatMap(({ id, x, y, radius, glyph, roleSaid, up }) => {
+    const isBold = id === leader;
+    const text = roleSaid.charAt(0).toUpperCase() + roleSaid.slice(1);
+    const w = estimateTextWidth(text, fontPx, isBold);
+    const campaigns = leader === null && up && glyph !== 'plain' && w < spacing - 4;
+    if (fontPx === 0 || !(isBold || campaigns)) return [];
+    const left = Math.max(box.x + 8, Math.min(x - w / 2, box.x + box.w - w - 8));
+    return [{ text, x: left, y: y + radius + 2 * fontPx - 14, fontPx, isBold }];
+  });
+}
+
+export interface ServerRowMarks {
+  readonly lines: readonly FigureLineMark[];
+  readonly texts: readonly TextMark[];
+  readonly links: readonly NetworkLinkMark[];
+  readonly tears: readonly (readonly [Point, Point])[];
+}
+
+export function drawServerRow(
+  run: RunView,
+  view: StageViewOptions,
+  store: StorePanel,
+  row: ServerRow,
+  nodes: readonly NodeDrawingData[],
+): ServerRowMarks {
+  const { world } = run;
+  const servers = nodes.filter(({ id }) => row.positions.has(id));
+  const lines: FigureLineMark[] = [];
+  const links: NetworkLinkMark[] = [];
+  const tears: (readonly [Point, Point])[] = [];
+  for (const [index, a] of servers.entries()) {
+    for (const b of servers.slice(index + 1)) {
+      if (areApart(world, a.id, b.id)) {
+        if (b === servers[index + 1]) tears.push(buildTear(a, b, 0.5, 2.4 * row.radius));
+        continue;
+      }
+      const { start, end, bow = 0 } = row.getCourse(a, b);
+      const { x, y } = getPointBetween(start, end);
+      const top = y - Math.abs(bow);
+      // A link is straight, so only the top of an arc stands for it.
+      const [from, to] =
+        bow === 0
+          ? [start, end]
+          : [
+              { x: x - 20, y: top },
+              { x: x + 20, y: top },
+            ];
+      links.push(buildLink(run, view, a.id, b.id, from, to));
+      const isDashed = isCut(world, a.id, b.id);
+      const replicates = a.up && b.up && (a.id === store.leader || b.id === store.leader);
+      if (isDashed ? bow !== 0 : replicates)
+        lines.push({ tone: 'plain', isDashed, points: [start, { x, y: 2 * top - y }, end] });
+    }
+  }
+  return { lines, links, tears, texts: buildRoleTexts(row, store, servers) };
+}

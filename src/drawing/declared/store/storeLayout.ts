@@ -1,0 +1,92 @@
+/** The layout of a coordination service: its servers above its card, and each candidate level with its row. */
+import type { StorePanel } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
+import { buildPanelMark } from '../../records/panelMarks';
+import { buildRecordCardMark } from '../../records/recordCardMarks';
+import type { Box, StageScene, StageViewOptions, TextMark } from '../../types';
+import { mergeFoldedMessages } from '../figures';
+import type { LayoutFrame } from '../types';
+import { getCompactStoreFrame } from './compactStoreLayout';
+import { drawServerRow } from './serverRow';
+import { hideIdleRings } from './smallStore';
+import type { StoreArrangement } from './storeGeometry';
+import { arrangeStore, isSingleRecord, measureStore } from './storeGeometry';
+import { LaneMarks } from './storeLanes';
+import type { Slot } from './storeSlots';
+import { foldSlots, listSlots } from './storeSlots';
+
+/** A smaller view has no room for the rows. */
+const MIN_SIZE = { width: 310, height: 240 };
+
+function buildRuleTexts(texts: readonly string[], { x, y, w }: Box): readonly TextMark[] {
+  return texts.flatMap((text, line) => {
+    const isBold = line === 0;
+    const fontPx = Math.min(isBold ? 22 : 16, Math.floor(w / estimateTextWidth(text, 1, isBold)));
+    return fontPx < MIN_FONT_PX ? [] : [{ text, x, y: y + 19 + 27 * line, fontPx, isBold }];
+  });
+}
+
+function drawStore(
+  run: RunView,
+  view: StageViewOptions,
+  store: StorePanel,
+  slots: readonly Slot[],
+  layout: StoreArrangement,
+  scene: StageScene,
+): Partial<StageScene> {
+  const { paper, cardBox, headingHeight, rowHeight, ruleBox, folded } = layout;
+  const { words } = view;
+  const servers = drawServerRow(run, view, store, layout.servers, scene.nodes);
+  const lanes = new LaneMarks(run, view, store, slots, layout);
+  for (const node of scene.nodes)
+    if (!store.nodes.includes(node.id)) lanes.addCandidate(node.id, node, scene);
+  const foldAt = layout.plan.positions.get(scene.folded[0]?.id ?? '');
+  if (foldAt) lanes.addFold([...folded], foldAt);
+  const { centerText } = run.algorithm.presentation;
+  const rule = centerText ? [words(centerText.title), words(centerText.detail)] : [];
+  const { textBox } = layout.servers;
+  const isRuleOnPaper = ruleBox === null && centerText && textBox.w > paper.w / 2;
+  const panel = isRuleOnPaper ? { ...store, details: rule.slice(0, 1) } : store;
+  const rows = isSingleRecord(store) ? store.card.rows : slots.flatMap(({ row }) => row ?? []);
+  const hidden = store.card.rows.length - rows.length;
+  return {
+    nodes: hideIdleRings(store, scene.nodes),
+    // The lane already shows where a routine message is going.
+    messages: mergeFoldedMessages(scene.messages, folded).map((mark) =>
+      mark.form === 'tick' ? { ...mark, aim: { x: mark.x, y: mark.y } } : mark,
+    ),
+    panels: [buildPanelMark(panel, { box: paper, textBox }, words)],
+    cards: [
+      buildRecordCardMark(
+        run,
+        store.card,
+        { box: cardBox, rows, folded: hidden, headingHeight, rowHeight },
+        words,
+      ),
+    ],
+    figures: {
+      lines: [...servers.lines, ...lanes.lines, ...lanes.arrows],
+      tags: lanes.tags,
+      texts: [...(ruleBox ? buildRuleTexts(rule, ruleBox) : []), ...servers.texts],
+    },
+    links: [...servers.links, ...lanes.links],
+    partitionBorder: [...servers.tears, ...lanes.tears],
+  };
+}
+
+export function storeLayout(run: RunView, view: StageViewOptions): LayoutFrame | null {
+  const { world } = run;
+  const store = run.algorithm.presentation.store?.(world);
+  if (store === undefined) return null;
+  if (view.isBare || view.width < MIN_SIZE.width || view.height < MIN_SIZE.height)
+    return getCompactStoreFrame(run, view, store);
+  const all = listSlots(world, store, isSingleRecord(store) ? [] : store.card.rows);
+  const slots = foldSlots(world, view, store, all, measureStore(store, view).places);
+  const frame: LayoutFrame<StoreArrangement> = {
+    key: slots.map(({ row, node }) => node ?? (row ? '-' : '+')).join(' '),
+    arrange: () => arrangeStore(world, view, store, slots),
+    draw: (layout, scene) => drawStore(run, view, store, slots, layout, scene),
+  };
+  return frame;
+}
