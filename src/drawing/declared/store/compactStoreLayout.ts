@@ -6,6 +6,7 @@ import { MIN_FONT_PX } from '../../fontMetrics';
 import { getNodeIdFontPx } from '../../layout/nodeSizes';
 import { buildTag, createFixedPlan, mergeFoldedMessages } from '../figures';
 import type { LayoutFrame } from '../types';
+import { foldServers } from './serverRow';
 import { addSmallStore, arrangeSmallStore } from './smallStore';
 import { foldSlots, listSlots } from './storeSlots';
 
@@ -29,13 +30,15 @@ export function getCompactStoreFrame(
   );
   const spacing = w / shown.length;
   const radius = Math.min(20, 0.38 * spacing, view.height / 10);
-  const small = arrangeSmallStore(store, { x, y: MARGIN, w }, radius);
+  const servers = foldServers(world, view, store, w);
+  const small = arrangeSmallStore(store, { x, y: MARGIN, w }, radius, servers);
   const y = Math.min(view.height - MARGIN - radius, small.box.h + MAX_LANE_LENGTH);
   const candidates = world.ids.filter((id) => !store.nodes.includes(id));
-  const folded = new Set(candidates.filter((id) => !shown.includes(id)));
+  const hidden = candidates.filter((id) => !shown.includes(id));
+  const folded = new Set([...small.row.folded, ...hidden]);
   const locate = (id: string | null) => ({ x: x + (shown.indexOf(id) + 0.5) * spacing, y });
   return {
-    key: shown.join(' '),
+    key: [...servers, ...shown].join(' '),
     arrange: () => {
       const positions = new Map(small.positions);
       for (const id of candidates) positions.set(id, locate(folded.has(id) ? null : id));
@@ -50,7 +53,8 @@ export function getCompactStoreFrame(
       };
     },
     draw: (_, scene) => {
-      const tags = folded.size > 0 ? [buildTag(`+${folded.size}`, locate(null), MIN_FONT_PX)] : [];
+      const tags =
+        hidden.length > 0 ? [buildTag(`+${hidden.length}`, locate(null), MIN_FONT_PX)] : [];
       const messages = mergeFoldedMessages(scene.messages, folded);
       return addSmallStore(run, view, store, small, {
         ...scene,

@@ -1,7 +1,7 @@
 /** The top of a store's paper: its name, its servers, and the lines and tears between them. */
-import type { NodeId, StorePanel } from '../../../engine/protocol';
+import type { NodeId, StorePanel, WorldView } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import type { FigureLineMark } from '../../figureTypes';
+import type { FigureLineMark, FigureMarks } from '../../figureTypes';
 import { estimateTextWidth } from '../../fontMetrics';
 import { trimSegment } from '../../geometry';
 import type { LinkCourse } from '../../layout/nodeLayout';
@@ -13,11 +13,21 @@ import type {
   StageViewOptions,
   TextMark,
 } from '../../types';
-import { areApart, buildLink, buildTear, getPointBetween, isCut } from '../figures';
+import {
+  areApart,
+  buildLink,
+  buildTag,
+  buildTear,
+  getFoldRank,
+  getPointBetween,
+  isCut,
+  listUnfolded,
+} from '../figures';
 
 const PADDING = 16;
 const TITLE_WIDTH = 104;
 const TITLE_LINE_HEIGHT = 26;
+const FOLD_SPACING = 42;
 const MIN_SPACING = 54;
 const MAX_SPACING = 92;
 
@@ -35,26 +45,44 @@ export interface ServerRow {
   readonly rolePx: number;
   readonly spacing: number;
   readonly positions: ReadonlyMap<NodeId, Point>;
+  readonly folded: readonly NodeId[];
   /** Neighbors are joined directly, and the others by an arc over those between them. */
   readonly getCourse: (a: Point, b: Point) => LinkCourse;
+}
+
+/** Returns the servers that fit into a width. Null stands for the others. */
+export function foldServers(
+  world: WorldView,
+  view: StageViewOptions,
+  { nodes, leader }: StorePanel,
+  width: number,
+): readonly (NodeId | null)[] {
+  const places = Math.max(3, Math.floor((width - PADDING) / FOLD_SPACING));
+  const shown = listUnfolded(nodes, places, (id) =>
+    id === leader ? -1 : getFoldRank(world, view, id),
+  );
+  return shown.length < nodes.length ? [...shown, null] : shown;
 }
 
 /** The title goes beside the servers if it fits, unless it `needsLine`. */
 export function layOutServerRow(
   servers: readonly NodeId[],
+  shown: readonly (NodeId | null)[],
   { x, y, w }: Omit<Box, 'h'>,
   size: keyof typeof SIZES,
   needsLine = false,
 ): ServerRow {
   const { above, below, rolePx } = SIZES[size];
-  const count = servers.length;
+  const count = shown.length;
   const isStacked = count > 1 && (needsLine || w - TITLE_WIDTH - PADDING < count * MIN_SPACING);
   const left = isStacked ? PADDING / 2 : TITLE_WIDTH + PADDING / 2;
   const room = w - left - PADDING / 2;
   const spacing = Math.min(MAX_SPACING, room / count);
   const radius = count === 1 ? SIZES[size].radius : Math.min(SIZES[size].radius, spacing * 0.42);
-  const middle = count === 1 ? 1.46 * radius : (isStacked ? TITLE_LINE_HEIGHT : 0) + above + radius;
+  const middle = count === 1 ? 1.54 * radius : (isStacked ? TITLE_LINE_HEIGHT : 0) + above + radius;
   const first = count === 1 ? PADDING + radius : left + (room - (count - 1) * spacing) / 2;
+  const getX = (id: NodeId): number =>
+    x + first + shown.indexOf(shown.includes(id) ? id : null) * spacing;
   const textX = count === 1 ? first + radius + 12 : PADDING;
   return {
     box: { x, y, w, h: count === 1 ? 2 * middle : middle + radius + below },
@@ -67,9 +95,8 @@ export function layOutServerRow(
     radius,
     rolePx: count === 1 ? 0 : rolePx,
     spacing,
-    positions: new Map(
-      servers.map((id, at) => [id, { x: x + first + at * spacing, y: y + middle }]),
-    ),
+    positions: new Map(servers.map((id) => [id, { x: getX(id), y: y + middle }])),
+    folded: servers.filter((id) => !shown.includes(id)),
     getCourse: (a, b) => {
       const steps = Math.round((b.x - a.x) / spacing);
       const [start, end] = trimSegment(a, b, radius);
@@ -101,9 +128,7 @@ function buildRoleTexts(
   });
 }
 
-export interface ServerRowMarks {
-  readonly lines: readonly FigureLineMark[];
-  readonly texts: readonly TextMark[];
+interface ServerRowMarks extends FigureMarks {
   readonly links: readonly NetworkLinkMark[];
   readonly tears: readonly (readonly [Point, Point])[];
 }
@@ -144,5 +169,7 @@ export function drawServerRow(
         lines.push({ tone: 'plain', isDashed, points: [start, { x, y: 2 * top - y }, end] });
     }
   }
-  return { lines, links, tears, texts: buildRoleTexts(row, store, servers) };
+  const foldAt = row.positions.get(row.folded[0] ?? '');
+  const tags = foldAt ? [buildTag(`+${row.folded.length}`, foldAt, 14)] : [];
+  return { lines, tags, links, tears, texts: buildRoleTexts(row, store, servers) };
 }

@@ -51,10 +51,16 @@ export function arrangeSmallStore(
   { nodes: servers }: StorePanel,
   { x, y, w }: Omit<Box, 'h'>,
   nodeRadius = 24,
+  shown: readonly (NodeId | null)[] = servers,
 ): SmallStoreArrangement {
-  const free = w - 122 - 54 * servers.length - PADDING;
+  const free = w - 122 - 54 * shown.length - PADDING;
   const beside = free < MIN_CARD_WIDTH ? 0 : Math.min(MAX_CARD_WIDTH, free);
-  const row = layOutServerRow(servers, { x, y, w: beside ? w - beside - PADDING : w }, 'small');
+  const row = layOutServerRow(
+    servers,
+    shown,
+    { x, y, w: beside ? w - beside - PADDING : w },
+    'small',
+  );
   const cardBox = beside
     ? { x: x + row.box.w, y: y + PADDING, w: beside, h: row.box.h - 2 * PADDING }
     : { x: x + PADDING, y: y + row.box.h, w: w - 2 * PADDING, h: ROW_HEIGHT };
@@ -85,16 +91,23 @@ export function addSmallStore(
 ): StageScene {
   const { card, nodes: ids } = store;
   const servers = drawServerRow(run, view, store, row, scene.nodes);
-  const rows = card.rows
-    .filter(({ status, isShared }) => isShared || status === 'leading')
-    .slice(0, 1);
+  const rows = [
+    card.rows.findLast(({ isShared }) => isShared) ??
+      card.rows.find(({ status }) => status === 'leading') ??
+      [],
+  ].flat();
   const getServer = (id: NodeId): NodeId =>
     getConnection(run, store, id).server ?? store.leader ?? (ids[0] as NodeId);
   const torn = (run.world.groups.length > 1 ? scene.nodes : [])
-    .filter(({ id, candidate }) => candidate && areApart(run.world, id, getServer(id)))
+    .filter(
+      ({ id, candidate }) =>
+        (candidate || !run.algorithm.workload) &&
+        !ids.includes(id) &&
+        areApart(run.world, id, getServer(id)),
+    )
     .slice(0, MAX_TORN_LANES);
   const lanes = scene.nodes
-    .filter((node) => node.id === rows[0]?.owner || torn.includes(node))
+    .filter((node) => (node.id === rows[0]?.owner && !ids.includes(node.id)) || torn.includes(node))
     .map((node) => ({
       ...getLaneStyle(run, store, node.id),
       points: getLane(box, node, node.radius),
@@ -109,7 +122,11 @@ export function addSmallStore(
       ...scene.cards,
       buildRecordCardMark(run, card, { box: cardBox, rows, headingHeight: 0 }, view.words),
     ],
-    figures: { lines: [...servers.lines, ...lanes, ...lines], tags, texts },
+    figures: {
+      lines: [...servers.lines, ...lanes, ...lines],
+      tags: [...servers.tags, ...tags],
+      texts,
+    },
     ties: scene.ties.filter(({ from, to }) => hasNoServer(from, to)),
     links: [...scene.links.filter(({ a, b }) => hasNoServer(a, b)), ...servers.links],
     partitionBorder: [

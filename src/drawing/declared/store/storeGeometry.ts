@@ -10,13 +10,14 @@ import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
 import type { Box, Point, StageViewOptions } from '../../types';
 import { createFixedPlan } from '../figures';
 import type { ServerRow } from './serverRow';
-import { layOutServerRow } from './serverRow';
+import { foldServers, layOutServerRow } from './serverRow';
 import type { Slot } from './storeSlots';
 import { FOLD } from './storeSlots';
 
 const MAX_WIDTH = 900;
 const MAX_PAPER_WIDTH = 414;
 const MAX_ROW_HEIGHT = 96;
+const TOP_ROW_HEIGHT = 48;
 const MAX_RADIUS = 30;
 /** Large enough to tap. */
 const TOUCH_RADIUS = 20.5;
@@ -31,24 +32,35 @@ const FOLD_REACH = 30;
 export const isSingleRecord = ({ card }: StorePanel): boolean => !card.columns?.hasBars;
 
 /** The sizes that depend on the view, but not on the rows. */
-export function measureStore(store: StorePanel, { width, height }: StageViewOptions) {
+export function measureStore(world: WorldView, view: StageViewOptions, store: StorePanel) {
+  const { width, height } = view;
   const isNarrow = width < NARROW_STAGE_WIDTH_PX;
   const isRoomy = !isNarrow && height >= 400;
   const w = Math.min(MAX_WIDTH, width - (width < 780 ? 16 : 2));
   const left = (width - w) / 2;
-  const paperWidth = isNarrow ? Math.min(320, w * 0.72) : Math.min(MAX_PAPER_WIDTH, w * 0.52);
+  // The bars of a single record are in the labels, so on a phone the paper makes way for them.
+  const isOnTop = isNarrow && isSingleRecord(store);
+  const paperWidth = isOnTop
+    ? w
+    : isNarrow
+      ? Math.min(320, w * 0.72)
+      : Math.min(MAX_PAPER_WIDTH, w * 0.52);
   const paper = { x: left + w - paperWidth, y: isRoomy ? 8 : 4, w: paperWidth };
   const size = isRoomy ? 'large' : height >= 330 ? 'medium' : 'small';
+  const shownServers = foldServers(world, view, store, paperWidth);
   const layOutServers = (y: number): ServerRow =>
-    layOutServerRow(store.nodes, { ...paper, y }, size, isNarrow && height >= 400);
+    layOutServerRow(store.nodes, shownServers, { ...paper, y }, size, isNarrow && height >= 400);
   const padding = isRoomy ? 12 : 8;
   const headingHeight = isRoomy ? 40 : 30;
   const aboveRows = layOutServers(0).box.h + headingHeight;
-  const top = paper.y + (isSingleRecord(store) ? RULE_HEIGHT : aboveRows);
+  const aboveCandidates = isOnTop ? aboveRows + TOP_ROW_HEIGHT + 3 * padding : RULE_HEIGHT;
+  const top = paper.y + (isSingleRecord(store) ? aboveCandidates : aboveRows);
   const room = height - 1.5 * paper.y - padding - top;
   const places = Math.max(3, Math.floor(room / (size === 'small' ? 32 : 40)));
   return {
     isNarrow,
+    isOnTop,
+    shownServers,
     left,
     paper,
     layOutServers,
@@ -94,16 +106,17 @@ export function arrangeStore(
   store: StorePanel,
   slots: readonly Slot[],
 ): StoreArrangement {
-  const { isNarrow, left, padding, headingHeight, aboveRows, room, ...sizes } = measureStore(
-    store,
-    view,
-  );
+  const { isNarrow, isOnTop, left, padding, headingHeight, aboveRows, room, ...sizes } =
+    measureStore(world, view, store);
   const step = Math.min(MAX_ROW_HEIGHT, room / slots.length);
   const spare = (room - step * slots.length) / 2;
   const top = sizes.top + spare;
   const isSingle = isSingleRecord(store);
-  const rowsHeight = isSingle ? MAX_ROW_HEIGHT : step * slots.length;
-  const rowsY = Math.max(sizes.paper.y + aboveRows, sizes.top + (room - rowsHeight) / 2);
+  const rowsHeight = isOnTop ? TOP_ROW_HEIGHT : isSingle ? MAX_ROW_HEIGHT : step * slots.length;
+  const rowsY = Math.max(
+    sizes.paper.y + aboveRows,
+    isOnTop ? 0 : sizes.top + (room - rowsHeight) / 2,
+  );
   const paper = { ...sizes.paper, y: rowsY - aboveRows, h: aboveRows + rowsHeight + padding };
   const cardBox = {
     x: paper.x + padding,
@@ -115,10 +128,14 @@ export function arrangeStore(
   const usualRadius = Math.min(isNarrow ? 23 : MAX_RADIUS, Math.max(14, 0.365 * step));
   const radius =
     view.chooseLayout && step >= 46 ? Math.max(TOUCH_RADIUS, usualRadius) : usualRadius;
-  const labelRoom = isNarrow ? FOLD_REACH : Math.min(210, Math.max(156, (paper.x - left) * 0.5));
+  const labelRoom = isOnTop
+    ? paper.w / 2
+    : isNarrow
+      ? FOLD_REACH
+      : Math.min(210, Math.max(156, (paper.x - left) * 0.5));
   const positions = new Map(servers.positions);
   const fixedLabels = new Map<NodeId, NodeLabelPlacement | null>(world.ids.map((id) => [id, null]));
-  const folded = new Set<NodeId>();
+  const folded = new Set(servers.folded);
   const laneEnds = new Map<NodeId, Point>();
   for (const id of world.ids.filter((one) => !servers.positions.has(one))) {
     const own = slots.findIndex(({ node }) => node === id);
@@ -126,7 +143,13 @@ export function arrangeStore(
     else fixedLabels.set(id, placeLabel(id, radius, labelRoom, Math.min(MAX_LABEL_HEIGHT, step)));
     const line = (own < 0 ? slots.indexOf(FOLD) : own) + 0.5;
     positions.set(id, { x: left + labelRoom, y: top + line * step });
-    laneEnds.set(id, { x: cardBox.x, y: rowsY + (line * rowsHeight) / slots.length });
+    const share = line / slots.length;
+    laneEnds.set(
+      id,
+      isOnTop
+        ? { x: cardBox.x + cardBox.w * (0.65 + 0.33 * share), y: rowsY + rowsHeight }
+        : { x: cardBox.x, y: rowsY + share * rowsHeight },
+    );
   }
   const getLane: StoreArrangement['getLane'] = (id, at) => {
     const end = laneEnds.get(id) as Point;

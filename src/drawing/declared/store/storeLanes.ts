@@ -31,14 +31,14 @@ export function getConnection({ world, algorithm }: RunView, { nodes }: StorePan
 
 /** A lane is gold if its node holds the leading row or believes so, and dashed unless a running node owns a row. */
 export function getLaneStyle(
-  { world }: RunView,
+  { world, algorithm }: RunView,
   { card }: StorePanel,
   id: NodeId,
 ): Omit<FigureLineMark, 'points'> {
-  const { up, paused, belief } = world.node(id);
+  const { up, paused, role } = world.node(id);
   const owned = card.rows.filter(({ owner, status }) => owner === id && status !== 'deleted');
   const holds = owned.some(({ status }) => status === 'leading');
-  const claims = up && belief.leader === id;
+  const claims = up && ['crown', 'keeps'].includes(algorithm.presentation.roles[role]?.glyph ?? '');
   return {
     tone: holds || claims ? 'leading' : 'plain',
     isDashed: !up || paused || owned.length === 0 || (claims && !holds),

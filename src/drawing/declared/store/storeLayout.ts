@@ -41,8 +41,9 @@ function drawStore(
   const lanes = new LaneMarks(run, view, store, slots, layout);
   for (const node of scene.nodes)
     if (!store.nodes.includes(node.id)) lanes.addCandidate(node.id, node, scene);
-  const foldAt = layout.plan.positions.get(scene.folded[0]?.id ?? '');
-  if (foldAt) lanes.addFold([...folded], foldAt);
+  const hiddenIds = [...folded].filter((id) => !store.nodes.includes(id));
+  const foldAt = layout.plan.positions.get(hiddenIds[0] ?? '');
+  if (foldAt) lanes.addFold(hiddenIds, foldAt);
   const { centerText } = run.algorithm.presentation;
   const rule = centerText ? [words(centerText.title), words(centerText.detail)] : [];
   const { textBox } = layout.servers;
@@ -67,7 +68,7 @@ function drawStore(
     ],
     figures: {
       lines: [...servers.lines, ...lanes.lines, ...lanes.arrows],
-      tags: lanes.tags,
+      tags: [...servers.tags, ...lanes.tags],
       texts: [...(ruleBox ? buildRuleTexts(rule, ruleBox) : []), ...servers.texts],
     },
     links: [...servers.links, ...lanes.links],
@@ -82,9 +83,10 @@ export function storeLayout(run: RunView, view: StageViewOptions): LayoutFrame |
   if (view.isBare || view.width < MIN_SIZE.width || view.height < MIN_SIZE.height)
     return getCompactStoreFrame(run, view, store);
   const all = listSlots(world, store, isSingleRecord(store) ? [] : store.card.rows);
-  const slots = foldSlots(world, view, store, all, measureStore(store, view).places);
+  const { places, shownServers } = measureStore(world, view, store);
+  const slots = foldSlots(world, view, store, all, places);
   const frame: LayoutFrame<StoreArrangement> = {
-    key: slots.map(({ row, node }) => node ?? (row ? '-' : '+')).join(' '),
+    key: [...shownServers, ...slots.map(({ row, node }) => node ?? (row ? '-' : '+'))].join(' '),
     arrange: () => arrangeStore(world, view, store, slots),
     draw: (layout, scene) => drawStore(run, view, store, slots, layout, scene),
   };

@@ -39,11 +39,11 @@ export function foldSlots(
   places: number,
 ): readonly Slot[] {
   if (slots.length <= places) return slots;
-  const holder = card.rows.find(({ status }) => status === 'leading');
+  const holders = card.rows.flatMap(({ status, owner }) => (status === 'leading' && owner) || []);
   // A lock has no queue.
   const next = card.rows.find(({ status, isShared }) => isShared || status === 'waiting');
   const shown = listUnfolded(slots, places, ({ row, node }) => {
-    if (row?.isShared || row === holder || (node !== null && node === holder?.owner)) return -1;
+    if (row?.isShared || row?.status === 'leading' || holders.includes(node ?? '')) return -1;
     return Math.min(row === next ? 1 : 4, node === null ? 4 : getFoldRank(world, view, node));
   });
   const rowCount = shown.filter(({ row }) => row !== null).length;
