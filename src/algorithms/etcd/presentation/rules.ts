@@ -143,7 +143,7 @@ const clientRules = {
     source: ELECTION,
     if: 'my lease still exists',
     do: 'myRev := rev',
-    caption: '{{node, Node}} now has a key in the queue.',
+    caption: '{{node, Node}} now has key {{rev}} in the queue. The number is its create revision.',
   },
   EL3: {
     group: 'To campaign',
@@ -151,16 +151,18 @@ const clientRules = {
     do: 'send Range to find the key with the largest createRev <= myRev - 1',
     caption: {
       by: 'cause',
-      Deleted: '{{node, Node}}’s watch on the preceding key fires, so it checks the queue again.',
+      Deleted: '{{node, Node}}’s watch on key {{rev}} fires, so it checks the queue again.',
     },
-    getValues: ({ step }) => ({ cause: step.message?.type ?? null }),
+    getValues: ({ step }) => ({
+      cause: step.message?.type ?? null,
+      rev: Number(step.message?.['rev'] ?? 0),
+    }),
   },
   EL4: {
     ...onRanged,
     if: 'another key precedes mine',
     do: 'watch that key; when it is deleted, send Range again',
-    caption:
-      '{{node, Node}} is behind {{owner, node}} in the queue, so it watches {{owner, node}}’s key.',
+    caption: '{{node, Node}} is behind {{owner, node}} in the queue, so it watches key {{before}}.',
     getValues: ({ message }) => ({ owner: String(message['owner']) }),
   },
   EL5: {
@@ -176,7 +178,7 @@ const clientRules = {
     do: 'else: become the leader',
     caption: {
       by: 'mine',
-      true: '{{node, Node}}’s key has the lowest create revision, so {{node, node}} becomes the leader.',
+      true: '{{node, Node}}’s key {{rev}} is the oldest, so {{node, node}} becomes the leader.',
       false:
         '{{node, Node}} finds no older key and believes it is the leader. It has not noticed that its own key was deleted.',
     },

@@ -1,5 +1,6 @@
 /** Pseudocode and captions for a candidate: its session handling and the election recipe. */
 import type { NodeId, RuleConditionValues, Step } from '../../../engine/protocol';
+import { formatZnode } from '../../../lib/formatZnode';
 import { toMs } from '../../../lib/milliseconds';
 import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
 import { listServerNodes } from '../protocol/effectiveLeader';
@@ -169,7 +170,8 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: RECIPE,
     do: 'record my znode; read the queue',
     caption:
-      '{{node, Node}} now has a znode and sends GetChildren to see who is first in the queue.',
+      '{{node, Node}} now owns znode {{znode}} and sends GetChildren to see who is first in the queue.',
+    getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
   },
   LI1: { group: 'To read the queue', source: RECIPE, do: 'send GetChildren(/election)' },
   LI3: {
@@ -213,7 +215,8 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'become the leader',
     priority: 2,
     caption:
-      '{{node, Node}}’s znode has the lowest sequence number, so {{node, node}} becomes the leader.',
+      '{{node, Node}}’s znode, {{znode}}, is the lowest, so {{node, node}} becomes the leader.',
+    getValues: ({ after }) => ({ znode: formatZnode(Number(after.node)) }),
   },
   EL2: {
     ...onQueue,
@@ -222,17 +225,21 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       '  herd variant: send Exists(lowest znode, watch)',
     ],
     caption:
-      '{{node, Node}} is not first in the queue, so it sets a watch on {{other, node}}’s znode, which is ahead of its own.',
+      '{{node, Node}} is not first in the queue, so it sets a watch on {{other, node}}’s znode, {{znode}}.',
     getValues: ({ message, after: { target } }) => {
       const { children } = message as unknown as GetChildrenReply;
-      return { other: children.find(({ node }) => node === target)?.owner ?? '' };
+      return {
+        other: children.find(({ node }) => node === target)?.owner ?? '',
+        znode: formatZnode(Number(target)),
+      };
     },
   },
   EL6: {
     ...onExists,
     if: 'the znode exists',
     do: 'wait for the watch to fire',
-    caption: '{{node, Node}}’s watch is set. It now waits for the watched znode to be deleted.',
+    caption: '{{node, Node}}’s watch is set. It now waits for znode {{znode}} to be deleted.',
+    getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
   },
   EL3: {
     ...onExists,
@@ -245,7 +252,8 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: RECIPE,
     do: 'if it is the watched znode: read the queue (do not assume leadership)',
     caption:
-      '{{node, Node}}’s watch fires. It reads the queue again to see whether it is now first.',
+      '{{node, Node}}’s watch on {{znode}} fires. It reads the queue again to see whether it is now first.',
+    getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
   },
   RS1: {
     group: 'To resign',

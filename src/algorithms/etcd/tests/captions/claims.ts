@@ -99,14 +99,16 @@ const clientChecks = createStepPhraseChecks<ClientState>({
   'CN3.*': ({ message, before, from }) => message['type'] === 'Closed' && before.store === from,
   'CN3.false': ({ after, from }) => after.store === from,
   EL2: ({ after, message }) => after.rev !== null && message['rev'] === after.rev,
+  'EL2 EL3.Deleted': ({ message }, { rev }) => message['rev'] === rev,
   'EL3.Deleted': ({ before, message, countRecipients }) =>
     message['type'] === 'Deleted' &&
     before.before?.rev === message['rev'] &&
     countRecipients('Range') === 1,
   'EL4 OB2.true': ({ message }, { owner }) => message['owner'] === String(owner),
-  EL4: ({ message, countRecipients }) => countRecipients('Watch', { rev: message['before'] }) === 1,
+  EL4: ({ message, countRecipients }, { before }) =>
+    message['before'] === before && countRecipients('Watch', { rev: message['before'] }) === 1,
   'EL5 EL6.false': ({ message }) => message['mine'] === false,
-  'EL6.true': ({ message }) => message['mine'] === true,
+  'EL6.true': ({ message, after }, { rev }) => after.rev === rev && message['mine'] === true,
   'EL6.*': ({ message }) => message['before'] === 0,
   PR1: ({ countRecipients }, { value }) => countRecipients('Proclaim', { value }) === 1,
   PR2: ({ message, before }, { value }) => message['done'] === true && before.wanted === value,

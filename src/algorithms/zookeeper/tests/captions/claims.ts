@@ -67,11 +67,13 @@ const clientChecks = createStepPhraseChecks<ClientState, Params>({
     at.before.node === null &&
     listZnodes(at).some(({ node, owner }) => node === at.after.node && owner === at.node),
   VO4: ({ message }) => message['type'] === 'GetChildrenReply',
-  EL1: ({ isLeader }) => isLeader,
-  EL2: (at, { other }) =>
+  EL1: ({ isLeader, after }, { znode }) => isLeader && Number(znode) === after.node,
+  'VO2 EL4 EL6': ({ message }, { znode }) => Number(znode) === message['node'],
+  EL2: (at, { other, znode }) =>
     listZnodes(at).some(
       ({ node, owner }) =>
         owner === other &&
+        node === Number(znode) &&
         node < (at.after.node ?? 0) &&
         at.countRecipients('Exists', { node }) === 1,
     ),
