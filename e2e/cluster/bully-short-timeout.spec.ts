@@ -21,7 +21,7 @@ test('the page explains why a short timeout gives two coordinators', FULL, async
 
   await test.step('the library describes the scenario', async () => {
     await new Library(conclave).openScenario(TITLE);
-    await expect(conclave.notices).toContainText('The result is two coordinators');
+    await expect(conclave.about).toContainText('The result is two coordinators');
     await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe(TITLE);
   });
 

@@ -6,7 +6,7 @@ import { ClusterView, PartitionControls } from '../support/clusterViewPageObject
 import { ConclavePage } from '../support/conclavePageObject';
 import { PendingEvents } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { FirstScreen, getNoticeButton } from '../support/firstScreenPageObject';
+import { FirstScreen } from '../support/firstScreenPageObject';
 import {
   areOverlapping,
   getBottom,
@@ -26,7 +26,7 @@ import { Library } from '../support/libraryPageObject';
 import { getMenuItem } from '../support/menuHelpers';
 import { NodeMenus } from '../support/nodeMenuPageObject';
 import { openRaftRun, openRun } from '../support/openRun';
-import { openMoment } from '../support/openRunInPlace';
+import { closeNotices, openMoment } from '../support/openRunInPlace';
 import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
@@ -124,89 +124,79 @@ test.describe('on a phone', () => {
     },
   );
 
-  test(
-    'the rows, the legend and notifications fit, and the layout stays steady',
-    FULL,
-    async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      const [screen, view] = [new FirstScreen(conclave), new ClusterView(conclave)];
-      const appearance = new ClusterAppearance(conclave);
-      await openMoment(conclave, await findMomentInClusterState('election', 'raft', 5));
+  test('the rows and notifications fit, and the layout stays steady', FULL, async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const [screen, view] = [new FirstScreen(conclave), new ClusterView(conclave)];
+    const appearance = new ClusterAppearance(conclave);
+    await openMoment(conclave, await findMomentInClusterState('election', 'raft', 5));
 
-      await test.step('the rows have the expected sizes', async () => {
-        expect(await getHeight(screen.header)).toBe(44);
-        const stage = await getBox(conclave.stage);
-        expect(stage.width).toBe(390);
-        expect(stage.height).toBeGreaterThanOrEqual(380);
-        expect(await getHeight(screen.captionRow)).toBe(72);
-        expect(await getHeight(conclave.leaderBar)).toBe(48);
-        const playback = await getBox(screen.playbackRow);
-        expect(playback.height).toBeGreaterThanOrEqual(48);
-        const tab = await getBox(conclave.pageLink('Learn'));
-        expect(tab.y - getBottom(playback), 'just above the tab bar').toBe(8);
-        expect(getBottom(tab), 'at the bottom').toBe(PHONE.height);
-      });
+    await test.step('the rows have the expected sizes', async () => {
+      expect(await getHeight(screen.header)).toBe(44);
+      const stage = await getBox(conclave.stage);
+      expect(stage.width).toBe(390);
+      expect(stage.height).toBeGreaterThanOrEqual(380);
+      expect(await getHeight(screen.captionRow)).toBe(72);
+      expect(await getHeight(conclave.leaderBar)).toBe(48);
+      const playback = await getBox(screen.playbackRow);
+      expect(playback.height).toBeGreaterThanOrEqual(48);
+      const tab = await getBox(conclave.pageLink('Learn'));
+      expect(tab.y - getBottom(playback), 'just above the tab bar').toBe(8);
+      expect(getBottom(tab), 'at the bottom').toBe(PHONE.height);
+    });
 
-      await test.step('the legend is not clipped, and a tap opens the full legend', async () => {
-        await expect(screen.legendEntries.filter({ hasText: 'election timeout' })).toBeVisible();
-        const [legend, entries] = [await getBox(view.legend), await getBoxes(screen.legendEntries)];
-        expect(entries.length).toBeLessThanOrEqual(5);
-        for (const entry of entries) {
-          expect(getRight(entry)).toBeLessThanOrEqual(getRight(legend) + 1);
-          expect(getBottom(entry)).toBeLessThanOrEqual(getBottom(legend) + 1);
-        }
-        await view.fullLegendButton.tap();
-        await expect(view.fullLegend).toContainText('candidate: requests votes', {
-          useInnerText: true,
-        });
-        await conclave.closeDialog();
+    await test.step('the legend is in the Help menu', async () => {
+      await expect(view.legend).toBeHidden();
+      await conclave.moreOptions.tap();
+      await conclave.menuItem('Help').tap();
+      await conclave.menuItem('Legend').tap();
+      await expect(view.fullLegend).toContainText('candidate: requests votes', {
+        useInnerText: true,
       });
+      await conclave.closeDialog();
+    });
 
-      await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
-      await test.step('a notification covers no label, node or button', async () => {
-        await page.keyboard.press('h');
-        const notice = await getBox(screen.notice('All network links are already up.'));
-        const others = await getBoxes(screen.buttonsOutsideNotices.or(appearance.nodesAndLabels));
-        expect(others.length).toBeGreaterThan(15);
-        expect(others.filter((box) => areOverlapping(box, notice, 2))).toEqual([]);
-      });
+    await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
+    await test.step('a notification covers no label, node or button', async () => {
+      await page.keyboard.press('h');
+      const notice = await getBox(screen.notice('All network links are already up.'));
+      const others = await getBoxes(screen.buttonsOutsideNotices.or(appearance.nodesAndLabels));
+      expect(others.length).toBeGreaterThan(15);
+      expect(others.filter((box) => areOverlapping(box, notice, 2))).toEqual([]);
+    });
 
-      await test.step('a longer caption does not shift the layout', async () => {
-        const getPosition = async (): Promise<readonly number[]> =>
-          Object.values(await conclave.getNodeCenter('n1')).map(Math.round);
-        const before = await getPosition();
-        for (let presses = 0; presses < 12; presses += 1) {
-          await new PlaybackControls(conclave).nextEvent.tap();
-          expect(await getPosition()).toEqual(before);
-        }
-      });
+    await test.step('a longer caption does not shift the layout', async () => {
+      const getPosition = async (): Promise<readonly number[]> =>
+        Object.values(await conclave.getNodeCenter('n1')).map(Math.round);
+      const before = await getPosition();
+      for (let presses = 0; presses < 12; presses += 1) {
+        await new PlaybackControls(conclave).nextEvent.tap();
+        expect(await getPosition()).toEqual(before);
+      }
+    });
 
-      await test.step('the cluster stays readable while choosing the next event', async () => {
-        const pending = new PendingEvents(conclave);
-        await pending.open();
-        await expect(pending.heading).toBeVisible();
-        await expectNodesBefore(conclave, 'y');
-        const radius = Math.min(
-          ...(await getBoxes(appearance.discs)).map(({ width }) => width / 2),
-        );
-        expect(radius).toBeGreaterThanOrEqual(14);
-        for (const { width } of await getBoxes(appearance.messages))
-          expect(width).toBeLessThan(3 * radius);
-      });
+    await test.step('the cluster stays readable while choosing the next event', async () => {
+      const pending = new PendingEvents(conclave);
+      await pending.open();
+      await expect(pending.heading).toBeVisible();
+      await expectNodesBefore(conclave, 'y');
+      const radius = Math.min(...(await getBoxes(appearance.discs)).map(({ width }) => width / 2));
+      expect(radius).toBeGreaterThanOrEqual(14);
+      for (const { width } of await getBoxes(appearance.messages))
+        expect(width).toBeLessThan(3 * radius);
+    });
 
-      await test.step('the More button gives access to settings and scenarios', async () => {
-        await conclave.moreOptions.tap();
-        await conclave.menuItem('Settings').tap();
-        await expect(new RunSetup(conclave).newSeed).toBeVisible();
-        await conclave.closeDialog();
-        await conclave.moreOptions.tap();
-        await conclave.menuItem('Scenarios').tap();
-        const library = new Library(conclave);
-        await library.choose(library.cards.first());
-        await expect(conclave.nodes.first()).toBeVisible();
-      });
-    },
-  );
+    await test.step('the More button gives access to settings and scenarios', async () => {
+      await conclave.moreOptions.tap();
+      await conclave.menuItem('Settings').tap();
+      await expect(new RunSetup(conclave).newSeed).toBeVisible();
+      await conclave.closeDialog();
+      await conclave.moreOptions.tap();
+      await conclave.menuItem('Scenarios').tap();
+      const library = new Library(conclave);
+      await library.choose(library.cards.first());
+      await expect(conclave.nodes.first()).toBeVisible();
+    });
+  });
 
   for (const screen of [PHONE, SMALL_PHONE]) {
     test(
@@ -219,10 +209,11 @@ test.describe('on a phone', () => {
         const expectLabel = (control: Locator, label: string): Promise<void> =>
           expect(control.getByText(label, { exact: true })).toBeVisible();
         await conclave.pause();
-        await expect(conclave.notices).toContainText('What it is about');
+        await page.keyboard.press('h');
+        await expect(conclave.notices).toContainText('already up');
         expect(await findCoveredElements(page)).toEqual([]);
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-        await getNoticeButton(conclave, 'Close').tap();
+        await closeNotices(conclave);
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
 
         // A tap just outside a node's circle must select the node, even though messages pass there.
@@ -253,12 +244,32 @@ test.describe('on a phone', () => {
   );
 });
 
+test(
+  'on a small laptop, the legend is above the palette, and the cluster is large',
+  FULL,
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const conclave = await openRaftRun(page, 'election');
+    const screen = new FirstScreen(conclave);
+    await expect(screen.legendEntries.filter({ hasText: 'election timeout' })).toBeVisible();
+    const [stage, palette] = [await getBox(conclave.stage), await getBox(screen.crashLeader)];
+    expect((await getBox(conclave.details)).width).toBe(336);
+    expect(stage.width).toBe(802);
+    expect(stage.height).toBeGreaterThanOrEqual(460);
+    for (const entry of await getBoxes(screen.legendEntries)) {
+      expect(getRight(entry)).toBeLessThanOrEqual(stage.x);
+      expect(getBottom(entry)).toBeLessThan(palette.y);
+    }
+  },
+);
+
 test('on a tablet, nothing is off the screen or covered', FULL, async ({ page }) => {
   await page.setViewportSize(TABLET);
   const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
   await page.keyboard.press('Space');
   await conclave.expectPlaying(false);
-  await expect(conclave.notices).toContainText('What it is about');
+  await page.keyboard.press('h');
+  await expect(conclave.notices).toContainText('already up');
   expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
   expect(await findCoveredElements(page)).toEqual([]);
   for (const key of ['Shift+Digit1', 'k']) await page.keyboard.press(key);

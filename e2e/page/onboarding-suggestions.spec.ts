@@ -4,6 +4,7 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { FirstScreen } from '../support/firstScreenPageObject';
+import { getBox } from '../support/geometry';
 import { tabTo } from '../support/keyboardFocus';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
@@ -30,6 +31,7 @@ async function followAllSuggestions(
   await page.keyboard.press('n');
   const second = await conclave.leader();
   await expect(suggestions.all).toHaveText([`See why ${second} won.`]);
+  expect((await getBox(suggestions.seeWhy)).width, 'not squeezed').toBeGreaterThan(110);
 
   await conclave.play();
   await conclave.expectPlaying(true);

@@ -34,7 +34,7 @@ test('finds a scenario, and shows its name in the header and the tab', FULL, asy
     await library.choose(library.cards.first());
     await expect(conclave.title).toHaveText('Split vote');
     await expect(page).toHaveTitle('Split vote – Conclave');
-    await expect(conclave.notices).toContainText('n1 and n2 become candidates at the same moment');
+    await expect(conclave.about).toContainText('n1 and n2 become candidates at the same moment');
   });
 
   await test.step('the command palette', async () => {
@@ -74,9 +74,9 @@ test('library scenarios open, run and show their description', FULL, async ({ pa
       const [title = ''] = (await card.innerText()).split('\n').filter(Boolean);
       await library.choose(card);
       await expect(conclave.title).toContainText(title);
-      // An exercise shows its question in the Overview instead of a notification.
+      // An exercise shows its question instead.
       const { showAnswer } = new OverviewPanel(conclave);
-      await expect(conclave.notices.filter({ hasText: /\w/ }).or(showAnswer).last()).toBeVisible();
+      await expect(conclave.about.or(showAnswer).last()).toBeVisible();
       // Stepping also pauses. A short run may end before a click reaches the Pause button.
       // The first key events may all be at time zero.
       await expect
@@ -128,9 +128,15 @@ test('a scenario shows its description and its notes for key events', FULL, asyn
   });
   const conclave = await openRun(page, link);
   const library = new Library(conclave);
-  await expect(conclave.notices).toContainText('Three nodes, one leader.');
+  await expect(conclave.about).toContainText('Three nodes, one leader.');
+  await expect(conclave.notices).not.toContainText('Three nodes');
+  await conclave.about.getByRole('button', { name: 'More' }).click();
+  await expect(conclave.about).toContainText('Look who asks first.');
+  await conclave.about.getByRole('button', { name: 'Less' }).click();
+  await expect(conclave.about).not.toContainText('Look who asks first.');
+  await conclave.openPanel('Events');
   await library.openDescription('Lesson four');
-  await expect(conclave.dialog).toContainText('Look who asks first.');
+  await expect(conclave.about).toContainText('Look who asks first.');
   await library.goToKeyEvent(2);
   await conclave.expectPlaying(false);
   await expect(conclave.notices).toContainText('Look who asks first.');

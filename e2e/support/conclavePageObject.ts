@@ -66,6 +66,8 @@ export class ConclavePage {
   /** The button that opens the Speed menu. Its accessible name includes the current speed. */
   readonly speed: Locator;
   readonly details: Locator;
+  /** The scenario's description in the Overview. */
+  readonly about: Locator;
   readonly notices: Locator;
   readonly dialog: Locator;
   /** The page's heading, which shows the scenario's name. */
@@ -87,6 +89,7 @@ export class ConclavePage {
     this.events = this.clock.locator('xpath=..').getByText(/^event /);
     this.speed = page.getByRole('button', { name: /^Speed: / });
     this.details = page.getByRole('complementary', { name: 'Details' });
+    this.about = this.details.getByRole('group').filter({ hasText: 'About this scenario' });
     this.notices = page.getByRole('log', { name: 'Notifications' });
     this.dialog = page.getByRole('dialog');
     this.logo = page.locator('.top-bar__brand');

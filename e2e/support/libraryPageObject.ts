@@ -54,13 +54,13 @@ export class Library {
     await expect(thumbnail).toHaveAttribute('data-state', 'pending');
   }
 
-  /** Opens the dialog that describes the current scenario. */
+  /** Reveals the current scenario's whole description. */
   async openDescription(name: string): Promise<void> {
     await this.conclave.title.getByRole('button', { name }).click();
   }
 
   /** Follows the description's link to a key event. */
   async goToKeyEvent(number: number): Promise<void> {
-    await this.conclave.dialog.getByRole('button', { name: `Key event ${number}` }).click();
+    await this.conclave.about.getByRole('button', { name: `Key event ${number}` }).click();
   }
 }

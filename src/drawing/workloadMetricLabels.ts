@@ -7,6 +7,7 @@ import type { StageViewOptions } from './types';
 
 export interface WorkloadMetricLabel {
   readonly name: string;
+  /** The text has the form `name: value`. */
   readonly words: string;
   /** True if the metric should be 0 but is not. */
   readonly alarm: boolean;

@@ -120,6 +120,8 @@ export interface CircleLayout {
   readonly wide: number;
   /** The distance between neighboring nodes. */
   readonly spacing: number;
+  /** How far the center lies below the middle of the box, because only the top needs room for a crown. */
+  readonly drop: number;
 }
 
 /** Returns the distance between neighboring nodes on a circle of radius 1. */
@@ -160,8 +162,9 @@ export function fitNodeCircleInBox(
     const close = count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
     const hasLabelsAbove = !beside || detail !== 'words';
     const padY = nodeRadius * CROWN_REACH + (hasLabelsAbove ? label.h + STAGE_MARGIN : close + 3);
+    const padBelow = hasLabelsAbove ? padY : getNodeRadiusWithRing(nodeRadius) + close;
     const halfWidth = w / 2 - getSidePadding(nodeRadius, beside, label);
-    const radius = Math.max(20, Math.min(halfWidth, h / 2 - padY));
+    const radius = Math.max(20, Math.min(halfWidth, (h - padY - padBelow) / 2));
     const chord = radius * getUnitChord(count);
     const wanted = Math.max(usual, (2 * COMFORTABLE_SPACING) / chord - 1);
     const wide = canStretch ? Math.max(1, Math.min(wanted, halfWidth / radius)) : 1;
@@ -170,7 +173,7 @@ export function fitNodeCircleInBox(
     // On a small circle, readable nodes matter more than the space between them.
     const limit = Math.max(radius * 0.22, Math.min(SMALL_CIRCLE_NODE_RADIUS, radius * 0.36));
     const size = getNodeRadiusForSpacing(spacing, detail, Math.min(largest, limit));
-    return { radius, wide, spacing, nodeRadius: size };
+    return { radius, wide, spacing, nodeRadius: size, drop: (padY - padBelow) / 2 };
   };
   let circle = fit(USUAL_NODE_RADIUS);
   for (let round = 0; round < 4; round++) circle = fit(circle.nodeRadius);

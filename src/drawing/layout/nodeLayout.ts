@@ -267,7 +267,7 @@ function computeCircularLayout(
   const circle = fitNodeCircleInBox(box, count, detail, beside, label, canStretch);
   const isCrowded = count >= MIN_NODES_FOR_GRID && circle.spacing < MIN_CIRCLE_SPACING;
   if (isCrowded && !hasEdges(topology)) return null;
-  return { ...circle, center: { x: box.x + box.w / 2, y: box.y + box.h / 2 } };
+  return { ...circle, center: { x: box.x + box.w / 2, y: box.y + box.h / 2 + circle.drop } };
 }
 
 /** Lays out the nodes that go in rows, columns or a grid instead of on the circle. */

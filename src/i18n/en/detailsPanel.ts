@@ -16,6 +16,7 @@ export const detailsPanelTexts = {
   'overview.master': 'Master: {{node}}',
   'overview.unconfirmed': '{{node}} claims leadership',
   'overview.hadConflict': 'There have been two active leaders',
+  'overview.workload': 'Workload',
   'overview.sinceStart': 'Since the start',
   'overview.since': 'Since {{from}}',
   'overview.range': 'From {{from}} to {{to}}',

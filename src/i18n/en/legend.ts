@@ -1,4 +1,4 @@
-/** English texts for the legend below the cluster view. */
+/** English texts for the legend of the cluster view. */
 export const legendTexts = {
   'legend.region': 'Legend',
   'legend.title': 'Full legend',

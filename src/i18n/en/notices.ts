@@ -2,7 +2,6 @@
 export const noticeTexts = {
   'notice.region': 'Notifications',
   'notice.watch': '{{watch}}',
-  'notice.more': 'Read more',
   'notice.deviation': 'The real system may behave differently in this run. {{text}}',
   'notice.doubt': '{{doubt}}',
   'notice.undo': 'Undo',

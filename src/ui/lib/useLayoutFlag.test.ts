@@ -24,7 +24,6 @@ const STILL_ELEMENTS = [
   '.lesson__head',
   '.menu-popover',
   '.menu:not(.menu--algorithms)',
-  '.notice--watch',
   '.scorm-bar .note',
   '.stage-hint',
   '.step-controls',

@@ -1,5 +1,5 @@
 /**
- * English texts for the scenario library and the "About this scenario" dialog. Loaded with the
+ * English texts for the scenario library. Loaded with the
  * dialogs.
  */
 export const scenarioLibraryTexts = {
@@ -52,10 +52,4 @@ export const scenarioLibraryTexts = {
     'Click + to add a scenario to your lesson. The scene starts just before the action and ends at the scenario’s highlight.',
   'library.add': 'Add “{{title}}” to the lesson',
   'library.added': '“{{title}}” was added to the lesson',
-
-  'about.title': 'About this scenario',
-  'about.watch': 'What to watch for',
-  'about.keyEvent': 'Key event {{keyEvent}}',
-  'about.notes': 'Notes',
-  'about.silent': 'No description is available.',
 } as const;

@@ -4,7 +4,6 @@
  */
 import { PanelRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
@@ -20,6 +19,7 @@ import {
   LazyLessonEditorDock,
   LazyViolationPanel,
 } from './lazyComponents';
+import { useHasPainted } from '../../lib/useHasPainted';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 export function DetailsPanelTab(): ReactNode {
@@ -38,24 +38,6 @@ export function DetailsPanelTab(): ReactNode {
       {t('app.panels')}
     </Button>
   );
-}
-
-/**
- * Playback starts moving in the second frame, so waiting for the third ensures that this movement
- * is on screen first.
- */
-const FRAMES_BEFORE_LOADING = 3;
-
-/** False for the page's first frames, so that loading the inspector does not delay them. */
-function useHasPainted(): boolean {
-  const [frames, setFrames] = useState(0);
-  const hasPainted = frames >= FRAMES_BEFORE_LOADING;
-  useEffect(() => {
-    if (hasPainted) return undefined;
-    const request = requestAnimationFrame(() => setFrames(frames + 1));
-    return () => cancelAnimationFrame(request);
-  }, [frames, hasPainted]);
-  return hasPainted;
 }
 
 export function DetailsPanelDock(): ReactNode {

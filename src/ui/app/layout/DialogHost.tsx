@@ -10,6 +10,8 @@ import { DIALOG_CONTENTS } from './dialogContents';
 import { Button } from '../../components/Button';
 import { Dialog } from '../../components/Dialog';
 import { dialogTexts } from '../../../i18n/en/dialogs';
+import { legendTexts } from '../../../i18n/en/legend';
+import { scenarioDescriptionTexts } from '../../../i18n/en/scenarioDescription';
 import { scenarioLibraryTexts } from '../../../i18n/en/simulate/scenarioLibrary';
 import { settingsTexts } from '../../../i18n/en/settings';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -17,7 +19,13 @@ import { ExportNotices } from '../../features/notices/ExportErrorNotices';
 import './dialogs.css';
 import '../../features/settings/settings.css';
 
-registerUiTranslations({ ...dialogTexts, ...scenarioLibraryTexts, ...settingsTexts });
+registerUiTranslations({
+  ...dialogTexts,
+  ...legendTexts,
+  ...scenarioDescriptionTexts,
+  ...scenarioLibraryTexts,
+  ...settingsTexts,
+});
 
 export { loaders as dialogLoaders } from './dialogContents';
 

@@ -1,7 +1,8 @@
 /**
- * Shows the scenario's name in the top bar and the browser tab. Clicking the name opens the
- * scenario's description.
+ * Shows the scenario's name in the top bar and the browser tab. Clicking the name reveals the
+ * scenario's description in the Overview, or in a dialog if the page has no Overview.
  */
+import { Info } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -15,6 +16,7 @@ import {
   useIsEditorOpen,
   useIsStoryShown,
 } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { getPageTitles } from '../router/pageTitles';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
@@ -41,10 +43,14 @@ export function ScenarioTitle(): ReactNode {
         {isRunHidden(app) ? t('page.code') : (name ?? algorithmName)}
       </h1>
     );
-  if (name === undefined && compared !== undefined)
+  const { about, notes, watch } = session.scenario;
+  const hasDescription = lesson === null && Boolean(about || notes || watch?.length);
+  if (name === undefined ? compared !== undefined : !hasDescription)
     return (
       <h1 className="top-bar__name">
-        <span>{compared}</span>
+        <span dir="auto" data-tip={name}>
+          {name ?? compared}
+        </span>
       </h1>
     );
   if (name === undefined) {
@@ -54,9 +60,16 @@ export function ScenarioTitle(): ReactNode {
       </h1>
     );
   }
+  const revealDescription = (): void => {
+    if (comparison !== null) return openDialog('about');
+    // A side panel would cover the Overview.
+    pageStore.setState({ dialog: null });
+    stores.view.setState({ panel: 'overview', isDescriptionRequested: true });
+  };
   return (
     <h1 className="top-bar__name">
-      <button dir="auto" type="button" data-tip={name} onClick={() => openDialog('about')}>
+      <button dir="auto" type="button" data-tip={name} onClick={revealDescription}>
+        <Info size={16} aria-hidden />
         {name}
       </button>
     </h1>

@@ -46,7 +46,7 @@ const ShareDialog = createLazyComponent(async () => (await loaders.share()).Shar
 const UnappliedCodeWarning = createLazyDialog(loadProgramEditor, 'UnappliedCodeWarning');
 
 export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
-  about: createLazyDialog(otherDialogs, 'AboutScenarioDialog'),
+  about: createLazyDialog(otherDialogs, 'ScenarioDescription'),
   scenarios: createLazyDialog(loaders.scenarios, 'ScenarioLibrary'),
   receipt: createLazyDialog(
     () => import('../../pages/learn/homework/ReceiptDialog'),

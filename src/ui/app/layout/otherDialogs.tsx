@@ -9,7 +9,7 @@ export { NetworkLinkSettingsDialog } from '../../features/actions/NetworkLinkSet
 export { CompareDialog } from '../../features/compare/CompareDialog';
 export { BatchRunDialog } from '../../features/experiments/BatchRunDialog';
 export { GlossaryDialog } from '../../features/glossary/GlossaryDialog';
-export { AboutScenarioDialog } from '../../pages/simulate/library/AboutScenarioDialog';
+export { ScenarioDescription } from '../../features/inspector/overview/ScenarioDescription';
 export { MessageComplexityDialog } from '../../pages/simulate/message-complexity/MessageComplexityDialog';
 export { ShortcutsDialog } from '../../features/help/ShortcutsDialog';
 export { WhatIfDialog } from '../../pages/simulate/find-bugs/WhatIfDialog';

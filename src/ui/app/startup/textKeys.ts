@@ -28,6 +28,7 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/teach/instructor').instructorTexts &
   typeof import('../../../i18n/en/learn/learn').learnTexts &
   typeof import('../../../i18n/en/legend').legendTexts &
+  typeof import('../../../i18n/en/scenarioDescription').scenarioDescriptionTexts &
   typeof import('../../../i18n/en/teach/lessonEditor').lessonEditorTexts &
   typeof import('../../../i18n/en/learn/lessonPlayer').lessonPlayerTexts &
   typeof import('../../../i18n/en/loadError').loadErrorTexts &

@@ -1,25 +1,41 @@
 /** The Full legend dialog, which explains every symbol in the cluster view and the leader bar. */
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LegendIcon } from '../../../render/LegendIcon';
-import { LEGEND_ENTRY_ORDER } from '../../../drawing/legend/buildLegend';
+import {
+  LEGEND_ENTRY_ORDER,
+  buildStageLegend,
+  getLegendEntries,
+} from '../../../drawing/legend/buildLegend';
 import { useApp } from '../../state/context/appContext';
-import type { LegendRow } from './fullLegendStore';
-import { fullLegendStore } from './fullLegendStore';
+import { getComparison } from '../../state/context/currentMode';
+import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
+import type { LegendRow } from './legendRows';
+import { buildLegendRows } from './legendRows';
 import './fullLegend.css';
 
 /** `children` is the leader bar's legend. */
 export function FullLegendDialog({ children }: { readonly children: ReactNode }): ReactNode {
   const { t } = useTranslation();
-  const { leadershipRule } = useApp().session.algorithm;
-  const [{ rows }] = useState(fullLegendStore.getState);
-  // The Help menu opens this dialog without rows, and must not get those of an earlier picture.
-  useEffect(() => fullLegendStore.setState({ rows: [] }), []);
+  const app = useApp();
+  const { algorithm } = app.session;
+  const [rows] = useState(() => {
+    const scene = app.gestures.port?.scene();
+    if (!scene || getComparison(app) !== null) return [];
+    const words = createAlgorithmTranslator(t, () => algorithm);
+    return buildLegendRows(
+      getLegendEntries(buildStageLegend(scene)),
+      scene,
+      algorithm,
+      words,
+      'full',
+    );
+  });
   const others = LEGEND_ENTRY_ORDER.filter((key) => !rows.some(({ icon }) => icon.of === key)).map(
     (key): LegendRow => ({
       icon: { of: key, initial: undefined, dots: true },
-      text: t(`legend.${key}`, { context: leadershipRule }),
+      text: t(`legend.${key}`, { context: algorithm.leadershipRule }),
     }),
   );
   return (

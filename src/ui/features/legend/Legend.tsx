@@ -1,32 +1,25 @@
 /**
- * The legend below the cluster view: the workload's metrics, up to four symbols, and a button that
- * opens the full legend. Its height is fixed, so the cluster view never moves.
+ * The legend: up to four symbols, and a button that opens the full legend. It is a column above the
+ * fault palette, or else a row below the cluster. Its size is fixed, so the cluster never moves.
  */
 import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { legendTexts } from '../../../i18n/en/legend';
-import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { LegendIcon, getLegendIconWidth } from '../../../render/LegendIcon';
 import { estimateTextWidth } from '../../../drawing/fontMetrics';
-import type { LegendEntry } from '../../../drawing/legend/buildLegend';
-import { buildStageLegend, getLegendEntries } from '../../../drawing/legend/buildLegend';
+import { buildStageLegend } from '../../../drawing/legend/buildLegend';
 import type { AvailableLegendSpace } from '../../../drawing/legend/legendLayout';
 import { layoutLegendEntries } from '../../../drawing/legend/legendLayout';
-import { formatLegendEntry, omitRepeatedMessage } from '../../../drawing/legend/legendText';
+import { omitRepeatedMessage } from '../../../drawing/legend/legendText';
 import type { StageScene, StageViewOptions } from '../../../drawing/types';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import type { LegendRow } from './fullLegendStore';
-import { openFullLegend } from './fullLegendStore';
+import { buildLegendRows } from './legendRows';
 import { useLegendEntries } from './legendEntries';
 import { useWorkloadMetrics } from './useWorkloadMetrics';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
-
-registerUiTranslations(legendTexts);
 
 interface LegendProps {
   readonly scene: StageScene;
@@ -39,6 +32,8 @@ const ICON_GAP_PX = 6;
 
 interface MeasuredSpace extends AvailableLegendSpace {
   readonly fontPx: number;
+  /** In a column, each entry takes one of the list's lines, and its text wraps within it. */
+  readonly isColumn: boolean;
 }
 
 /**
@@ -46,18 +41,25 @@ interface MeasuredSpace extends AvailableLegendSpace {
  * themselves.
  */
 function useLegendSpace(list: RefObject<HTMLUListElement | null>): MeasuredSpace {
-  const [space, setSpace] = useState<MeasuredSpace>({ width: 0, lines: 0, gap: 0, fontPx: 0 });
+  const [space, setSpace] = useState<MeasuredSpace>({
+    width: 0,
+    lines: 0,
+    gap: 0,
+    fontPx: 0,
+    isColumn: false,
+  });
   useLayoutEffect(() => {
     const element = list.current;
     if (element === null) return;
     const observer = new ResizeObserver(() => measure(element));
     const measure = ({ clientWidth, clientHeight }: HTMLElement): void => {
-      const { columnGap, fontSize, lineHeight } = getComputedStyle(element);
+      const { columnGap, flexDirection, fontSize, lineHeight } = getComputedStyle(element);
       setSpace({
         width: clientWidth,
         lines: Math.floor((clientHeight + 1) / parseFloat(lineHeight)),
         gap: parseFloat(columnGap),
         fontPx: parseFloat(fontSize),
+        isColumn: flexDirection === 'column',
       });
     };
     measure(element);
@@ -71,36 +73,22 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
   const { t } = useTranslation();
   const { algorithm } = useApp().session;
   const content = useMemo(() => buildStageLegend(scene), [scene]);
-  const dots = scene.messages.some(({ form }) => form === 'dot');
-  const toRow = ({ key, of }: LegendEntry, length: 'full' | 'short'): LegendRow => ({
-    icon: { of: key, initial: of.legendInitials[key], dots },
-    text: formatLegendEntry(key, of, algorithm, (id, values = {}) => t(id, values), words, length),
-  });
-  const rows = omitRepeatedMessage(useLegendEntries(content).map((entry) => toRow(entry, 'short')));
-  const metrics = useWorkloadMetrics(words);
+  const entries = useLegendEntries(content);
+  const rows = omitRepeatedMessage(buildLegendRows(entries, scene, algorithm, words, 'short'));
   const list = useRef<HTMLUListElement>(null);
   const space = useLegendSpace(list);
-  const widths = [
-    ...metrics.map((metric) => estimateTextWidth(metric.words, space.fontPx, true)),
-    ...rows.map(
-      ({ icon, text }) =>
-        (getLegendIconWidth(icon.of, icon.initial) + ICON_GAP_PX) * getTextScale() +
+  const widths = rows.map(({ icon, text }) =>
+    space.isColumn
+      ? space.width
+      : (getLegendIconWidth(icon.of, icon.initial) + ICON_GAP_PX) * getTextScale() +
         estimateTextWidth(text, space.fontPx),
-    ),
-  ];
+  );
   const fitting = new Set(layoutLegendEntries(widths, space).map(({ index }) => index));
-  const shownMetrics = metrics.filter((_, at) => fitting.has(at));
-  useLayoutFlag('metrics', shownMetrics.length > 0);
   return (
     <div className="legend">
       <ul ref={list} aria-label={t('legend.region')}>
-        {shownMetrics.map(({ name, words: text, alarm }) => (
-          <li key={name} className={alarm ? 'figures is-alarm' : 'figures'}>
-            {text}
-          </li>
-        ))}
         {rows
-          .filter((_, at) => fitting.has(metrics.length + at))
+          .filter((_, at) => fitting.has(at))
           .map(({ icon, text }) => (
             <li key={icon.of} data-entry>
               <LegendIcon {...icon} />
@@ -113,9 +101,24 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
         <Button
           label={t('legend.title')}
           icon={CircleQuestionMark}
-          onPress={() => openFullLegend(getLegendEntries(content).map((one) => toRow(one, 'full')))}
-        />
+          onPress={() => pageStore.setState({ dialog: 'legend' })}
+        >
+          <span>{t('legend.region')}</span>
+        </Button>
       )}
     </div>
+  );
+}
+
+/** A presentation has no Overview, so the workload's metrics take the legend's place. */
+export function WorkloadTotals(): ReactNode {
+  return (
+    <p className="legend">
+      {useWorkloadMetrics().map(({ name, words, alarm }) => (
+        <span key={name} className={alarm ? 'figures is-alarm' : 'figures'}>
+          {words}
+        </span>
+      ))}
+    </p>
   );
 }

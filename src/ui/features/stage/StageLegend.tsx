@@ -3,23 +3,15 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { SectionBoundary } from '../../components/ErrorBoundary';
-import { Legend } from '../legend/Legend';
-import { useWorkloadMetrics } from '../legend/useWorkloadMetrics';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
+import { useHasPainted } from '../../lib/useHasPainted';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { StageHandles } from './useStageRendering';
 
-/** A presentation leaves the symbols' space to the cluster. */
-function WorkloadTotals({ words }: Pick<StageHandles, 'words'>): ReactNode {
-  return (
-    <p className="legend">
-      {useWorkloadMetrics(words).map(({ name, words: text, alarm }) => (
-        <span key={name} className={alarm ? 'figures is-alarm' : 'figures'}>
-          {text}
-        </span>
-      ))}
-    </p>
-  );
-}
+const loadLegend = () => import('../legend/Legend');
+const Legend = createLazyComponent(async () => (await loadLegend()).Legend);
+const WorkloadTotals = createLazyComponent(async () => (await loadLegend()).WorkloadTotals);
 
 /** The legend for the current cluster drawing. It rerenders at most a few times per second. */
 export function StageLegend({
@@ -34,15 +26,19 @@ export function StageLegend({
     now.algorithm === session.algorithm ? now.scene : null,
   );
   const present = useStore(pageStore, (state) => state.present);
+  const isReady = useHasPainted() && scene !== null;
+  const placeholder = <div className="legend" />;
   return (
     <SectionBoundary name="words">
-      {present ? (
-        <WorkloadTotals words={words} />
-      ) : scene === null ? (
-        <div className="legend" />
-      ) : (
-        <Legend scene={scene} words={words} />
-      )}
+      <LazyBoundary fallback={placeholder}>
+        {present ? (
+          <WorkloadTotals />
+        ) : isReady ? (
+          <Legend scene={scene} words={words} />
+        ) : (
+          placeholder
+        )}
+      </LazyBoundary>
     </SectionBoundary>
   );
 }

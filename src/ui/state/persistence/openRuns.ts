@@ -118,7 +118,7 @@ export async function loadScenario(
     if (panel !== undefined) app.stores.view.setState({ panel });
     if (from === 'firstLeader') seekToEndOfFirstElection(app.session);
     startRun(app, shouldPlay(scenario), historyMode);
-    if (from === 'start') showScenarioIntro(app.stores, scenario);
+    if (from === 'start' && cause === 'open') showQuestion(app.stores, scenario);
     return app;
   };
 }
@@ -181,7 +181,7 @@ export async function loadRunLink(
     linkCodec?.showRunOpenedNotices(app.session, loaded, result.notes, isOwnRun);
     if (answer?.by !== undefined)
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
-    if (historyMode !== 'again') showScenarioIntro(app.stores, scenario);
+    if (historyMode !== 'again' && isExercise && !isOwnRun) showQuestion(app.stores, scenario);
     compare?.(app, false, 'revise');
     return app;
   };
@@ -230,23 +230,10 @@ function toFailedResult(error: unknown): Result<never> {
   return { ok: false, problems };
 }
 
-/**
- * The maximum number of characters of a scenario's description shown in a notification. The About
- * dialog shows the full text.
- */
-const MAX_ABOUT_LENGTH = 320;
-const MAX_ABOUT_LENGTH_SMALL = 110;
-
-function showScenarioIntro({ view }: RunStores, { about, timing }: Scenario): void {
-  const [first = ''] = about?.split('\n') ?? [];
-  const isExercise = timing === 'textbook';
-  // The Overview shows an exercise's question.
-  if (first === '' || (isExercise && view.getState().panel === 'overview')) return;
-  const maxLength = isSmallPage() && !isExercise ? MAX_ABOUT_LENGTH_SMALL : MAX_ABOUT_LENGTH;
-  const isShort = first.length <= maxLength;
-  const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', maxLength))} …`;
-  const way = { key: 'notice.more', go: () => pageStore.setState({ dialog: 'about' }) };
-  showNotice({ key: 'notice.watch', values: { watch }, tone: 'watch', way: isShort ? null : way });
+/** An exercise makes no sense without its question, which is in the Overview. */
+function showQuestion({ view }: RunStores, { about, timing }: Scenario): void {
+  if (about && timing === 'textbook' && !pageStore.getState().present)
+    view.setState(({ panel }) => ({ panel: panel ?? 'overview' }));
 }
 
 /**

@@ -29,6 +29,8 @@ export interface ViewState {
    * closes.
    */
   readonly defaultPanel: PanelId | null;
+  /** True from a click on the scenario's title until the Overview has revealed its description. */
+  readonly isDescriptionRequested: boolean;
   /** The ID of the property whose violation the `violation` panel explains. */
   readonly explained: string;
   /**
@@ -49,6 +51,7 @@ export function createViewStore(): ViewStore {
     zoom: null,
     panel: null,
     defaultPanel: null,
+    isDescriptionRequested: false,
     explained: '',
     timeline: false,
     timelineByKey: false,

@@ -1,5 +1,5 @@
 /**
- * The Overview panel: the leader, the metrics, the nodes and their logs at the playhead, for any
+ * The Overview panel: the description, then the leader, the metrics, the nodes and their logs at the playhead, for any
  * algorithm. In a question, the answer replaces the leader and the metrics. Any other run with an
  * answer has it in a collapsed section.
  */
@@ -19,6 +19,7 @@ import { DEFAULT_SCENARIO } from '../../../state/persistence/defaultScenario';
 import { CourseInvitation } from '../../syllabus/CourseInvitation';
 import { createLazyComponent } from '../../../components/createLazyComponent';
 import { LazyBoundary } from '../../../components/LazyBoundary';
+import { OverviewAbout } from './OverviewAboutSection';
 import { CollapsedAnswer, OverviewAnswer } from './OverviewAnswerSection';
 import { OverviewFormulas } from './OverviewFormulasSection';
 import { OverviewLeader } from './OverviewLeaderSection';
@@ -26,6 +27,7 @@ import { OverviewLogs } from './OverviewLogsSection';
 import { OverviewNodes } from './OverviewNodeTables';
 import { OverviewSafetyChip } from './OverviewSafetyChip';
 import { OverviewTotals } from './OverviewTotalsSection';
+import { OverviewWorkload } from './OverviewWorkloadSection';
 import './overview.css';
 
 registerUiTranslations(exerciseAnswerTexts);
@@ -44,6 +46,9 @@ export function OverviewPanel(): ReactNode {
   const isAnswered = useStore(stores.player, () => isAnswerReached(session));
   return (
     <div className="overview">
+      {!isInLesson && (
+        <OverviewAbout key={`about ${session.scenario.about}`} isOnRequest={isExercise} />
+      )}
       {/* Switching a convention reopens the run. The answer has no key, so that the focus stays in it. */}
       {isExercise && <OverviewAnswer />}
       {isAnswered && session.scenario.about !== undefined && (
@@ -54,6 +59,7 @@ export function OverviewPanel(): ReactNode {
       <Fragment key={opened}>
         <OverviewLeader onlyIfDisputed={isExercise} />
         {!isExercise && <OverviewSafetyChip />}
+        <OverviewWorkload />
         <OverviewLogs>
           {isExercise && <OverviewFormulas />}
           <OverviewNodes />

@@ -1,25 +1,26 @@
-/** Shows the open scenario's name and description, and what to watch for at each key event. */
+/** Shows the open scenario's whole description, and what to watch for at each key event. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../../state/context/appContext';
 import { closeDialogAndFocusCaption } from '../../../state/actions/closeDialog';
 import { Button } from '../../../components/Button';
-import './library.css';
+import { scenarioDescriptionTexts } from '../../../../i18n/en/scenarioDescription';
+import { registerUiTranslations } from '../../../../i18n/initTranslations';
+import './scenarioDescription.css';
 
-export function AboutScenarioDialog(): ReactNode {
+registerUiTranslations(scenarioDescriptionTexts);
+
+export function ScenarioDescription(): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
-  const { name, about, watch = [], notes } = session.scenario;
-  const hasNoDescription = about === undefined && notes === undefined && watch.length === 0;
+  const { about, watch = [], notes } = session.scenario;
   return (
-    <div className="stack stack--loose about">
-      <h3 dir="auto">{name}</h3>
+    <div className="stack">
       {about !== undefined && (
         <p dir="auto" className="about__prose">
           {about}
         </p>
       )}
-      {hasNoDescription && <p>{t('about.silent')}</p>}
       {watch.length > 0 && (
         <section>
           <h4>{t('about.watch')}</h4>
@@ -27,7 +28,7 @@ export function AboutScenarioDialog(): ReactNode {
             {watch.map(({ beat: keyEvent, say }, index) => (
               <li key={index}>
                 <Button
-                  variant="outlined"
+                  variant="link"
                   onPress={() => {
                     closeDialogAndFocusCaption();
                     controls.seekToKeyEvent(keyEvent);

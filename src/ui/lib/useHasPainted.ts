@@ -1,0 +1,20 @@
+/** Delays a lazy component of the first screen until the cluster moves. */
+import { useEffect, useState } from 'react';
+
+/**
+ * Playback starts moving in the second frame, so waiting for the third ensures that this movement
+ * is on screen first.
+ */
+const FRAMES_BEFORE_LOADING = 3;
+
+/** False for the page's first frames, so that loading code does not delay them. */
+export function useHasPainted(): boolean {
+  const [frames, setFrames] = useState(0);
+  const hasPainted = frames >= FRAMES_BEFORE_LOADING;
+  useEffect(() => {
+    if (hasPainted) return undefined;
+    const request = requestAnimationFrame(() => setFrames(frames + 1));
+    return () => cancelAnimationFrame(request);
+  }, [frames, hasPainted]);
+  return hasPainted;
+}
