@@ -9,7 +9,6 @@ import type {
   CommandAction,
   InFlightMessage,
   Micros,
-  NodeId,
   PendingEvent,
   Step,
   WorldView,
@@ -31,7 +30,6 @@ import {
 } from './commands/commandLog';
 import { StepDetailsCache } from './replay/stepDetailsCache';
 import { RunRecorder, getRunNetworkDelayBounds } from './replay/runRecorder';
-import { findCandidateQueueOrder } from './findCandidateQueueOrder';
 import { ReplayKernel } from './replay/replayKernel';
 import type {
   UserActionResult,
@@ -92,7 +90,6 @@ class SessionImpl implements Session {
   delayUs!: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
   private head: Playhead = { event: 0, us: 0 };
   private history = new LeadershipHistory([]);
-  private queue: readonly NodeId[] | null = null;
   private readonly undone: UndoEntry[] = [];
   private readonly done: UndoEntry[] = [];
 
@@ -106,16 +103,7 @@ class SessionImpl implements Session {
     if (at !== undefined) this.seekEvent(at);
   }
 
-  get queueOrder(): readonly NodeId[] | null {
-    if (this.module.presentation.hasQueue !== true) return null;
-    this.queue ??= findCandidateQueueOrder(
-      new SessionImpl({ ...this.document, commands: [] }, this.module, () => []),
-    );
-    return this.queue;
-  }
-
   private start(scenario: Scenario, algorithm: Algorithm, commands: readonly Command[]): void {
-    this.queue = null;
     this.document = scenario;
     this.module = algorithm;
     this.spec = buildRunSpec({ ...scenario, commands }, algorithm);

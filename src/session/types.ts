@@ -152,11 +152,6 @@ export interface RunView {
   /** Minimum, typical and maximum one-way network delay, used to set the playback pace. */
   readonly delayUs: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
   /**
-   * The order in which candidates first queue for leadership in a run without commands. Null if the
-   * algorithm has no queue. The order never changes, so the layout can rely on it.
-   */
-  readonly queueOrder: readonly NodeId[] | null;
-  /**
    * Incremented whenever part of the run is replaced: by a user action in the past, an undo or
    * `open`.
    */

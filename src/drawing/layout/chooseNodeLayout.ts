@@ -56,11 +56,6 @@ export function getClusterTopology(run: RunView): NodeLayoutTopology {
     presentation.layout === 'ring'
       ? presentation.ring?.order?.(world)
       : presentation.chain?.(world);
-  const queue = run.queueOrder;
-  if (queue !== null) {
-    const getRank = (id: NodeId): number => (queue.includes(id) ? queue.indexOf(id) : queue.length);
-    main.sort((a, b) => getRank(a) - getRank(b));
-  }
   return {
     ids: world.ids,
     main: order === undefined ? main : order.filter((id) => main.includes(id)),

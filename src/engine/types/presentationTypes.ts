@@ -385,8 +385,6 @@ export interface Presentation {
   readonly ring?: RingLayoutOptions;
   /** Returns a node's parent in the spanning tree that the algorithm builds, or null if it has none. */
   readonly treeParent?: (state: LayerState) => NodeId | null;
-  /** True if candidates wait in a queue for leadership. They are then drawn in queue order. */
-  readonly hasQueue?: true;
   readonly texts: { readonly en: Texts };
 }
 

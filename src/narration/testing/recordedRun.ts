@@ -33,7 +33,6 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
  * called immediately after every step.
  */
 export class RecordedRun implements RunView {
-  readonly queueOrder = null;
   readonly algorithm: Algorithm;
   readonly params: object;
   readonly trace: Trace;
