@@ -19,6 +19,7 @@ import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
 import { findLeadershipChanges } from './findLeadershipChanges';
 import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './packedTrace';
 import type { EventQueueItem, World } from './simulationState';
+import { startDetectionTimers } from './commands/startDetection';
 
 /** The states of a node's protocol layers, outermost first. Null if no observer needs them. */
 type LayerStates = readonly LayerState[] | null;
@@ -239,7 +240,8 @@ export class EventStepper {
         part.onStart(runtime.state, ctx);
       else part.onInitialState(runtime.state, initialState, ctx);
       this.startWorkloadLayer(actor, 'onStart');
-      if (this.world.detection !== null) this.effects.startDetection(actor, runtime.state);
+      if (this.world.detection !== null)
+        startDetectionTimers(this.world.detection, this.effects, actor, runtime.state);
     });
     this.world.starting = false;
     this.drain(actor);

@@ -25,7 +25,6 @@ import type {
   CommandSkipReason,
   NodeId,
   InterLayerCall,
-  LayerState,
   Micros,
 } from '../protocol';
 import { MESSAGE_STATUS_CODES } from '../packedTrace';
@@ -170,28 +169,13 @@ export class EffectExecutor implements KernelHandlerApi {
     this.awaitWrite(actor, startedWrite.untilUs);
   }
 
-  /** Lets the node set the timers that a `detect` command has turned on, unless they are running. */
-  startDetection(actor: Actor, state: LayerState): LayerState {
-    for (const { name, armed, part } of actor.candidate ? actor.slots : [])
-      if (!armed && part === 0)
-        this.world.detection?.timers[name]?.(state, this.contextOf(actor, 0));
-    return state;
-  }
-
-  /** During a disk write, the timers wait for the write, and follow the state that comes with it. */
-  startDetectionBetweenSteps(actor: Actor): void {
-    const { writing } = actor;
-    const runtime = actor.parts[0] as ProtocolLayerInstance;
-    const start = (state: LayerState, effects: DeferredEffect[]): LayerState => {
-      this.startedWrite = writing && { ...writing, visibleStates: [], effects };
-      return this.startDetection(actor, runtime.part.copyState(state));
-    };
-    runtime.state = start(runtime.state, []);
-    if (writing === null) return;
-    const effects = [...writing.effects];
-    const states = writing.states.with(0, start(writing.states[0] as LayerState, effects));
-    actor.writing = { ...writing, states, effects };
+  /** Runs `act` between steps. If a disk write is pending, returns the effects instead of applying them. */
+  deferEffects({ writing }: Actor, act: () => void): readonly DeferredEffect[] {
+    const effects: DeferredEffect[] = [];
+    this.startedWrite = writing && { ...writing, visibleStates: [], effects };
+    act();
     this.startedWrite = null;
+    return effects;
   }
 
   /** Schedules the completion of the current write, unless the disk is stuck. */
