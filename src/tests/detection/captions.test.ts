@@ -7,6 +7,7 @@ import { getRoundEndUs, getRoundNumber } from '../../narration/rounds/rounds';
 import { createTestTranslator } from '../../narration/testing/testTranslator';
 import { openBranch } from '../../session/testing/openBranch';
 import { openScenarioDocument } from '../../session/testing/runScenarioDocument';
+import { verifyTrialCaptions } from '../../narration/testing/verifyTrialCaptions';
 
 test('the fault keeps its caption, and the rounds go on to the new leader', async () => {
   const run = await openScenarioDocument({
@@ -32,3 +33,18 @@ test('the fault keeps its caption, and the rounds go on to the new leader', asyn
   expect(captions[0]).toMatch(/The nodes start to detect failures\. .*n4.* crash/);
   expect(captions.at(-1)).toMatch(/n3 is the /);
 });
+
+test.for([4, 400])(
+  'a timeout forced at %i ms quotes no wait of a timer that never ran',
+  async (atMs) => {
+    const { algorithm, scenario } = await openScenarioDocument({
+      algorithm: 'raft',
+      nodes: 3,
+      timing: 'textbook',
+      commands: [{ atMs, do: 'timeout', node: 'n1' }],
+    });
+    const { wrong, keys } = verifyTrialCaptions(algorithm, '1', scenario);
+    expect(wrong).toEqual([]);
+    expect([...keys].join()).toContain('say.E1');
+  },
+);

@@ -105,7 +105,7 @@ describe.for(SETUPS)('$name', ({ name, base }) => {
     expect(beliefs).not.toContain(old);
   });
 
-  test.for(listSeeds(12))(
+  test.for(listSeeds(24))(
     'random faults cause no bug, wrong caption or early end, seed %i',
     async (seed) => {
       const random = new RandomStream(`detect/${seed}`);
@@ -123,9 +123,6 @@ describe.for(SETUPS)('$name', ({ name, base }) => {
       inject(branch, random.between(1, 4), 25);
       wait(branch, 100);
       const { scenario, at } = branch.toLink();
-      // Before the branch, the checker cannot measure the wait of a timer that never started.
-      const isInBranch = (error: string): boolean =>
-        Number(/event (\d+):/.exec(error)?.[1] ?? Infinity) >= run.playhead.event;
       const context = JSON.stringify(scenario);
       expect(branch.ended?.detail ?? '', context).toBe('');
       expect(
@@ -136,10 +133,7 @@ describe.for(SETUPS)('$name', ({ name, base }) => {
         context,
       ).toEqual([]);
       expect(checkLinkReproducesRun(scenario, run.algorithm, at!)).toBe('reproduced');
-      expect(
-        verifyTrialCaptions(run.algorithm, String(seed), scenario).wrong.filter(isInBranch),
-        context,
-      ).toEqual([]);
+      expect(verifyTrialCaptions(run.algorithm, String(seed), scenario).wrong, context).toEqual([]);
       if (branch.ended !== null) {
         // Each command wakes the suspended timers.
         const beliefs = listBeliefs(branch);

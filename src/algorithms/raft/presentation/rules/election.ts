@@ -138,6 +138,9 @@ function describeElectionTimeout({ step, before, after, params }: RuleStep): Rul
   // A fixed timeout is quoted as the scenario gives it.
   const waitedMs =
     waitedUs === params.electionTimeoutUsMin ? toMs(waitedUs) : toRoundedMs(waitedUs);
+  // Textbook timing never sets the timer, so a forced timeout ends no wait.
+  const setsTimer = step.effects.some((one) => one.do === 'setTimer' && one.name === 'election');
+  if (step.byHand && !setsTimer) return { how: 'by its clock', waitedMs };
   // The timer fires early if the user fired it manually or the scenario randomized the first timer.
   const earlyUs = before.electionTimeoutUs - waitedUs;
   // A timeout at time 0 is the premise of an exercise, not an intervention.
