@@ -67,7 +67,8 @@ function describeLongOutage(run: RunView): TranslatablePhrase | null {
   if (count < MANY_ATTEMPTS) return null;
   const last = facts.findLast(({ fact, event }) => fact === 'attempt' && event < playhead.event);
   const span = toRoughMs((last?.us ?? from.us) - from.us, Math.floor);
-  return createNarrationPhrase('longOutage', { span, count });
+  // Nodes that all start at once have not retried.
+  return span === 0 ? null : createNarrationPhrase('longOutage', { span, count });
 }
 
 /** Describes a node that believes it is the leader and is paused in the middle of its work. */

@@ -290,6 +290,16 @@ describe('findDeadEnd for algorithms without voting', () => {
     );
   });
 
+  it('does not take simultaneous starts for a long outage', () => {
+    const scenario = createTestScenario(ring, {
+      nodes: 8,
+      commands: [{ atMs: 0, do: 'timeout', node: 'rest' }],
+    });
+    const run = new RecordedRun(scenario, ring).runUntil(1);
+    expect(run.facts.filter(({ fact }) => fact === 'attempt').length).toBeGreaterThanOrEqual(8);
+    expect(explainLeadershipStatus(run).key).not.toBe('narration:longOutage');
+  });
+
   it('forecasts nothing while a node keeps retrying', () => {
     const endless: readonly Command[] = [
       { atMs: 1000, do: 'block', types: ['COORDINATOR'] },
