@@ -22,6 +22,7 @@ import {
   diffVariables,
 } from '../node/variableDiff';
 import { formatStateValue } from '../node/formatStateValue';
+import { runScenarioDocument } from '../../../../session/testing/runScenarioDocument';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -290,4 +291,25 @@ it('attributes a rule ID that Peterson’s ring and payments share to the layer 
     seen.add(`${actor}: ${twins.map((rule) => rule.belongsTo?.(step)).join()}`);
   }
   expect([...seen]).toEqual(['candidate: true,false', 'database: false,true']);
+});
+
+it('traces a timer to the command that started failure detection, until its node sets it', async () => {
+  const detecting = await runScenarioDocument({
+    algorithm: 'raft',
+    nodes: 3,
+    timing: 'textbook',
+    initial: { leader: 'n1' },
+    commands: [
+      { atMs: 5, do: 'detect' },
+      { atMs: 5, do: 'crash', node: ['n1', 'n2'] },
+    ],
+    untilMs: 60,
+  });
+  const [first, second] = detecting.facts.filter(({ fact, us }) => fact === 'attempt' && us > 0);
+  expect(
+    [first, second].map((one) => findEventCause(detecting, detecting.step(one!.event), true)),
+  ).toMatchObject([
+    { by: 'detection', origin: { event: detecting.commands[0]!.outcome!.event, us: 5000 } },
+    { by: 'timer', origin: { event: first!.event } },
+  ]);
 });

@@ -23,7 +23,7 @@ export function EventCause({ step }: { readonly step: Step }): ReactNode {
   const values = {
     from: cause.by === 'message' ? cause.from : '',
     type: step.message?.type ?? '',
-    timer: cause.by === 'timer' ? names.timer(cause.timer) : '',
+    timer: 'timer' in cause ? names.timer(cause.timer) : '',
   };
   const time = origin === null ? '' : times.instant(origin.us);
   return (

@@ -24,7 +24,11 @@ export interface CausingEvent {
  */
 export type EventCauseInfo =
   | { readonly by: 'message'; readonly from: NodeId; readonly origin: CausingEvent | null }
-  | { readonly by: 'timer'; readonly timer: string; readonly origin: CausingEvent | null }
+  | {
+      readonly by: 'timer' | 'detection';
+      readonly timer: string;
+      readonly origin: CausingEvent | null;
+    }
   | { readonly by: 'write'; readonly origin: CausingEvent | null }
   | { readonly by: 'hand' | 'script'; readonly origin: CausingEvent | null }
   | { readonly by: 'run'; readonly origin: null };
@@ -74,11 +78,33 @@ function getTimerCause(run: RunView, event: EventRecord, findOrigin: boolean): E
   const { name, key } = event.timer ?? { name: '', key: '' };
   const set = (effect: StepEffect): boolean =>
     effect.do === 'setTimer' && effect.name === name && effect.key === key;
-  return {
-    by: 'timer',
-    timer: name,
-    origin: findOrigin ? findLastEventWithEffect(run, event, set) : null,
-  };
+  if (!findOrigin) return { by: 'timer', timer: name, origin: null };
+  const own = findLastEventWithEffect(run, event, set);
+  const detect = findDetectionStart(run, event);
+  return detect !== null && detect.event > (own?.event ?? -1)
+    ? { by: 'detection', timer: name, origin: detect }
+    : { by: 'timer', timer: name, origin: own };
+}
+
+/** Returns the `detect` command if it set the timer. Its step lists no effects, so the node's timers tell. */
+function findDetectionStart(
+  run: RunView,
+  { number, actor, timer }: EventRecord,
+): CausingEvent | null {
+  const start = run.commands.find(
+    ({ command, outcome }) => command.do === 'detect' && outcome?.effect === 'done',
+  )?.outcome;
+  if (!start || start.event > number || actor === null) return null;
+  const findTimerBefore = (event: number) =>
+    event === 0
+      ? undefined
+      : run
+          .step(event - 1)
+          .world.node(actor)
+          .timers.find(({ name, key }) => name === timer?.name && key === timer.key);
+  const isSetByCommand =
+    findTimerBefore(number)?.setUs === start.us && findTimerBefore(start.event) === undefined;
+  return isSetByCommand ? { event: start.event, us: start.us } : null;
 }
 
 /** Finds the same node's most recent earlier event with a matching effect. */
