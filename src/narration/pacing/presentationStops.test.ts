@@ -93,6 +93,18 @@ it('plays through a lease in seconds, and slowly enough to see the watch fire', 
   expect(getUs(1 - 500 / durationMs)).toBeGreaterThan(expiry!.us);
 });
 
+it('stops once for a step that several nodes take at the same time', async () => {
+  const commands = [{ atMs: 0, do: 'timeout', node: 'rest' }];
+  const run = await runScenarioDocument({
+    algorithm: 'ring',
+    nodes: 5,
+    network: { delayMs: 10 },
+    commands,
+    untilMs: 15,
+  });
+  expect(tell(run).match(/discards/g)).toHaveLength(1);
+});
+
 it('stops when Raft commits an entry', async () => {
   const commands = [{ atMs: 1000, do: 'request', node: 'leader', op: { put: ['x', '1'] } }];
   const run = await runScenarioDocument({

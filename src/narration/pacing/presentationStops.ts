@@ -73,8 +73,8 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
       keyEvents.set(one.until, [...(keyEvents.get(one.until) ?? []), one]);
   const chapters = listChapters(run);
   let chapter = Math.max(0, ...[...chapters].filter((event) => event <= from));
-  let told = stops.filter((stop) => stop.chapter === chapter).flatMap(({ topics }) => topics);
-  let count = stops.filter((stop) => stop.chapter === chapter).length;
+  let chapterStops = stops.filter((stop) => stop.chapter === chapter);
+  let told = chapterStops.flatMap(({ topics }) => topics);
   const everTold = new Set(stops.flatMap(({ topics }) => topics));
   const delayed = new Set(
     run.facts.flatMap((one) =>
@@ -82,7 +82,7 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
     ),
   );
   for (let event = from + 1; event <= trace.length; event++) {
-    if (chapters.has(event)) [chapter, told, count] = [event, [], 0];
+    if (chapters.has(event)) [chapter, told, chapterStops] = [event, [], []];
     const [us, last, here] = [trace.timeUs(event - 1), stops.at(-1), keyEvents.get(event) ?? []];
     if (stopsAtRounds(run)) {
       // A round has one caption, which summarizes all of its events.
@@ -93,7 +93,7 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
       continue;
     }
     const isSearched = here.length > 0 || mayBeStep(run, event - 1, last?.event ?? 0);
-    const step = isSearched ? tellStep(run, event - 1, told, everTold, count) : null;
+    const step = isSearched ? tellStep(run, event - 1, told, everTold, chapterStops) : null;
     const tellings = listTellings(
       run,
       here,
@@ -107,10 +107,11 @@ function appendStops(run: RunView, from: number, stops: PresentationStop[]): voi
     const sentence = identify(run, phrase);
     if (told.includes(sentence) || last?.topics[0] === sentence) continue;
     const topics = [sentence, phrase.key, ...tellings.map(({ topic }) => topic)];
-    count++;
     told.push(...topics);
     for (const topic of topics) everTold.add(topic);
-    stops.push({ event, us, phrase, chapter, topics });
+    const stop = { event, us, phrase, chapter, topics };
+    stops.push(stop);
+    chapterStops.push(stop);
   }
 }
 
@@ -235,7 +236,7 @@ function tellStep(
   event: number,
   told: readonly string[],
   everTold: ReadonlySet<string>,
-  stopsInChapter: number,
+  chapterStops: readonly PresentationStop[],
 ): Telling | null {
   // A workload never rests, and its next job would distract from the scenario's highlight.
   if (run.scenario.workload !== undefined && told.includes(HIGHLIGHT_PHRASE_KEY)) return null;
@@ -247,8 +248,12 @@ function tellStep(
   if (stops === undefined && !endsElectionMessage(run, event)) return null;
   const phrase = describeEvent(run, event);
   const isEach = stops === undefined || findStepName(stops.each ?? [], phrase) !== undefined;
-  const isRepeat = isEach && told.includes(phrase.key);
-  if (isRepeat && stopsInChapter >= REPEAT_LIMITS[isAlone(run, event) ? 'alone' : 'together'])
+  const alike = isEach
+    ? chapterStops.findLast((stop) => stop.phrase.key === phrase.key)
+    : undefined;
+  // One node stands for all that take the same step at once.
+  if (alike?.us === run.trace.timeUs(event)) return null;
+  if (alike && chapterStops.length >= REPEAT_LIMITS[isAlone(run, event) ? 'alone' : 'together'])
     return null;
   const isElected = told.some((topic) => topic.startsWith('accepted'));
   const routine = isElected ? routineSteps.filter((name) => !everTold.has(name)) : [];

@@ -41,6 +41,7 @@ export const presentation: PresentationOptions<State, Params> = {
       ...(role === 'candidate' ? [{ kind: 'count', word: 'phase', value: phase } as const] : []),
     ];
   },
+  stops: { first: ['FR3', 'FR7', 'FR8', 'FR9'], each: ['FR6'] },
   roundClauses: {
     FR1: 'round.starts',
     FR3: 'round.forwards',
