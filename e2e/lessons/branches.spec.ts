@@ -77,6 +77,7 @@ test('a scene opens with its faults enabled and labeled', FULL, async ({ page })
   await expect(lesson.offScript).toBeVisible();
   await page.keyboard.press('Backspace');
   await expect(lesson.revealedAnswer).toBeVisible();
+  await expect.poll(() => conclave.ms()).toBe(endMs);
   await expect(async () => {
     await page.keyboard.press('PageDown');
     await expect(lesson.panel).toContainText('Will n5 be elected?', { timeout: 3000 });

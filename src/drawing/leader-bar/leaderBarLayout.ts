@@ -64,9 +64,12 @@ export function buildLeaderBarLayout(
   run: RunView,
   spanUs: Micros,
   widthPx: number,
+  markersUntilUs = Infinity,
 ): LeaderBarLayout {
   const x: TimeToPixelScale = (us) => (Math.min(us, spanUs) / spanUs) * widthPx;
-  const markers = getKeyEventMarkers(run).filter(({ kind }) => LEADER_BAR_SYMBOLS.includes(kind));
+  const markers = getKeyEventMarkers(run).filter(
+    ({ kind, us }) => us <= markersUntilUs && LEADER_BAR_SYMBOLS.includes(kind),
+  );
   return {
     bar: layOutStatusBar(run, spanUs, widthPx),
     marks: groupNearbyEventMarkers(markers, x, widthPx),

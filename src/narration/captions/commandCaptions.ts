@@ -82,16 +82,16 @@ export function createCommandCaption(
     case 'resume':
       return createKeyEventDescription('resume', targets, createPhraseForNodes('resume', targets));
     case 'partition':
-      return createKeyEventDescription('partition', targets, describePartition(targets, summary));
+      return describeFault('partition', targets, describePartition(targets, summary), summary);
     case 'heal':
       return createKeyEventDescription('heal', [], createNarrationPhrase('heal'));
     case 'cut':
-    case 'join':
-      return createKeyEventDescription(
-        action.do,
-        targets,
-        describeLinkChange(action, targets, summary, !run.world.topology),
-      );
+    case 'join': {
+      const phrase = describeLinkChange(action, targets, !run.world.topology);
+      return action.do === 'cut'
+        ? describeFault('cut', targets, phrase, summary)
+        : createKeyEventDescription('join', targets, phrase);
+    }
     case 'timeout':
       return createKeyEventDescription('timeout', targets, describeTimeout(run, command, summary));
     case 'set':
@@ -165,13 +165,17 @@ function describeSettingsChange(run: RunView, fact: CommandFact): TranslatablePh
 /**
  * Extends the phrase to name the leader that lost its majority through the fault, if there is one.
  */
-function withLostMajority(
-  sentence: TranslatablePhrase,
+function describeFault(
+  kind: KeyEventDescription['kind'],
+  targets: readonly NodeId[],
+  faultPhrase: TranslatablePhrase,
   summary: SimultaneousFactsSummary,
-): TranslatablePhrase {
+): KeyEventDescription {
+  const description = createKeyEventDescription(kind, targets, faultPhrase);
   const leader = summary.unseated.find(({ why }) => why === 'linksLost')?.node;
-  if (leader === undefined) return sentence;
-  return { key: `${sentence.key}Robs`, values: { ...sentence.values, leader } };
+  if (leader === undefined) return description;
+  const phrase = { key: `${faultPhrase.key}Robs`, values: { ...faultPhrase.values, leader } };
+  return { ...description, phrase, faultPhrase };
 }
 
 /**
@@ -187,11 +191,7 @@ function describeCrash(
   const [node] = targets;
   if (node === undefined || targets.length > 1) {
     const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
-    return createKeyEventDescription(
-      kind,
-      targets,
-      withLostMajority(createPhraseForNodes(what, targets), summary),
-    );
+    return describeFault(kind, targets, createPhraseForNodes(what, targets), summary);
   }
   if (!summary.crashed.includes(node))
     return createKeyEventDescription('wipe', targets, createNarrationPhrase('wipeDown', { node }));
@@ -210,11 +210,7 @@ function describeCrash(
       targets,
       createNarrationPhrase(`${what}Believer`, { node }),
     );
-  return createKeyEventDescription(
-    'crash',
-    targets,
-    withLostMajority(createNarrationPhrase(what, { node }), summary),
-  );
+  return describeFault('crash', targets, createNarrationPhrase(what, { node }), summary);
 }
 
 /**
@@ -268,11 +264,9 @@ function describePartition(
 ): TranslatablePhrase {
   const { sides, between } = getPartitionSides(summary.groups ?? [targets]);
   const groups = formatNameList(sides.map((side) => `[${formatTruncatedCommaList(side)}]`));
-  const sentence =
-    between.length === 0
-      ? createNarrationPhrase('partition', { groups })
-      : createNarrationPhrase('partitionAround', { groups, between: formatNameList(between) });
-  return withLostMajority(sentence, summary);
+  return between.length === 0
+    ? createNarrationPhrase('partition', { groups })
+    : createNarrationPhrase('partitionAround', { groups, between: formatNameList(between) });
 }
 
 /** Returns the single node that `targets` names, or null if it names several nodes or a role. */
@@ -284,7 +278,6 @@ function getSingleNamedNode(targets: CommandTargets, done: readonly NodeId[]): N
 function describeLinkChange(
   action: CommandAction & { do: 'cut' | 'join' },
   targets: readonly NodeId[],
-  summary: SimultaneousFactsSummary,
   isMesh: boolean,
 ): TranslatablePhrase {
   const a = getSingleNamedNode(action.from, targets);
@@ -303,8 +296,7 @@ function describeLinkChange(
   const many = areSides
     ? createNarrationPhrase('cutSides', { from: formatNameList(from), to: formatNameList(to) })
     : createNarrationPhrase(`${action.do}Some`, { nodes: formatNameList(targets) });
-  const sentence = named ? createNarrationPhrase(base, { from: a, to: b }) : many;
-  return action.do === 'cut' ? withLostMajority(sentence, summary) : sentence;
+  return named ? createNarrationPhrase(base, { from: a, to: b }) : many;
 }
 
 function describeTimeout(

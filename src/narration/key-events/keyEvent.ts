@@ -174,6 +174,8 @@ export interface KeyEvent {
   readonly node: NodeId | null;
   readonly nodes: readonly NodeId[];
   readonly phrase: TranslatablePhrase;
+  /** The fault alone, if `phrase` also tells its effect. */
+  readonly faultPhrase?: TranslatablePhrase;
   /** True for a violation of a property whose assumptions were not met. */
   readonly isExpected?: boolean;
 }
@@ -185,7 +187,10 @@ export function isEventSymbolAlwaysShown({ kind }: KeyEvent): boolean {
 }
 
 /** A key event without its position in the run. */
-export type KeyEventDescription = Pick<KeyEvent, 'kind' | 'priority' | 'nodes' | 'phrase'>;
+export type KeyEventDescription = Pick<
+  KeyEvent,
+  'kind' | 'priority' | 'nodes' | 'phrase' | 'faultPhrase'
+>;
 
 /**
  * Creates a key event description with the priority of its kind, or `minPriority` if that is

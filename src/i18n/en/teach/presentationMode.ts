@@ -14,6 +14,7 @@ export const presentationModeTexts = {
   'present.noStopInBranch':
     'There are no more stops. Try another fault, or press Backspace to return.',
   'present.opening': 'Coming up: {{description}}',
+  'present.again': 'Again at {{time}}: ',
   'present.predict': 'What happens next?',
   'present.noLeader': 'There is no leader right now.',
   'present.oneNode': 'There is only one node.',

@@ -113,6 +113,7 @@ async function loadPage(entries: HistoryEntry[], sessionStorage: FakeStorage): P
     sessionStorage,
     matchMedia: () => ({ matches: true }),
     addEventListener: events.addEventListener.bind(events),
+    dispatchEvent: events.dispatchEvent.bind(events),
     requestAnimationFrame: (draw: (ms: number) => void) => setTimeout(draw, 16, performance.now()),
     cancelAnimationFrame: clearTimeout,
     getComputedStyle: () => ({ fontSize: '16px' }),

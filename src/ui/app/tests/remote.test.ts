@@ -1,4 +1,7 @@
 /** Presents runs and the ready lectures with a remote. */
+import type { FunctionComponent } from 'react';
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, it, vi } from 'vitest';
 import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -16,9 +19,15 @@ import { noticeStore } from '../../state/stores/noticeStore';
 import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { describeShown, isInBranch, partition } from '../testing/branchChecks';
+import { narrationTexts } from '../../../narration/narrationTexts';
+import { compareAllFive } from '../../features/compare/changeComparison';
+import { PresentationBar } from '../../features/present/PresentationBar';
+import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
+import { AppContext } from '../../state/context/appContext';
 
 installFakeSite({});
-initPageTranslations({});
+initPageTranslations(narrationTexts);
 registerUiTranslations(presentationModeTexts);
 afterEach(() => pageStore.setState({ present: false }));
 
@@ -27,8 +36,20 @@ function present({ app }: Tab): void {
   startPresenting(getActiveApp(app));
 }
 
-const press = ({ app }: Tab, click: 'on' | 'back' = 'on'): void =>
+const press = ({ app }: Tab, click: 'on' | 'back' | 'return' = 'on'): void =>
   runClickerAction(getActiveApp(app), click);
+
+async function pressTimes(tab: Tab, click: 'on' | 'back' | 'return', times = 1): Promise<void> {
+  for (let left = times; left > 0; left--) {
+    press(tab, click);
+    await settle();
+  }
+}
+
+const render = ({ app }: Tab, view: FunctionComponent): string =>
+  renderToStaticMarkup(
+    createElement(AppContext, { value: getActiveApp(app) }, createElement(view)),
+  );
 
 it.each([
   { playing: true, us: 0 },
@@ -118,7 +139,7 @@ it.each(LECTURES)(
       expect(
         scenes.filter((one) => one === at).length,
         `presses in scene ${at}`,
-      ).toBeLessThanOrEqual(25);
+      ).toBeLessThanOrEqual(15);
     const back: string[] = [];
     while (back.length < places.length) {
       press(tab, 'back');
@@ -169,4 +190,113 @@ it('marks the description as a preview', async () => {
   expect(presentedRun.getOpening(tab.app.session, tab.app.stores)).toMatch(
     /^Coming up: n2 crashes/,
   );
+});
+
+async function askWhatIf(tab: Tab): Promise<void> {
+  partition(tab);
+  expect(isInBranch(tab)).toBe(true);
+  await pressTimes(tab, 'on', 2);
+  await pressTimes(tab, 'return');
+}
+
+it.each([
+  ['#lecture=2', 15],
+  ['#scenario=zookeeper/typical', 3],
+  ['#scenario=bully/cs425', 3],
+  ['', 3],
+])('returns from a branch to the place before a rewind: "%s"', async (url, places) => {
+  const tab = await openTab(url);
+  tab.app.controls.play();
+  present(tab);
+  for (let left = places; left > 0; left--) {
+    await pressTimes(tab, 'on');
+    const before = describeShown(tab);
+    await pressTimes(tab, 'back', 3);
+    expect(describeShown(tab)).not.toEqual(before);
+    await askWhatIf(tab);
+    expect(describeShown(tab)).toEqual(before);
+  }
+});
+
+it('returns all compared clusters to the place before a click on the leader bar', async () => {
+  const tab = await openTab();
+  await compareAllFive(tab.app);
+  await settle();
+  present(tab);
+  await pressTimes(tab, 'on', 3);
+  const before = describeShown(tab);
+  window.dispatchEvent(new Event('pointerdown'));
+  getActiveApp(tab.app).controls.seekUs(1000);
+  await settle();
+  await askWhatIf(tab);
+  expect(describeShown(tab)).toEqual(before);
+});
+
+it.each(['one press', 'two presses', 'playback'])(
+  'resumes after a rewind, except with one press: %s',
+  async (way) => {
+    const tab = await openTab('#lecture=2');
+    const { session, controls } = tab.app;
+    present(tab);
+    await pressTimes(tab, 'on', 7);
+    const before = session.playhead;
+    await pressTimes(tab, 'back', 5);
+    if (way === 'playback') {
+      controls.play();
+      await vi.advanceTimersByTimeAsync(50);
+      controls.pause();
+    } else await pressTimes(tab, 'on', way === 'one press' ? 1 : 2);
+    const resumed = session.playhead;
+    expect(resumed.us).toBeLessThan(before.us);
+    await askWhatIf(tab);
+    expect(session.playhead).toEqual(way === 'one press' ? before : resumed);
+  },
+);
+
+it('says when a stop happens again', async () => {
+  const tab = await openTab('#scenario=bully/cs425');
+  const captions: string[] = [];
+  present(tab);
+  await pressTimes(tab, 'on', 6);
+  for (const fault of ['cut', 'heal', 'cut', 'heal', 'cut', 'heal'] as const) {
+    runPresenterFaultAction(tab.app, fault);
+    const { session, stores } = tab.app;
+    const { prefix = '', phrase } = presentedRun.getCaption(session, stores)!;
+    if (fault === 'heal') captions.push(prefix + phrase.key);
+    await pressTimes(tab, 'on', 3);
+  }
+  expect(captions.map((text) => text.startsWith('Again at '))).toEqual([false, true, true]);
+  expect(new Set(captions).size).toBe(3);
+});
+
+it('asks for a prediction in a comparison without captions', async () => {
+  const tab = await openTab();
+  await compareAllFive(tab.app);
+  await settle();
+  present(tab);
+  // Static rendering reads a store's initial state.
+  vi.spyOn(tab.app.mode, 'getInitialState').mockImplementation(tab.app.mode.getState);
+  for (const asks of [false, true, false]) {
+    expect(render(tab, PresentationBar).includes('What happens next?')).toBe(asks);
+    await pressTimes(tab, 'on');
+  }
+});
+
+it('keeps the effect of a fault from screen readers, and a later fault off the leader bar', async () => {
+  const tab = await openTab();
+  tab.app.session.seekUs(500_000);
+  present(tab);
+  const readNodes = () => /<ul.*?<\/ul>/.exec(render(tab, StageTextAlternative))![0];
+  const nodes = readNodes();
+  partition(tab);
+  expect(readNodes()).toBe(nodes);
+  for (const isTold of [false, true]) {
+    for (const view of [StageTextAlternative, PresentationBar])
+      expect(/(<p>|aria-valuetext=")[^<"]*No working leader/.test(render(tab, view))).toBe(isTold);
+    press(tab);
+  }
+  const marker = /<g [^>]*data-tip="The network/;
+  expect(render(tab, PresentationBar)).toMatch(marker);
+  await pressTimes(tab, 'back', 3);
+  expect(render(tab, PresentationBar)).not.toMatch(marker);
 });

@@ -8,6 +8,7 @@ import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { getActionShortcut } from '../../state/actions/pageActions';
 import { useApp } from '../../state/context/appContext';
 import { describeBranch } from './describeBranch';
+import { returnFromBranch } from '../../state/actions/branchActions';
 import './branchBar.css';
 
 export function BranchBar(): ReactNode {
@@ -38,7 +39,7 @@ export function BranchBar(): ReactNode {
         shortcut={shortcut}
         variant="outlined"
         icon={CornerUpLeft}
-        onPress={app.router.leaveBranch}
+        onPress={() => returnFromBranch(app)}
       >
         {branch.backLabel}
         <kbd aria-hidden>{shortcut.shown}</kbd>

@@ -81,8 +81,8 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const opening = mode.getState().kind === 'run' && presentedRun?.getOpening(session, stores);
   if (opening && !presented?.prompt) return { ...silent, text: opening };
   if (presented !== undefined) {
-    const { phrase, prompt } = presented;
-    return { ...silent, text: say(phrase), prompt, end: null };
+    const { prefix = '', phrase, prompt } = presented;
+    return { ...silent, text: prefix + say(phrase), prompt, end: null };
   }
   const isNarrow = present || isSmallPage();
   const layoutLimit =

@@ -16,7 +16,7 @@ import { getDetectionUs } from '../../../session/detectionTime';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
-import { presentedRunStore } from '../../state/stores/presentedRunStore';
+import { getShownStatus } from '../../state/stores/presentedRunStore';
 import { createPlayerStore } from '../../state/stores/playerStore';
 import { clearSelection } from '../../state/stores/selectionStore';
 import type { App, ActiveComparison, ComparedCluster } from '../../state/context/appContext';
@@ -143,11 +143,7 @@ function showComparison(
       showComparison(app, setup, { playing: false, cause: 'revise' });
     },
     getTitle: () => getComparisonTitle(together.runs, shortNames),
-    summarize: () =>
-      summarizeComparison(
-        together.runs,
-        (run) => presentedRunStore.getState()?.getHeldStatus(run, first) ?? getStatus(run),
-      ),
+    summarize: () => summarizeComparison(together.runs, (run) => getShownStatus(run, first)),
     leave,
     close: () => {
       for (const cleanUp of cleanups) cleanUp();

@@ -14,8 +14,10 @@ import {
   LeaderBarBody,
   TALL_LEADER_BAR_ROWS,
 } from '../../../render/leader-bar/LeaderBarBody';
+import { getKeyEventMarkers } from '../../../drawing/leader-bar/keyEventMarkers';
 import { buildLeaderBarLayout } from '../../../drawing/leader-bar/leaderBarLayout';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { getShownStatus } from '../../state/stores/presentedRunStore';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { isSmallPage } from '../../lib/pageWidth';
 import { LoopMarkers } from './LoopMarkers';
@@ -32,24 +34,28 @@ import {
 const getCompactBreakpointPx = (isMeasured: boolean): number =>
   isMeasured && !isSmallPage() ? 300 : 400;
 
-export function LeaderBar({ isCompact = false }: { readonly isCompact?: boolean }): ReactNode {
+export function LeaderBar({ isPresented = false }: { readonly isPresented?: boolean }): ReactNode {
   const { t } = useTranslation();
-  const { session, frames } = useApp();
+  const { session, frames, stores } = useApp();
   const root = useRef<HTMLDivElement>(null);
   const widthPx = useElementWidth(root);
   const spanUs = useVisibleTimeSpan();
   // Fall back to the window width, so that the height does not change when the bar is first
   // measured.
   const rows =
-    isCompact || (widthPx || window.innerWidth) < getCompactBreakpointPx(widthPx > 0)
+    isPresented || (widthPx || window.innerWidth) < getCompactBreakpointPx(widthPx > 0)
       ? COMPACT_LEADER_BAR_ROWS
       : TALL_LEADER_BAR_ROWS;
   const runs = useMemo(() => [session], [session]);
   const changeKey = useBarChangeKey(runs, spanUs, widthPx);
+  // Later markers would give away what happens next.
+  const markersUntilUs = isPresented
+    ? (getKeyEventMarkers(session).findLast(({ us }) => us <= session.playhead.us)?.us ?? -1)
+    : Infinity;
   const picture = useMemo(() => {
     void changeKey;
-    return buildLeaderBarLayout(session, spanUs, widthPx);
-  }, [session, changeKey, spanUs, widthPx]);
+    return buildLeaderBarLayout(session, spanUs, widthPx, markersUntilUs);
+  }, [session, changeKey, spanUs, widthPx, markersUntilUs]);
   const { shown, head } = usePlayheadRefs(runs, spanUs, widthPx);
   const shownId = useId();
   const words = useLeaderBarFormatters();
@@ -61,7 +67,7 @@ export function LeaderBar({ isCompact = false }: { readonly isCompact?: boolean 
     <TimeSlider
       {...{ root, spanUs, widthPx }}
       marks={picture.marks}
-      status={formatStatus(t, session)}
+      status={formatStatus(t, session, getShownStatus(session, stores))}
     >
       <svg width={widthPx} height={rows.height} aria-hidden="true" focusable="false">
         <LeaderBarPatterns />

@@ -3,6 +3,7 @@ import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSummary';
 import { Button } from '../../components/Button';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
@@ -15,6 +16,7 @@ import { PlaybackClock, PlaybackDialogHost } from '../playback/PlaybackBar';
 import { isPlainExercise } from './exerciseRounds';
 import { PresentationMenu } from './PresentationMenu';
 import { advancePresentation, stepPresentationBack } from './presentationNavigation';
+import { presentedRun } from './presentedRun';
 import { usePresenterFaults } from './usePresenterFaults';
 import './presentationBar.css';
 
@@ -23,7 +25,8 @@ export function PresentationBar(): ReactNode {
   const app = useApp();
   const playing = useStore(app.stores.player, (state) => state.playing);
   const moving = useStore(app.stores.player, (state) => state.moving);
-  const isCompared = useComparison() !== null;
+  const sides = useComparison()?.sides ?? [];
+  const isCompared = sides.length > 0;
   useSessionTick();
   return (
     <>
@@ -58,9 +61,21 @@ export function PresentationBar(): ReactNode {
         {!isCompared && !isPlainExercise(app) && (
           <div className="present-bar__leaders">
             <SectionBoundary name="strip">
-              <LeaderBar isCompact />
+              <LeaderBar isPresented />
             </SectionBoundary>
           </div>
+        )}
+        {/* These clusters have no captions to ask the question. */}
+        {sides.length > MAX_LABELED_CLUSTERS && (
+          <b className="present-bar__prompt" role="status">
+            {!moving &&
+              sides
+                .map(
+                  ({ app: { session, stores } }) =>
+                    presentedRun.getCaption(session, stores)?.prompt,
+                )
+                .find(Boolean)}
+          </b>
         )}
         <FaultButtons />
         <PresentationMenu />

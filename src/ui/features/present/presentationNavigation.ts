@@ -34,6 +34,7 @@ import {
   playTo,
   seekToStop,
 } from './stopNavigation';
+import { forgetPlace, recordAdvance, rememberPlace } from './lecturePlace';
 
 /**
  * Returns what the Next button will do in the current lesson. Returns null if no lesson is open, in
@@ -58,8 +59,9 @@ export async function advancePresentation(app: App): Promise<void> {
   const step = getPendingPresentationStep(app);
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
-  if (app.stores.player.getState().moving) app.controls.finishAnimation();
-  else if (isPlainExercise(app)) app.controls.stepToRound(findNextRound);
+  if (app.stores.player.getState().moving) return app.controls.finishAnimation();
+  recordAdvance(app);
+  if (isPlainExercise(app)) app.controls.stepToRound(findNextRound);
   else if (active === null) playRunToNextStop(app);
   else if (step === 'play' || step === 'hurry') await playSceneToNextStop(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
@@ -74,6 +76,8 @@ export function stepPresentationBack(app: App): void {
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
   if (getPendingPresentationStep(app) === 'wait') return;
+  // A key in the notes window is no input to this one.
+  rememberPlace(app);
   if (active === null) {
     if (isPlainExercise(app)) app.controls.stepToRound(findPreviousRound);
     else if (stores.time.getState().moveByStep !== null) app.controls.keyEventBack();
@@ -131,6 +135,7 @@ function playRunToNextStop(app: App): void {
 /** Presents lesson scene `at` from its start. */
 export function presentLessonScene(app: App, at: number): void {
   clearBlackScreen();
+  forgetPlace();
   goToLessonScene(app, at);
 }
 

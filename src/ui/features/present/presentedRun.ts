@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
 import { takeSentences } from '../../../lib/wordLimit';
-import type { Micros } from '../../../engine/protocol';
+import type { Micros, TranslatablePhrase } from '../../../engine/protocol';
 import { getStatusAfter } from '../../../measure/statusHistory';
 import { getCurrentCaption } from '../../../narration/captions/currentCaption';
 import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
@@ -15,6 +15,10 @@ import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView } from '../../../session/types';
 import type { RunStores } from '../../state/stores/createRunStores';
 import type { PresentedCaption, PresentedRun } from '../../state/stores/presentedRunStore';
+import { getTimeFormatter } from '../../../i18n/timeFormatter';
+import { formatPhrase } from '../../../narration/phraseFormat';
+import { createPhraseTranslator } from '../../lib/translateCaptions';
+import { isRewound, undoRewind } from './lecturePlace';
 
 /** About two lines of a caption. */
 const MAX_OPENING_WORDS = 22;
@@ -58,7 +62,22 @@ function describeLastingState(run: RunView, stopUs: Micros): PresentedCaption | 
   return phrase ? { phrase } : undefined;
 }
 
+/** What happens a second time is still a stop, so its caption says that it is a repeat. */
+function tell(run: RunView, phrase: TranslatablePhrase, us: Micros): PresentedCaption {
+  const translate = createPhraseTranslator(i18next, run.algorithm);
+  const text = formatPhrase(phrase, translate);
+  const isRepeat = [
+    ...listStops(run).flatMap((stop) => (stop.us < us ? stop.phrase : [])),
+    ...getKeyEvents(run).all.flatMap((one) => (one.us < us ? (one.faultPhrase ?? one.phrase) : [])),
+  ].some((one) => one.key === phrase.key && formatPhrase(one, translate) === text);
+  if (!isRepeat) return { phrase };
+  const time = getTimeFormatter(run.scenario).instant(us);
+  return { phrase, prefix: i18next.t('present.again', { time }) };
+}
+
 export const presentedRun: PresentedRun = {
+  isRewound,
+  undoRewind,
   getCaption(run, stores) {
     const { playing, moving } = stores.player.getState();
     if (playing) return undefined;
@@ -69,16 +88,19 @@ export const presentedRun: PresentedRun = {
     // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
     const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
     if (fault === undefined) {
-      if (stop === undefined || moving) return stop;
+      if (stop === undefined) return undefined;
+      if (moving) return tell(run, stop.phrase, stop.us);
       // A scene may end on a later event of the stop's instant, which is then its point.
       const isPastStop =
         stop.event < event && stores.lesson.getState().active?.end?.event === event;
-      if (stop.us === us) return isPastStop ? undefined : stop;
+      if (stop.us === us) return isPastStop ? undefined : tell(run, stop.phrase, us);
       return describeLastingState(run, stop.us);
     }
     // That the leader loses its majority is for the class to find out.
-    const phrase = { ...fault.phrase, key: fault.phrase.key.replace(/Robs$/, '') };
-    return { phrase, prompt: i18next.t('present.predict') };
+    return {
+      ...tell(run, fault.faultPhrase ?? fault.phrase, fault.us),
+      prompt: i18next.t('present.predict'),
+    };
   },
   getOpening(run, { player }) {
     const { us, event } = run.playhead;

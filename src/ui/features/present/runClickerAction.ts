@@ -7,12 +7,13 @@ import {
   advancePresentation,
 } from './presentationNavigation';
 import { presentationStore } from './presentationStore';
+import { returnFromBranch } from '../../state/actions/branchActions';
 
 export function runClickerAction(app: App, click: ClickerAction): void {
   const { stores, controls } = app;
   const { playing, moving } = stores.player.getState();
   const isPlainRun = stores.lesson.getState().active === null;
-  if (click === 'return' && app.router.leaveBranch()) return;
+  if (click === 'return' && returnFromBranch(app)) return;
   if (click === 'dark') toggleBlackScreen(app);
   else if (click === 'back' || click === 'return') stepPresentationBack(app);
   else if (click === 'pause' && moving) controls.pause();

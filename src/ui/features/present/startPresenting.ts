@@ -8,6 +8,7 @@ import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import { isPlainExercise } from './exerciseRounds';
 import { presentedRun } from './presentedRun';
 import { computeStart, isUntouched, seekToStop } from './stopNavigation';
+import { watchPlace } from './lecturePlace';
 
 /** False if the user has changed the run, or has paused it at a moment to show. */
 function shouldRewind(app: App): boolean {
@@ -33,9 +34,11 @@ export function startPresenting(app: App): void {
   presentedRunStore.setState(presentedRun, true);
   if (shouldRewind(app)) seekToStop(app.session, computeStart(app.session));
   app.controls.pause();
+  const stopWatching = watchPlace(app);
   const unsubscribe = pageStore.subscribe(({ present }) => {
     if (present) return;
     presentedRunStore.setState(null, true);
+    stopWatching();
     unsubscribe();
   });
 }

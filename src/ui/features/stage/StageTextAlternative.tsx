@@ -16,6 +16,7 @@ import { getMessageAppearance } from '../../../drawing/messages/messageAppearanc
 import { formatMessageLabel } from '../../../narration/formatMessageName';
 import type { InFlightMessage, RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { getShownStatus } from '../../state/stores/presentedRunStore';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
@@ -67,6 +68,7 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
   useSessionTick();
   const { playhead, world, ended } = session;
   const time = times.instant(playhead.us);
+  const status = getShownStatus(session, stores);
   const held = world.holding.length > 0;
   // A lesson cuts its run short, for example until the question is answered.
   const over = !isLesson && ended?.reason !== 'held' && isAtRunEnd(session);
@@ -79,10 +81,10 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
     >
       <p>
         {t('stage.twin.now', { time, event: playhead.event })} {t(`stage.twin.${state}`)}{' '}
-        {formatStatus(t, session)}.
+        {formatStatus(t, session, status)}.
       </p>
       <ul aria-label={t('stage.twin')}>
-        {getNodeSummaries(session).map((node) => (
+        {getNodeSummaries(session, status).map((node) => (
           <NodeLine
             key={node.id}
             node={node}

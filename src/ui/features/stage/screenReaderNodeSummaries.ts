@@ -8,18 +8,19 @@ import {
   isDiskWiped,
   isShownAsLeader,
 } from '../../../drawing/nodes/buildNodeMarks';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 
-export function getNodeSummaries(run: RunView): readonly NodeSummary[] {
-  return run.world.ids.map((id) => summarizeNode(run, run.world.node(id)));
+export function getNodeSummaries(run: RunView, status?: ClusterStatus): readonly NodeSummary[] {
+  return run.world.ids.map((id) => summarizeNode(run, run.world.node(id), status));
 }
 
-function summarizeNode(run: RunView, node: NodeView): NodeSummary {
+function summarizeNode(run: RunView, node: NodeView, status?: ClusterStatus): NodeSummary {
   const { world, algorithm, playhead } = run;
   const { presentation } = algorithm;
   const { id, up } = node;
-  const seated = isShownAsLeader(run, id);
+  const seated = isShownAsLeader(run, id, status);
   const badge = up
     ? (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state)
     : null;

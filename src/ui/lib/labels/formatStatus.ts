@@ -2,6 +2,7 @@
 import type { TFunction } from 'i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { formatFullList } from '../../../lib/formatNameList';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
 import { hasPrimary } from '../../../measure/clusterStatus';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import type { RunView } from '../../../session/types';
@@ -11,8 +12,8 @@ export function listStatusParts(
   t: TFunction,
   run: RunView,
   formatNode = (id: NodeId): string => id,
+  { working, conflicting, stale } = getStatus(run),
 ): readonly string[] {
-  const { working, conflicting, stale } = getStatus(run);
   const format = (key: string, ids: readonly NodeId[]): readonly string[] =>
     ids.length === 0
       ? []
@@ -34,5 +35,5 @@ export function listStatusParts(
   ];
 }
 
-export const formatStatus = (t: TFunction, run: RunView): string =>
-  listStatusParts(t, run).join('. ');
+export const formatStatus = (t: TFunction, run: RunView, status: ClusterStatus): string =>
+  listStatusParts(t, run, undefined, status).join('. ');

@@ -10,6 +10,7 @@ import { getActiveApp, getComparison, getShownApp } from '../context/currentMode
 import { pageStore } from '../stores/globalUiStore';
 import { selectNode } from '../stores/selectionStore';
 import { replaceRun } from './replaceRun';
+import { presentedRunStore } from '../stores/presentedRunStore';
 
 /** Graded work has no branches. A scene that is still opening is about to replace the run. */
 export function canBranch({ stores }: App): boolean {
@@ -38,6 +39,7 @@ function isOffScript({ session, stores, mode }: App): boolean {
   if (writing || kind === 'program' || scenario.branch !== undefined) return false;
   // While exploring, the user edits the faults that both versions of the algorithm get.
   if (kind === 'counterexample') return stores.view.getState().panel === 'violation';
+  if (presentedRunStore.getState()?.isRewound()) return true;
   // An exercise in milliseconds has a stop time and the delay of each link.
   const isFixed = pageStore.getState().present || scenario.network?.links !== undefined;
   return (
@@ -88,6 +90,13 @@ export function branchForCommand(
   if (['hold', 'choose', 'unhold'].includes(command.do) || app !== getShownApp(app)) return null;
   if (!canBranch(app) || !(isRefused || isOffScript(app))) return null;
   return openBranch(app, ({ session }) => branchRun(session));
+}
+
+/** Leaves the branch for where the user was, before a presenter's rewind. Returns false outside a branch. */
+export function returnFromBranch({ router }: App): boolean {
+  if (!router.leaveBranch()) return false;
+  presentedRunStore.getState()?.undoRewind();
+  return true;
 }
 
 /** Stepping back past a branch's first fault leaves the branch. Returns true if it did. */

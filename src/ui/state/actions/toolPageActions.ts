@@ -21,7 +21,7 @@ import { handleEscape, toggleActionHistoryPanel } from './clusterShortcutHandler
 import { openProgramEditor } from './editorActions';
 import { openGradingPage } from './openGradingPage';
 import type { PageActionTable } from './pageActionTypes';
-import { canRedo, redoLastChange, undoLastChange } from './branchActions';
+import { canRedo, redoLastChange, returnFromBranch, undoLastChange } from './branchActions';
 
 const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
   pageStore.setState({ dialog });
@@ -48,7 +48,7 @@ export const TOOL_PAGE_ACTIONS = {
     group: 'page',
     words: 'Go back to where you went off script',
     keys: ['Backspace'],
-    go: ({ router }) => void router.leaveBranch(),
+    go: (app) => void returnFromBranch(app),
     unlisted: true,
   },
   done: {

@@ -72,6 +72,21 @@ export function goToLessonSceneEnd(app: App, at: number): void {
   if (active !== null) void openScene(app, active, at, { seen: !isStudentHomework(active) });
 }
 
+/** Reopens a scene as it was. A task starts over, because leaving it has discarded its commands. */
+export async function restoreScene(app: App, left: ActiveLesson, place: Playhead): Promise<void> {
+  const { run, at } = left;
+  if (run === null || run.scene.scene.task !== undefined) return goToLessonScene(app, at);
+  const { lesson } = app.stores;
+  const { tried } = lesson.getState().active ?? left;
+  const opened = { ...left, run, tried, phase: 'opens' } as const;
+  saveProgress(opened, at);
+  const end = isAwaitingAnswer(left) ? run.from : run.until;
+  const didOpen = await loadSceneRun(app, opened, place, end, 'keep');
+  const { active } = lesson.getState();
+  if (active?.run === run)
+    lesson.setState({ active: { ...active, phase: didOpen ? left.phase : 'failed' } });
+}
+
 /** Restarts the lesson from its first scene and clears all answers. */
 export function restartLesson(app: App): void {
   const { active } = app.stores.lesson.getState();
