@@ -20,6 +20,7 @@ export interface FigureLineMark {
 export interface FigureTagMark {
   readonly box: Box;
   readonly text: TextMark;
+  readonly legend?: LegendKey;
 }
 
 export interface FigureMarks {

@@ -439,6 +439,8 @@ export interface MessageDrawingData {
    * the way.
    */
   readonly aim: Point;
+  /** True if the layout's own lines show the way, so that the message needs no trail. */
+  readonly isOnLine?: boolean;
   /** True if the network created this message as a duplicate. */
   readonly copy: boolean;
   /**

@@ -194,6 +194,12 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   vote: () => <path className="vote-line" d="M-13 0H13" />,
   bar: () => renderBar(false),
   barUngranted: () => renderBar(true),
+  via: () => (
+    <g>
+      <rect className="figure-tag" x={-12} y={-9} width={24} height={18} rx={6} />
+      {renderText('ID')}
+    </g>
+  ),
   owns: () => (
     <g className="figure-line is-plain">
       <path className="watch-line" d="M-14 0H10" />

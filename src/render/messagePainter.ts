@@ -150,7 +150,7 @@ export class MessagePainter {
   }
 
   private paintLine(mark: MessageDrawingData, shown: number): void {
-    if (shown > MAX_MESSAGES_WITH_TRAIL) return;
+    if (shown > MAX_MESSAGES_WITH_TRAIL || mark.isOnLine) return;
     const tail = shown > MAX_MESSAGES_WITH_FULL_TRAIL ? SHORT_TRAIL_LENGTH : Infinity;
     const weight = shown > MAX_MESSAGES_WITH_ROUTE ? ' tail--thin' : '';
     this.add(this.lines, `tail${weight} tone-${mark.color}`, buildMessageTrailPath(mark, tail));
@@ -210,9 +210,13 @@ export class MessagePainter {
   }
 }
 
-function isOnConnectionLine({ ties }: StageScene, { from, to }: MessageDrawingData): boolean {
-  return ties.some(
-    (tie) => (tie.from === from && tie.to === to) || (tie.from === to && tie.to === from),
+function isOnConnectionLine(
+  { ties }: StageScene,
+  { from, to, isOnLine }: MessageDrawingData,
+): boolean {
+  return (
+    isOnLine ??
+    ties.some((tie) => (tie.from === from && tie.to === to) || (tie.from === to && tie.to === from))
   );
 }
 

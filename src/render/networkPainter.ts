@@ -2,6 +2,7 @@
  * Paints the network behind the nodes: the paper of a full mesh, the links and any partition. Links in
  * the same state share one SVG path, which is rewritten only when the links change.
  */
+import { distance } from '../drawing/geometry';
 import { getMessageLaneNormal } from '../drawing/messages/messagePaths';
 import { buildJaggedLine } from '../drawing/network/partitionGapGeometry';
 import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../drawing/types';
@@ -80,6 +81,21 @@ function buildCutDirectionPath(link: NetworkLinkMark): string {
   return buildCutLinkPath({ ...link, from: back.to, to: back.from });
 }
 
+/** A shorter border tears a single line. */
+const MAX_TEAR_LENGTH = 64;
+
+function buildTearPath([a, b]: readonly [Point, Point]): string {
+  const length = distance(a, b);
+  const steps = Math.max(3, Math.round(length / 8));
+  return buildPolylinePath(
+    Array.from({ length: steps + 1 }, (_, step) => {
+      const { x, y } = interpolate(a, b, step / steps);
+      const swing = (step % 2 === 0 ? 2 : -2) / length;
+      return { x: x + (a.y - b.y) * swing, y: y + (b.x - a.x) * swing };
+    }),
+  );
+}
+
 /** Scissors, centered on the current point. */
 const SCISSORS_PATH = 'm8-8l-12 12a3 3 0 1 0 .1.1m11.9 3.9l-12-12a3 3 0 1 1 .1-.1';
 
@@ -90,6 +106,7 @@ export class NetworkPainter {
   private readonly gapArea: CachedSvgElement;
   private readonly gapEdges: CachedSvgElement;
   private readonly border: CachedSvgElement;
+  private readonly tears: readonly CachedSvgElement[];
   private readonly idle: CachedSvgElement;
   private readonly altered: CachedSvgElement;
   private readonly picked: CachedSvgElement;
@@ -103,7 +120,12 @@ export class NetworkPainter {
   private links: readonly NetworkLinkMark[] | null = null;
   private gapKey = '';
 
-  constructor(make: SvgElementFactory, under: CachedSvgElement, over: CachedSvgElement) {
+  constructor(
+    make: SvgElementFactory,
+    under: CachedSvgElement,
+    ties: CachedSvgElement,
+    over: CachedSvgElement,
+  ) {
     this.paper = appendSvgChild(make, under, 'rect', 'stage-paper');
     this.gapFibers = appendSvgChild(make, under, 'path', 'stage-gap-fibers');
     this.gapEdges = appendSvgChild(make, under, 'path', 'stage-gap-edge');
@@ -117,6 +139,9 @@ export class NetworkPainter {
     this.cut = appendSvgChild(make, under, 'path', 'stage-link stage-link--cut');
     this.open = appendSvgChild(make, under, 'path', 'stage-link stage-link--open');
     this.crossed = appendSvgChild(make, under, 'path', 'stage-crossed');
+    this.tears = ['stage-tear', 'stage-tear stage-tear--gap'].map((name) =>
+      appendSvgChild(make, ties, 'path', name),
+    );
     this.stroke = appendSvgChild(make, over, 'path', 'stage-stroke');
     this.strokeStart = appendSvgChild(make, over, 'path', 'stage-stroke-start');
     this.strokeEnd = appendSvgChild(make, over, 'path', 'stage-stroke-end');
@@ -164,10 +189,15 @@ export class NetworkPainter {
       partitionGap === null
         ? { area: '', edges: '' }
         : buildPartitionGapPaths(partitionGap, scene.table);
-    const border = partitionBorder.map(([a, b]) =>
-      buildPolylinePath([a, ...buildJaggedLine(a, b, 5, 5).slice(1, -1), b]),
-    );
+    const isShort = ([a, b]: readonly [Point, Point]): boolean =>
+      scene.figures !== undefined &&
+      distance(a, b) < MAX_TEAR_LENGTH * (scene.magnification?.scale ?? 1);
+    const border = partitionBorder
+      .filter((line) => !isShort(line))
+      .map(([a, b]) => buildPolylinePath([a, ...buildJaggedLine(a, b, 5, 5).slice(1, -1), b]));
     this.border.set('d', border.join(''));
+    for (const part of this.tears)
+      part.set('d', partitionBorder.filter(isShort).map(buildTearPath).join(''));
     this.gapArea.set('d', outline.area);
     this.gapFibers.set('d', outline.edges);
     this.gapEdges.set('d', outline.edges);

@@ -61,7 +61,7 @@ export class StageSvgPainter {
     const labels = layer('layer-words', true);
     this.tieLayer = ties;
     const over = layer('layer-stroke', true);
-    this.network = new NetworkPainter(make, under, over);
+    this.network = new NetworkPainter(make, under, ties, over);
     this.connections = new ConnectionPainter(make, ties);
     this.centerText = new TextMarkPainter(make, under);
     this.watches = new WatchArrowPainter(make, ties);

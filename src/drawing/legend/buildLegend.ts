@@ -148,7 +148,9 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
   if (scene.logs !== null) collector.add('cells');
   for (const { bar } of scene.cards.flatMap(({ rows }) => rows))
     if (bar) collectBar(collector, bar.mark);
-  if (scene.partitionGap !== null) collector.add('partition');
+  for (const { legend } of scene.figures?.tags ?? []) if (legend) collector.add(legend);
+  if (scene.partitionGap !== null || (scene.figures && scene.partitionBorder.length > 0))
+    collector.add('partition');
   for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
   for (const link of scene.links) {
     if (link.state === 'oneWay') collector.add('oneWay');
@@ -162,6 +164,8 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
   for (const mark of scene.breaks) collector.add(mark.kind === 'loss' ? 'lost' : 'broken');
   for (const node of scene.nodes) collectNode(collector, node);
   for (const mark of scene.messages) collectMessage(collector, mark);
+  // A panel's title names its servers.
+  if (scene.panels.length > 0) collector.unlabeled.delete('kind.store');
   const claimants = scene.nodes.filter(
     (node) => node.glyph === 'crown' && getCrownLegendKey(node) === 'claims',
   );
@@ -197,6 +201,7 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'watch',
   'watchSilent',
   'owns',
+  'via',
   'vote',
   'bar',
   'asking',

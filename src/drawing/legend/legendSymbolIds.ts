@@ -30,6 +30,7 @@ export type LegendKey =
   | 'watchSilent'
   | 'watchPaused'
   | 'owns'
+  | 'via'
   | 'vote'
   | 'bar'
   | 'barUngranted'

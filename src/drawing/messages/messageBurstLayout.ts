@@ -343,7 +343,7 @@ export function layoutInFlightMessages(
 ): InFlightMessageLayout {
   if (maxDetail === 'dots') return DOTS_ONLY;
   const members = getBurstMessages(run, all).filter(
-    ({ from, to }) => !routes.paths.get(from, to).isUnnamed,
+    ({ from, to }) => !routes.paths.get(from, to).course?.isUnnamed,
   );
   const held = run.world.holding.includes('messages');
   const waiting = held ? heldObstacles(queues, run.flights()) : [];

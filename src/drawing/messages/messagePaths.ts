@@ -1,6 +1,6 @@
 /** Computes the on-screen paths that messages follow between nodes. */
 import type { NodeId } from '../../engine/protocol';
-import type { NodeLayout } from '../layout/nodeLayout';
+import type { LinkCourse, NodeLayout } from '../layout/nodeLayout';
 import { getStopBeforePartitionGap } from '../network/partitionGapGeometry';
 import type { Point } from '../types';
 
@@ -37,7 +37,8 @@ export interface MessagePath {
    * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
    */
   readonly bow: number;
-  readonly isUnnamed?: boolean | undefined;
+  /** Set if the layout has given the path. */
+  readonly course?: LinkCourse | null | undefined;
   /** Where a message stops if the link is cut, as a fraction of the path's length. */
   readonly partitionLineAt: number;
 }
@@ -119,7 +120,7 @@ export class MessagePathCache {
         plan.detail === 'dots' && !course
           ? this.computeBend(from, to, { ux, uy, whole }, out, offset)
           : givenBow,
-      isUnnamed: course?.isUnnamed,
+      course,
       partitionLineAt: getStopBeforePartitionGap(plan.partitionGap, start, end, leave),
     };
   }

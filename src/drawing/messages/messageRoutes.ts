@@ -230,7 +230,9 @@ export class MessageRouteFinder {
     const b = positions.get(path.to);
     if (a === undefined || b === undefined) return null;
     const edge = getDistanceToLeadingEdge(path, w, h, shift);
-    const first = this.findStartOffset(path, w, h, shift, a);
+    // A given path may start at a card, which the pill must not cover.
+    const behind = path.course ? getDistanceToLeadingEdge(path, w, h, 0) : -Infinity;
+    const first = Math.max(behind, this.findStartOffset(path, w, h, shift, a));
     const last = Math.min(
       this.findEndOffset(path, w, h, shift, b),
       path.length - edge - ARROWHEAD_LENGTH,

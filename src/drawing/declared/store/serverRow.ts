@@ -7,6 +7,7 @@ import { trimSegment } from '../../geometry';
 import type { LinkCourse } from '../../layout/nodeLayout';
 import type {
   Box,
+  MessageDrawingData,
   NetworkLinkMark,
   NodeDrawingData,
   Point,
@@ -110,6 +111,11 @@ export function layOutServerRow(
     },
   };
 }
+
+export const isBetweenServers = (
+  { nodes }: StorePanel,
+  { from, to }: MessageDrawingData,
+): boolean => nodes.includes(from) && nodes.includes(to);
 
 /** Names the role of the leading server or, while there is none, of those that campaign. */
 function buildRoleTexts(

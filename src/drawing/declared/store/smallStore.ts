@@ -8,7 +8,7 @@ import { buildRecordCardMark } from '../../records/recordCardMarks';
 import type { Box, NodeDrawingData, Point, StageScene, StageViewOptions } from '../../types';
 import { areApart, buildTear } from '../figures';
 import type { ServerRow } from './serverRow';
-import { drawServerRow, layOutServerRow } from './serverRow';
+import { drawServerRow, isBetweenServers, layOutServerRow } from './serverRow';
 import { getConnection, getLaneStyle } from './storeLanes';
 
 const PADDING = 7;
@@ -117,6 +117,9 @@ export function addSmallStore(
   return {
     ...scene,
     nodes: hideIdleRings(store, scene.nodes),
+    messages: scene.messages.map((mark) =>
+      isBetweenServers(store, mark) ? { ...mark, isOnLine: true } : mark,
+    ),
     panels: [...scene.panels, buildPanelMark(store, { box, textBox: row.textBox }, view.words)],
     cards: [
       ...scene.cards,

@@ -36,7 +36,7 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   const { width, height } = view;
   const isNarrow = width < NARROW_STAGE_WIDTH_PX;
   const isRoomy = !isNarrow && height >= 400;
-  const w = Math.min(MAX_WIDTH, width - (width < 780 ? 16 : 2));
+  const w = Math.min(MAX_WIDTH, width - 12);
   const left = (width - w) / 2;
   // The bars of a single record are in the labels, so on a phone the paper makes way for them.
   const isOnTop = isNarrow && isSingleRecord(store);
@@ -57,7 +57,10 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   const top = paper.y + (isSingleRecord(store) ? aboveCandidates : aboveRows);
   const room = height - 1.5 * paper.y - padding - top;
   const places = Math.max(3, Math.floor(room / (size === 'small' ? 32 : 40)));
+  // Once some rows are folded anyway, the others get more room.
+  const foldedPlaces = Math.max(Math.min(places, 5), Math.floor(room / 50));
   return {
+    foldedPlaces,
     isNarrow,
     isOnTop,
     shownServers,

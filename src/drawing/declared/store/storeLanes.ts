@@ -70,11 +70,14 @@ export class LaneMarks {
     const points = this.layout.getLane(id, at);
     const isTorn = this.addLane([id], server, { ...getLaneStyle(run, store, id), points });
     if (server !== undefined && server !== store.leader && store.nodes.length > 1)
-      this.tags.push(buildTag(server, trimSegment(...points, 19)[1], MIN_FONT_PX));
+      this.tags.push({
+        ...buildTag(server, trimSegment(...points, 19)[1], MIN_FONT_PX),
+        legend: 'via',
+      });
     if (watched !== undefined) this.addWatch([id], at, watched, isTorn);
   }
 
-  /** The folded candidates share one lane, and one arrow to each visible row that they watch. */
+  /** The folded candidates share one lane, and one arrow to the leading row or the row above them. */
   addFold(ids: readonly NodeId[], at: Point): void {
     const { run, store, layout } = this;
     const points = layout.getLane(ids[0] as NodeId, at);
@@ -82,9 +85,11 @@ export class LaneMarks {
     const isTorn = this.addLane(ids, undefined, { tone: 'plain', isDashed, points });
     this.tags.push(buildTag(`${ids.length} more`, at, layout.ruleBox ? 16 : MIN_FONT_PX));
     const watched = ids.map((id) => getConnection(run, store, id).watched);
-    for (const { row } of this.slots) {
-      const watchers = ids.filter((_, index) => row !== null && watched[index] === row.id);
-      if (row !== null && watchers.length > 0) this.addWatch(watchers, at, row.id, isTorn);
+    for (const [line, { row }] of this.slots.entries()) {
+      if (!row || !(row.isShared || row.status === 'leading' || this.slots[line + 1] === FOLD))
+        continue;
+      const watchers = ids.filter((_, index) => watched[index] === row.id);
+      if (watchers.length > 0) this.addWatch(watchers, at, row.id, isTorn);
     }
   }
 
@@ -111,11 +116,10 @@ export class LaneMarks {
   private addWatch(ids: readonly NodeId[], at: Point, rowId: string, isTorn: boolean): void {
     const { slots, layout } = this;
     const { cardBox, headingHeight, rowHeight, plan } = layout;
-    const row = this.store.card.rows.find(({ id }) => id === rowId);
-    // The row is gone, and the notification is on its way.
-    if (row === undefined) return;
-    const own = slots.findIndex((slot) => slot.row === row);
-    const line = own < 0 ? Math.max(0, slots.indexOf(FOLD)) : own;
+    const line = slots.findIndex((slot) => slot.row?.id === rowId);
+    const row = slots[line]?.row;
+    // The row is folded, or it is gone and the notification is on its way.
+    if (!row) return;
     const y = cardBox.y + headingHeight + (line + 0.5) * rowHeight;
     const rowsAway = (at.y - y) / rowHeight;
     // Arrows end beside the owner's lane. At a lock, which has none, they spread out.
@@ -139,7 +143,7 @@ export class LaneMarks {
     );
     const style = getWatchStyle(this.run.world, ids[0] as NodeId, row.owner);
     this.arrows.push({ ...style, points: [start, end], eye, legend: 'watch' });
-    if (isTorn) this.tears.push(buildTear(start, end, 0.55, 22));
+    if (isTorn) this.tears.push(buildTear(start, end, 0.68, 20));
     if (ids.length > 1)
       this.tags.push(buildTag(`×${ids.length}`, { x: eye.x + 34, y: eye.y }, MIN_FONT_PX));
   }

@@ -8,7 +8,7 @@ import type { Box, StageScene, StageViewOptions, TextMark } from '../../types';
 import { mergeFoldedMessages } from '../figures';
 import type { LayoutFrame } from '../types';
 import { getCompactStoreFrame } from './compactStoreLayout';
-import { drawServerRow } from './serverRow';
+import { drawServerRow, isBetweenServers } from './serverRow';
 import { hideIdleRings } from './smallStore';
 import type { StoreArrangement } from './storeGeometry';
 import { arrangeStore, isSingleRecord, measureStore } from './storeGeometry';
@@ -53,9 +53,8 @@ function drawStore(
   const hidden = store.card.rows.length - rows.length;
   return {
     nodes: hideIdleRings(store, scene.nodes),
-    // The lane already shows where a routine message is going.
     messages: mergeFoldedMessages(scene.messages, folded).map((mark) =>
-      mark.form === 'tick' ? { ...mark, aim: { x: mark.x, y: mark.y } } : mark,
+      mark.form === 'tick' || isBetweenServers(store, mark) ? { ...mark, isOnLine: true } : mark,
     ),
     panels: [buildPanelMark(panel, { box: paper, textBox }, words)],
     cards: [
@@ -83,8 +82,8 @@ export function storeLayout(run: RunView, view: StageViewOptions): LayoutFrame |
   if (view.isBare || view.width < MIN_SIZE.width || view.height < MIN_SIZE.height)
     return getCompactStoreFrame(run, view, store);
   const all = listSlots(world, store, isSingleRecord(store) ? [] : store.card.rows);
-  const { places, shownServers } = measureStore(world, view, store);
-  const slots = foldSlots(world, view, store, all, places);
+  const { places, foldedPlaces, shownServers } = measureStore(world, view, store);
+  const slots = foldSlots(world, view, store, all, all.length > places ? foldedPlaces : places);
   const frame: LayoutFrame<StoreArrangement> = {
     key: [...shownServers, ...slots.map(({ row, node }) => node ?? (row ? '-' : '+'))].join(' '),
     arrange: () => arrangeStore(world, view, store, slots),
