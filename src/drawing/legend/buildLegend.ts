@@ -164,8 +164,9 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
   for (const mark of scene.breaks) collector.add(mark.kind === 'loss' ? 'lost' : 'broken');
   for (const node of scene.nodes) collectNode(collector, node);
   for (const mark of scene.messages) collectMessage(collector, mark);
-  // A panel's title names its servers.
-  if (scene.panels.length > 0) collector.unlabeled.delete('kind.store');
+  // A panel already tells servers and clients apart.
+  if (scene.panels.length > 0)
+    for (const key of ['kind.store', 'kind.client'] as const) collector.unlabeled.delete(key);
   const claimants = scene.nodes.filter(
     (node) => node.glyph === 'crown' && getCrownLegendKey(node) === 'claims',
   );

@@ -38,7 +38,7 @@ export const legendTexts = {
   'legend.vote': 'vote counted',
   'legend.bar': 'time left',
   'legend.barUngranted': 'time not granted',
-  'legend.via': 'its server (if not the leading one)',
+  'legend.via': 'connected server (if not the leading one)',
   'legend.owns': 'owns',
   'legend.tie': 'connected',
   'legend.parent': 'spanning tree, pointing to the parent',

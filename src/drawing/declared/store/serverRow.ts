@@ -29,14 +29,14 @@ const PADDING = 16;
 const TITLE_WIDTH = 104;
 const TITLE_LINE_HEIGHT = 26;
 const FOLD_SPACING = 42;
-const MIN_SPACING = 54;
+
 const MAX_SPACING = 92;
 
 /** A server's radius, and the heights of the arcs above the servers and of the roles below them. */
 const SIZES = {
-  large: { radius: 23, above: 36, below: 32, rolePx: 15 },
-  medium: { radius: 20.5, above: 20, below: 23, rolePx: 13 },
-  small: { radius: 16, above: 16, below: 7, rolePx: 0 },
+  large: { radius: 23, above: 36, below: 32, rolePx: 15, minSpacing: 72 },
+  medium: { radius: 20.5, above: 20, below: 23, rolePx: 13, minSpacing: 60 },
+  small: { radius: 16, above: 16, below: 7, rolePx: 0, minSpacing: 54 },
 };
 
 export interface ServerRow {
@@ -73,9 +73,9 @@ export function layOutServerRow(
   size: keyof typeof SIZES,
   needsLine = false,
 ): ServerRow {
-  const { above, below, rolePx } = SIZES[size];
+  const { above, below, rolePx, minSpacing } = SIZES[size];
   const count = shown.length;
-  const isStacked = count > 1 && (needsLine || w - TITLE_WIDTH - PADDING < count * MIN_SPACING);
+  const isStacked = count > 1 && (needsLine || w - TITLE_WIDTH - PADDING < count * minSpacing);
   const left = isStacked ? PADDING / 2 : TITLE_WIDTH + PADDING / 2;
   const room = w - left - PADDING / 2;
   const spacing = Math.min(MAX_SPACING, room / count);
@@ -84,12 +84,13 @@ export function layOutServerRow(
   const first = count === 1 ? PADDING + radius : left + (room - (count - 1) * spacing) / 2;
   const getX = (id: NodeId): number =>
     x + first + shown.indexOf(shown.includes(id) ? id : null) * spacing;
+  const h = count === 1 ? 2 * middle : middle + radius + below;
   const textX = count === 1 ? first + radius + 12 : PADDING;
   return {
-    box: { x, y, w, h: count === 1 ? 2 * middle : middle + radius + below },
+    box: { x, y, w, h },
     textBox: {
       x: x + textX,
-      y: y + (isStacked ? 6 : middle - 23),
+      y: y + (isStacked ? 6 : h / 2 - 23),
       w: count === 1 || isStacked ? w - textX - PADDING : TITLE_WIDTH - 8,
       h: isStacked ? TITLE_LINE_HEIGHT : 46,
     },

@@ -128,7 +128,7 @@ export function arrangeStore(
     h: headingHeight + rowsHeight,
   };
   const servers = sizes.layOutServers(paper.y);
-  const usualRadius = Math.min(isNarrow ? 23 : MAX_RADIUS, Math.max(14, 0.365 * step));
+  const usualRadius = Math.min(isNarrow ? 23 : MAX_RADIUS, Math.max(14, 0.345 * step));
   const radius =
     view.chooseLayout && step >= 46 ? Math.max(TOUCH_RADIUS, usualRadius) : usualRadius;
   const labelRoom = isOnTop

@@ -29,19 +29,20 @@ export function getConnection({ world, algorithm }: RunView, { nodes }: StorePan
   };
 }
 
-/** A lane is gold if its node holds the leading row or believes so, and dashed unless a running node owns a row. */
+/** A lane is gold if its node holds the leading row or believes so, and dashed if it is not running or has lost its row. */
 export function getLaneStyle(
   { world, algorithm }: RunView,
   { card }: StorePanel,
   id: NodeId,
 ): Omit<FigureLineMark, 'points'> {
   const { up, paused, role } = world.node(id);
-  const owned = card.rows.filter(({ owner, status }) => owner === id && status !== 'deleted');
+  const rows = card.rows.filter(({ owner }) => owner === id);
+  const owned = rows.filter(({ status }) => status !== 'deleted');
   const holds = owned.some(({ status }) => status === 'leading');
   const claims = up && ['crown', 'keeps'].includes(algorithm.presentation.roles[role]?.glyph ?? '');
   return {
     tone: holds || claims ? 'leading' : 'plain',
-    isDashed: !up || paused || owned.length === 0 || (claims && !holds),
+    isDashed: !up || paused || (owned.length === 0 && rows.length > 0) || (claims && !holds),
     ...(owned.length > 0 && { end: 'dot', legend: 'owns' }),
   };
 }
@@ -71,7 +72,7 @@ export class LaneMarks {
     const isTorn = this.addLane([id], server, { ...getLaneStyle(run, store, id), points });
     if (server !== undefined && server !== store.leader && store.nodes.length > 1)
       this.tags.push({
-        ...buildTag(server, trimSegment(...points, 19)[1], MIN_FONT_PX),
+        ...buildTag(server, trimSegment(...points, this.layout.ruleBox ? 19 : 10)[1], MIN_FONT_PX),
         legend: 'via',
       });
     if (watched !== undefined) this.addWatch([id], at, watched, isTorn);

@@ -4,6 +4,7 @@ import type { RunView } from '../../../session/types';
 import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
 import { buildPanelMark } from '../../records/panelMarks';
 import { buildRecordCardMark } from '../../records/recordCardMarks';
+import { formatRecordText } from '../../records/recordTexts';
 import type { Box, StageScene, StageViewOptions, TextMark } from '../../types';
 import { mergeFoldedMessages } from '../figures';
 import type { LayoutFrame } from '../types';
@@ -47,7 +48,14 @@ function drawStore(
   const { centerText } = run.algorithm.presentation;
   const rule = centerText ? [words(centerText.title), words(centerText.detail)] : [];
   const { textBox } = layout.servers;
-  const isRuleOnPaper = ruleBox === null && centerText && textBox.w > paper.w / 2;
+  const titleWidth =
+    store.nodes.length > 1
+      ? estimateTextWidth(formatRecordText(store.title, words), 18, true) + 12
+      : 0;
+  const isRuleOnPaper =
+    ruleBox === null &&
+    rule[0] &&
+    titleWidth + estimateTextWidth(rule[0], MIN_FONT_PX) <= textBox.w;
   const panel = isRuleOnPaper ? { ...store, details: rule.slice(0, 1) } : store;
   const rows = isSingleRecord(store) ? store.card.rows : slots.flatMap(({ row }) => row ?? []);
   const hidden = store.card.rows.length - rows.length;
