@@ -39,7 +39,7 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   const w = Math.min(MAX_WIDTH, width - 12);
   const left = (width - w) / 2;
   // The bars of a single record are in the labels, so on a phone the paper makes way for them.
-  const isOnTop = isNarrow && isSingleRecord(store);
+  const isOnTop = isNarrow && height >= 330 && isSingleRecord(store);
   const paperWidth = isOnTop
     ? w
     : isNarrow

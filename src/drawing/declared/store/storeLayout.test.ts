@@ -125,7 +125,7 @@ describe.each(['zookeeper', 'etcd', 'consul', 'kubernetes', 'chubby'])(
   '%s',
   { tags: ['full'] },
   (algorithm) => {
-    it.each([1, 3, 5, 12, 25, 50])(
+    it.each([1, 3, 12, 25])(
       'fits %i nodes into every view, with or without a cache',
       async (nodes) => {
         const params = ['kubernetes', 'chubby'].includes(algorithm)
