@@ -10,6 +10,7 @@ import {
   getClusterNodeLayout,
   getLayoutKey,
 } from './clusterScene';
+import { cornerCardLayout } from './declared/cornerCardLayout';
 import { magnifyScene } from './declared/magnifyScene';
 import { storeLayout } from './declared/store/storeLayout';
 import type { DeclaredLayout, LayoutFrame } from './declared/types';
@@ -22,7 +23,7 @@ import type { StageScene, StageViewOptions } from './types';
 export { createStageSceneCache };
 
 /** The first that applies is used, so a workload's comes before the store's. */
-const LAYOUTS: readonly DeclaredLayout[] = [storeLayout];
+const LAYOUTS: readonly DeclaredLayout[] = [storeLayout, cornerCardLayout];
 
 function findFrame(run: RunView, view: StageViewOptions): LayoutFrame | null {
   for (const layout of LAYOUTS) {
@@ -49,7 +50,6 @@ function getArrangement(
   cache.layout = {
     cast,
     logs: null,
-    card: null,
     cluster: { width: view.width, height: view.height },
     ...arrangement,
     plan: { ...arrangement.plan, positions, glideKey: frame.key },

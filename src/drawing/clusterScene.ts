@@ -11,7 +11,6 @@ import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './layout
 import { buildGroupTints, buildPaperMark } from './backgroundMarks';
 import { buildLogGridMark, layOutLogGrid } from './nodes/logGridMarks';
 import { buildCenterTextMark } from './centerTextMark';
-import { buildCornerCardMarks, layOutRecordCard } from './records/cornerCard';
 import { getNodeIdFontPx } from './layout/nodeSizes';
 import { buildMessageDropMarks } from './messages/messageDropMarks';
 import type { MessageMarkCache } from './messages/inFlightMessageMarks';
@@ -42,7 +41,6 @@ import type {
   NetworkLinkMark,
   NodeDrawingData,
   Point,
-  RecordCardLayout,
   StageScene,
   StageViewOptions,
   ConnectionLineMark,
@@ -73,7 +71,6 @@ export interface CachedLayout extends Arrangement {
   readonly key: string;
   readonly cast: NodeLayoutTopology;
   readonly logs: LogGridLayout | null;
-  readonly card: RecordCardLayout | null;
   /** The space that the log grid or the card leaves for the cluster. */
   readonly cluster: LogGridLayout['cluster'];
   readonly labels: Map<string, ReadonlyMap<NodeId, NodeLabelPlacement>>;
@@ -128,20 +125,18 @@ function getCachedLayout(
 ): CachedLayout {
   const topology = getClusterTopology(run);
   const logs = view.isBare ? null : layOutLogGrid(run, view);
-  const card = logs || view.isBare ? null : layOutRecordCard(run, view);
-  const key = `${getLayoutKey(topology, view)};${logs?.cellWidth} ${logs?.columns} ${card?.isStrip}`;
+  const key = `${getLayoutKey(topology, view)};${logs?.cellWidth} ${logs?.columns}`;
   if (cache.layout?.key === key && cache.layout.cast.graph === topology.graph) return cache.layout;
-  const cluster = (logs ?? card)?.cluster ?? { width: view.width, height: view.height };
+  const cluster = logs?.cluster ?? { width: view.width, height: view.height };
   const plan = (view.isBare ? chooseBareLayout : (view.chooseLayout ?? chooseNodeLayout))(
     topology,
     {
       ...view,
       ...cluster,
       fullSize: view,
-      reserved: card?.isStrip ? undefined : card?.box,
     },
   );
-  cache.layout = { key, cast: topology, plan, logs, card, cluster, labels: new Map() };
+  cache.layout = { key, cast: topology, plan, logs, cluster, labels: new Map() };
   return cache.layout;
 }
 
@@ -402,7 +397,7 @@ export function buildClusterScene(
     stroke: view.stroke && previewPartitionStroke(run.world, positions, view.stroke),
     logs,
     panels: [],
-    cards: layout.card && !view.zoom ? buildCornerCardMarks(run, layout.card, view.words) : [],
+    cards: [],
     centerText: view.isBare
       ? null
       : buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),

@@ -29,6 +29,9 @@ function buildSceneAt(session: Session, ms: number): StageScene {
   return buildStageScene(session, createTestViewOptions({ words: (key) => texts[key] ?? key }));
 }
 
+const listOwners = ({ cards }: StageScene, status: string) =>
+  cards[0]!.rows.filter((row) => row.status === status).map(({ owner }) => owner);
+
 /**
  * For each coordination service, a scenario and a time (ms) at which two nodes both believe they
  * lead.
@@ -44,52 +47,72 @@ const CONFLICTING_LEADER_CASES = [
 
 describe('two nodes that believe they lead', () => {
   it.each(CONFLICTING_LEADER_CASES)(
-    "%s, %s: fills the crowns of those that can act, and strikes through the old leader's token",
+    "%s, %s: fills the crowns of those that can act, and strikes through the old leader's record",
     async (...at) => {
       const [algorithm, preset, ms] = at;
       const scene = buildSceneAt(await loadPresetSession(algorithm, preset), ms);
       const crowns = scene.nodes.filter(({ glyph }) => glyph === 'crown');
-      const [named, old] = [false, true].map((spent) =>
-        crowns.find(({ plate }) => plate?.spent === spent),
+      const [named, old] = [true, false].map((leads) =>
+        crowns.find(({ id }) => listOwners(scene, 'leading').includes(id) === leads),
       );
+      // Kubernetes overwrites its only record.
+      expect(listOwners(scene, 'deleted')).toEqual(algorithm === 'kubernetes' ? [] : [old?.id]);
       expect([crowns.length, named?.seated, old?.seated]).toEqual([2, true, preset !== 'pause']);
-      const ring = named?.ring;
-      expect(ring?.kind === 'lease' && ring.service !== null && ring.danger === null).toBe(true);
+      expect(named?.label?.statement?.bar?.isUngranted).not.toBe(true);
+      expect(old?.label?.statement?.bar?.isUngranted).toBe(true);
       expect(buildStageLegend(scene).legend).toEqual(
         expect.arrayContaining([
-          'spent',
-          'lease',
+          'bar',
+          'barUngranted',
           ...(preset === 'pause' ? ['leader', 'claims'] : []),
         ]),
       );
     },
   );
 
-  it('chubby: shows the lock holder without a crown, and its token as revoked once the lock moves', async () => {
+  it('freezes the bar of a paused leader, and aligns its label with the node', async () => {
+    const session = await loadPresetSession('etcd', 'pause');
+    const [early, late] = [6000, 8705].map((ms) =>
+      getNodeLabelBoxes(buildSceneAt(session, ms).nodes.find(({ paused }) => paused)!),
+    );
+    expect(late!.map(({ text, bar }) => bar?.value ?? text)).toEqual([
+      'Paused leader',
+      'believes it still has',
+      '2.6 s',
+    ]);
+    expect(early![2]!.bar).toEqual(late![2]!.bar);
+    expect(new Set(late!.map(({ x, w }) => Math.round(x + w))).size).toBe(1);
+  });
+
+  it('chubby: shows the lock holder without a crown, and its session as deleted once the lock moves', async () => {
     const session = await loadPresetSession('chubby', 'cut-off');
-    const before = buildSceneAt(session, 1900).nodes.find(({ id }) => id === 'c1');
-    expect([before?.glyph, before?.plate?.spent]).toEqual(['keeps', false]);
+    const findNode = ({ nodes }: StageScene, id: string) => nodes.find((node) => node.id === id)!;
+    const before = buildSceneAt(session, 1900);
+    expect([findNode(before, 'c1').glyph, listOwners(before, 'leading')]).toEqual([
+      'keeps',
+      ['c1'],
+    ]);
     // While its Chubby session is in jeopardy (its lease has expired locally), the client still
     // trusts a lock that another client now holds.
-    const after = buildSceneAt(session, 5900).nodes;
-    const old = after.find(({ id }) => id === 'c1');
-    expect([old?.plate?.text, old?.plate?.spent]).toEqual(['1', true]);
-    expect(old?.ring).toMatchObject({ kind: 'arc', danger: true });
-    const next = after.find(({ id }) => id === 'c2');
-    expect([next?.glyph, next?.plate?.text, next?.plate?.spent]).toEqual(['keeps', '2', false]);
+    const after = buildSceneAt(session, 5900);
+    expect(listOwners(after, 'deleted')).toEqual(['c1']);
+    expect(findNode(after, 'c1').label?.statement).toMatchObject({
+      isAlarm: true,
+      bar: { isUngranted: false },
+    });
+    expect([findNode(after, 'c2').glyph, listOwners(after, 'leading')]).toEqual(['keeps', ['c2']]);
   });
 });
 
 describe('a queue of candidates', () => {
-  it.each(['zookeeper', 'etcd'])('is drawn in order and never moves in %s', async (algorithm) => {
-    const commands = [{ atMs: 20_000, do: 'crash', node: 'leader' }] as const;
-    const session = await createTestSession({ algorithm, nodes: 8, seed: '7', commands });
-    const getPositions = (ms: number) => buildSceneAt(session, ms).nodes.map(({ x, y }) => [x, y]);
-    const atStart = getPositions(0);
-    const queued = buildSceneAt(session, 19_000).nodes.filter(({ place }) => place > 0);
-    const places = queued.toSorted((a, b) => a.x - b.x).map(({ place }) => place);
-    expect(places).toEqual([2, 3, 4, 5, 6, 7, 8]);
-    expect(getPositions(25_000)).toEqual(atStart);
+  it.each(['zookeeper', 'etcd'])('is drawn in order in %s', async (algorithm) => {
+    const scene = buildSceneAt(await createTestSession({ algorithm, nodes: 8, seed: '7' }), 19_000);
+    const queued = scene.nodes.filter(({ candidate }) => candidate).toSorted((a, b) => a.y - b.y);
+    expect(queued).toHaveLength(8);
+    expect(queued.map(({ id }) => id)).toEqual([
+      ...listOwners(scene, 'leading'),
+      ...listOwners(scene, 'waiting'),
+    ]);
   });
 });
 

@@ -171,7 +171,7 @@ export interface VoteSegmentMark {
 }
 
 /**
- * The ring drawn around a node to show a timer, a lease or votes. Remaining times are fractions (0
+ * The ring drawn around a node to show a timer or votes. Remaining times are fractions (0
  * to 1) of a full circle.
  */
 export type NodeRingMark =
@@ -187,28 +187,7 @@ export type NodeRingMark =
       /** Text key that describes what the node does when the timer fires. */
       readonly word: string;
     }
-  | { readonly kind: 'window'; readonly share: number; readonly word: string }
-  | {
-      readonly kind: 'arc';
-      readonly share: number;
-      readonly danger: boolean;
-      readonly word: string;
-    }
-  | {
-      readonly kind: 'lease';
-      /** Remaining lease time according to the holder, or null if the node holds no lease. */
-      readonly holder: number | null;
-      /**
-       * Remaining lease time according to the service, or null if the service has no lease running.
-       */
-      readonly service: number | null;
-      /**
-       * The range in which the holder still trusts the lease after the service has let it expire,
-       * or null.
-       */
-      readonly danger: readonly [number, number] | null;
-      readonly word: string;
-    }
+  | { readonly kind: 'window' | 'arc'; readonly share: number; readonly word: string }
   | {
       readonly kind: 'voters';
       readonly segments: readonly VoteSegmentMark[];
@@ -234,10 +213,8 @@ export interface LabelChipMark {
 
 /** The main value that a node holds, such as its wave or its fencing token. */
 export interface NodeValueMark {
-  readonly what: 'token' | 'door' | 'queue';
+  readonly what: 'token' | 'door';
   readonly text: string;
-  /** True if the issuer has revoked the token. The number is then struck through. */
-  readonly spent?: boolean | undefined;
   /** The algorithm's text key for the number's legend entry, or an empty string. */
   readonly word: string;
   /** The word before the value, such as "wave". Empty if the algorithm gives none. */
@@ -395,8 +372,6 @@ export interface NodeDrawingData {
   readonly badge: string;
   readonly ring: NodeRingMark | null;
   readonly plate: NodeValueMark | null;
-  /** The node's position in a queue, starting at 1. It is 0 if the node is not queued. */
-  readonly place: number;
   /** Null if there is no space for the node's label. */
   readonly label: NodeLabelMark | null;
   /** True if the playhead is at a step of this node. */
@@ -531,13 +506,6 @@ export interface TextMark extends Point {
 export interface CenterTextMark {
   readonly lines: readonly TextMark[];
   readonly isFaded: boolean;
-}
-
-export interface RecordCardLayout extends Pick<LogGridLayout, 'cluster'> {
-  /** The space for a full card. */
-  readonly box: Box;
-  /** True if the heading and one record share a row below the cluster. */
-  readonly isStrip: boolean;
 }
 
 export interface StageScene {

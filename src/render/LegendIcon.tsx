@@ -22,7 +22,6 @@ const LABELED_ICON_WIDTH = 36;
 
 export function getLegendIconWidth(key: LegendKey, initial = ''): number {
   if (key === 'tally' || key === 'agreed') return 6.5 * TALLY_EXAMPLE.length + 5;
-  if (key === 'queue') return LABELED_ICON_WIDTH;
   return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length + 20);
 }
 
@@ -70,20 +69,6 @@ function renderRing(name: string, fraction: number): ReactNode {
         className={`node-ring ${name}`}
         d={buildArcPath(7, TOP_ANGLE, TOP_ANGLE + 2 * Math.PI * fraction)}
       />
-    </g>
-  );
-}
-
-function renderLease(danger: boolean): ReactNode {
-  return (
-    <g className="node">
-      <circle className="node-track" r={8} />
-      <path className="node-ring node-ring--service" d={buildArcPath(8, TOP_ANGLE, 2)} />
-      <path
-        className="node-ring node-ring--holder"
-        d={buildArcPath(4.5, TOP_ANGLE, danger ? 3.6 : 1.4)}
-      />
-      {danger && <path className="node-ring node-ring--danger" d={buildArcPath(4.5, 2, 3.6)} />}
     </g>
   );
 }
@@ -169,19 +154,8 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   ),
   window: () => renderRing('node-ring--window', 0.6),
   arc: () => renderRing('node-ring--arc', 0.6),
-  lease: () => renderLease(false),
-  danger: () => renderLease(true),
   token: (text) => renderText(text || '7'),
-  spent: () => renderText('7', 'label-value is-alarm'),
   door: () => renderText('7'),
-  queue: () => (
-    <g>
-      <rect className="place-disc" x={-16} y={-9} width={32} height={18} rx={9} />
-      <text className="place-word" y={4.7}>
-        2nd
-      </text>
-    </g>
-  ),
   sight: () => (
     <g>
       <path className="sight" d="M-13 0H13" />

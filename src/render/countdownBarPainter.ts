@@ -33,7 +33,7 @@ export class CountdownBarPainter extends SvgElementPool<BarElements> {
 
   add(mark: CountdownMark, { track: box, valueAt, fontPx }: CountdownLayout): void {
     const { root, track, fill, hatch, value } = this.next();
-    const left = { ...box, w: Math.max(2, box.w * mark.share) };
+    const left = { ...box, w: Math.max(2 * Math.sign(mark.share), box.w * mark.share) };
     root.set('class', mark.isLow ? 'countdown-bar is-low' : 'countdown-bar');
     track.setBox(box).set('rx', box.h / 2);
     fill.setBox(left).set('rx', box.h / 2);

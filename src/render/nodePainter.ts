@@ -43,8 +43,6 @@ interface NodeElements {
   readonly crown: CachedSvgElement;
   /** Badges at the lower right, the lower left and the upper right. */
   readonly badges: readonly StatusBadge[];
-  readonly place: CachedSvgElement;
-  readonly placeWord: CachedSvgElement;
   /**
    * The data last painted for this node. If only the timer ring differs in the next frame, the rest
    * is not repainted.
@@ -117,8 +115,6 @@ export class NodePainter {
       id: part('text', 'node-id').text(id),
       crown: part('path', 'node-crown'),
       badges: BADGE_CORNERS.map(() => this.createStatusBadge(root)),
-      place: part('rect', 'place-disc'),
-      placeWord: part('text', 'place-word'),
       last: null,
       ariaKey: '',
     };
@@ -157,7 +153,6 @@ export class NodePainter {
     parts.ring.paint(node.ring, radius);
     parts.votes.paint(getVoteRing(node), radius, outer);
     paintCrown(parts, node);
-    paintQueuePosition(parts, node);
     paintStatusBadges(parts, node);
     this.updateAria(parts, node);
   }
@@ -176,34 +171,6 @@ function paintCrown({ crown }: NodeElements, { glyph, radius, stale }: NodeDrawi
   crown.show(glyph === 'crown');
   if (glyph !== 'crown') return;
   crown.set('d', buildCrownPath(radius)).set('transform', `rotate(${stale ? CROWN_TILT : 0})`);
-}
-
-const ORDINAL = new Intl.PluralRules('en', { type: 'ordinal' });
-const ORDINAL_SUFFIXES: { readonly [rule: string]: string } = { one: 'st', two: 'nd', few: 'rd' };
-
-/**
- * Paints the node's queue position above it, or below if it has a crown. An ordinal ("2nd") avoids confusion with its ID.
- */
-function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeDrawingData): void {
-  const shown = node.place > 0;
-  place.show(shown);
-  placeWord.show(shown);
-  if (!shown) return;
-  const offset = node.glyph === 'crown' ? node.radius + 2 : -node.radius - 7;
-  const first = node.place === 1 ? ' is-first' : '';
-  const word = `${node.place}${ORDINAL_SUFFIXES[ORDINAL.select(node.place)] ?? 'th'}`;
-  const width = 7 * word.length + 10;
-  place
-    .set('class', `place-disc${first}`)
-    .set('x', -width / 2)
-    .set('y', n(offset - 10))
-    .set('width', width)
-    .set('height', 20)
-    .set('rx', 10);
-  placeWord
-    .set('class', `place-word${first}`)
-    .set('y', n(offset + 4.7))
-    .text(word);
 }
 
 /** Returns the symbol for each corner: the node's state, its fault, and a held timer or its kind. */

@@ -14,7 +14,6 @@ import {
   TOY_BANK_ID,
   TOY_HOLDER_LEASE_US,
   TOY_CLIENT_IDS,
-  TOY_STORE_LEASE_US,
   TOY_STORE_NODE_IDS,
   toyPresentation,
   toyAlgorithm,
@@ -147,20 +146,6 @@ describe('toy service algorithm', () => {
     expect(getNode(buildSceneAt(ELECTED_US + 20_000), 'n5').ring).toBeNull();
   });
 
-  it("draws a lease as two arcs and marks the holder's excess time as dangerous", () => {
-    const us = ELECTED_US + 200_000;
-    const ring = getNode(buildSceneAt(us), 'n4').ring;
-    if (ring?.kind !== 'lease') throw new Error('no lease');
-    expect(ring.holder).toBeCloseTo((TOY_HOLDER_LEASE_US - 200_000) / TOY_HOLDER_LEASE_US, 9);
-    const service = (TOY_STORE_LEASE_US - (us - GRANTED_US)) / TOY_HOLDER_LEASE_US;
-    expect(ring.service).toBeCloseTo(service, 9);
-    expect(ring.danger?.[0]).toBeCloseTo(service, 9);
-    expect(ring.danger?.[1]).toBeCloseTo(ring.holder!, 9);
-    const late = getNode(buildSceneAt(GRANTED_US + TOY_STORE_LEASE_US + 1000), 'n4').ring;
-    expect(late).toMatchObject({ kind: 'lease', service: null });
-    expect(late?.kind === 'lease' && late.danger?.[0]).toBe(0);
-  });
-
   it("measures a lease on the holder's own clock", () => {
     const us = ELECTED_US + 200_000;
     const session = createToySession();
@@ -173,37 +158,35 @@ describe('toy service algorithm', () => {
       buildStageScene(withToyNodeKinds(session), createTestViewOptions()),
       'n4',
     ).ring;
-    if (holder?.kind !== 'lease' || holder.holder === null) throw new Error('no lease');
+    if (holder?.kind !== 'arc') throw new Error('no lease');
     session.seekUs(us + 30_000);
     const later = getNode(
       buildStageScene(withToyNodeKinds(session), createTestViewOptions()),
       'n4',
     ).ring;
-    if (later?.kind !== 'lease' || later.holder === null) throw new Error('no lease');
+    if (later?.kind !== 'arc') throw new Error('no lease');
     // The arc uses simulation time rather than the node's clock, so 30 ms later it shows 30 ms
     // less.
-    expect((holder.holder - later.holder) * TOY_HOLDER_LEASE_US).toBeCloseTo(30_000, 0);
+    expect((holder.share - later.share) * TOY_HOLDER_LEASE_US).toBeCloseTo(30_000, 0);
     // The whole lease lasts 700 ms on a clock that runs 1.5 times as fast.
-    expect(holder.holder).toBeLessThan(TOY_HOLDER_LEASE_US / 1.5 / TOY_HOLDER_LEASE_US);
+    expect(holder.share).toBeLessThan(TOY_HOLDER_LEASE_US / 1.5 / TOY_HOLDER_LEASE_US);
   });
 
-  it('draws normal and dangerous arcs for deadlines in node state', () => {
+  it('draws arcs for deadlines in node state', () => {
     const scene = buildSceneAt(GRANTED_US + 100_000);
     expect(getNode(scene, 'n1').ring).toEqual({
       kind: 'arc',
       share: 0.8,
-      danger: false,
       word: 'word.kept',
     });
-    expect(getNode(scene, 'n3').ring).toMatchObject({ kind: 'arc', danger: true });
     expect(buildStageLegend(scene).legendWords.arc).toBe('word.kept');
   });
 
-  it('shows tokens, fencing numbers, queues, counters, logs and connections', () => {
+  it('shows tokens, fencing numbers, counters, logs and connections', () => {
     const scene = buildSceneAt(300_000);
     expect(getNode(scene, 'n4').plate).toEqual({ what: 'token', text: '40', word: '', name: '' });
     const waits = getNode(scene, 'n5');
-    expect(waits).toMatchObject({ place: 2, glyph: 'waiting' });
+    expect(waits).toMatchObject({ glyph: 'waiting' });
     expect(waits.plate?.text).toBe('abcdefg');
     expect(waits.label?.chips).toEqual([{ what: 'swallowed', text: 'discarded 3', alarm: false }]);
     const bank = getNode(scene, TOY_BANK_ID);
@@ -231,12 +214,11 @@ describe('toy service algorithm', () => {
       getTextsByClass(svg, `label-${part}`).map((text) => text.replace(/,$/, ''));
     expect(getTextsByClass(svg, 'node-id')).toEqual(scene.nodes.map(({ id }) => id));
     expect(getParts('value')).toEqual(['40', 'abcdefg', '40']);
-    expect(getTextsByClass(svg, 'place-word')).toEqual(['2nd']);
     expect(getParts('chip')).toEqual(['discarded 3', 'rejected 1', 'charged 1']);
     expect(getTextsByClass(svg, 'cell-term').slice(0, 3)).toEqual(['40', '50', '']);
     expect(findVisibleByClass(svg, 'sight')[0]?.attributes.get('d')).toMatch(/^M.*Q/);
     expect(buildStageLegend(scene).legend).toEqual(
-      expect.arrayContaining(['token', 'door', 'queue', 'sight', 'tie']),
+      expect.arrayContaining(['token', 'door', 'sight', 'tie']),
     );
   });
 

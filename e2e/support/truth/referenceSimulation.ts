@@ -282,12 +282,11 @@ export class ReferenceSimulation {
       node.id,
     );
     // A node shows only one number. In order of preference, it is the highest fencing token that a
-    // resource has seen, the node's own token, or its queue position.
+    // resource has seen, or the node's own token.
     const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
     const held = decorations.find((one) => one.kind === 'token');
     const token = held === undefined || held.isName === true ? null : held.value;
-    const queue = decorations.find((one) => one.kind === 'queue')?.number ?? null;
-    return String(door ?? token ?? queue ?? '');
+    return String(door ?? token ?? '');
   }
 
   private votesOf(node: NodeView): string {

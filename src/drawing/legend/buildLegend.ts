@@ -75,18 +75,8 @@ function collectRing(collector: LegendCollector, ring: NodeRingMark): void {
       if (ring.crowd) collector.add('notch');
       else collector.add('votes', ring.word);
       return;
-    case 'window':
-      collector.add('window', ring.word);
-      return;
-    case 'arc':
-      collector.add(ring.danger ? 'danger' : 'arc', ring.word);
-      return;
-    case 'lease':
-      collector.add('lease', ring.word);
-      if (ring.danger !== null) collector.add('danger');
-      return;
-    case 'countdown':
-      collector.add('countdown', ring.word);
+    default:
+      collector.add(ring.kind, ring.word);
   }
 }
 
@@ -103,7 +93,6 @@ function collectNode(collector: LegendCollector, node: NodeDrawingData): void {
   if (node.writing) collector.add('writing');
   if (node.isActing) collector.add('acting');
   if (node.ring !== null) collectRing(collector, node.ring);
-  if (node.place > 0) collector.add('queue');
   const parts = getNodeLabelBoxes(node);
   collectRole(
     collector,
@@ -138,7 +127,6 @@ function collectLabelPart(
   if (what === 'tally' && isShort) collector.add(ring?.kind === 'voters' ? 'tally' : 'agreed');
   if (what !== 'value' || plate === null) return;
   collector.add(plate.what, plate.word, !isShort && plate.name !== '');
-  if (plate.spent) collector.add('spent');
   if (plate.what === 'token') collector.initials.token ??= plate.text;
 }
 
@@ -207,13 +195,10 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'bar',
   'asking',
   'electing',
-  'spent',
-  'danger',
   'apart',
   'paused',
   'refusal',
   'countdown',
-  'lease',
   'announce',
   'request',
   'grant',
@@ -247,7 +232,6 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'altered',
   'lost',
   'broken',
-  'queue',
   'closed',
   'watchPaused',
   'barUngranted',

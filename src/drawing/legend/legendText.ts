@@ -8,14 +8,7 @@ import type { LegendKey } from './legendSymbolIds';
 import type { StageViewOptions } from '../types';
 
 /** The legend entries that an algorithm can reword by defining a `mark.<key>` translation. */
-const OVERRIDABLE_KEYS: readonly LegendKey[] = [
-  'leader',
-  'claims',
-  'spent',
-  'danger',
-  'cells',
-  'ringStep',
-];
+const OVERRIDABLE_KEYS: readonly LegendKey[] = ['leader', 'claims', 'cells', 'ringStep'];
 
 /** An entry lists up to this many meanings. With more, it uses the generic text. */
 const MAX_MEANINGS = 3;

@@ -1,20 +1,24 @@
 /** Builds the label that says what a node believes. */
 import type { Countdown, NodeDecoration } from '../../engine/protocol';
 import { getRunHistory } from '../../narration/runHistoryIndex';
+import { getRemainingUs } from '../../narration/timerRemainingTime';
 import type { RunView } from '../../session/types';
 import type { CountdownMark, NodeDrawingData, NodeLabelMark, StageViewOptions } from '../types';
-import { buildCountdownMark } from './countdownBars';
+import { buildBarMark } from './countdownBars';
 import { formatNodeTitle } from './formatNodeLabelTexts';
 
-/** A paused node does not see time pass. */
-export function buildBeliefBar(
-  run: RunView,
-  id: string,
-  countdown: Countdown,
-): CountdownMark | null {
-  if (!run.world.node(id).paused) return buildCountdownMark(run, countdown);
-  const pause = getRunHistory(run).node(id).paused.changes(run.playhead.event).at(-1);
-  return buildCountdownMark(run, { ...countdown, isUngranted: true }, pause?.us);
+/** A paused node does not see time pass. The bar stays when it is empty, because a note may lead into it. */
+export function buildBeliefBar(run: RunView, id: string, countdown: Countdown): CountdownMark {
+  const { world, playhead } = run;
+  const pause = world.node(id).paused
+    ? getRunHistory(run).node(id).paused.changes(playhead.event).at(-1)
+    : undefined;
+  const us = getRemainingUs(world, (pause ?? playhead).us, countdown.until) ?? 0;
+  return buildBarMark(
+    run,
+    pause ? { ...countdown, isUngranted: true } : countdown,
+    Math.max(0, us),
+  );
 }
 
 export function buildStatement(

@@ -4,7 +4,6 @@
  */
 import type {
   Presentation,
-  BlockingLease,
   NodeId,
   VoterGroups,
   NodeView,
@@ -15,7 +14,6 @@ import type {
 } from '../../engine/protocol';
 import { listReachableNodes } from '../../lib/graphs/graphSearch';
 import { getRunHistory } from '../../narration/runHistoryIndex';
-import { findBlockingLease } from '../../narration/cluster-status/leadershipObstacleCaptions';
 import { getStatus } from '../../measure/measureAtPlayhead';
 import { isNewlyElected } from '../../narration/key-events/newlyElectedLeader';
 import type { RunView } from '../../session/types';
@@ -61,11 +59,6 @@ export interface NodeDrawingContext {
   readonly longestUs: ReadonlyMap<string, Micros>;
   /** The countdown timer shown for each live node. */
   readonly countdowns: ReadonlyMap<NodeId, TimerView>;
-  /**
-   * The lease or delay that must expire before a new leader can take over, or null if there is
-   * none.
-   */
-  readonly held: BlockingLease | null;
   /** True while there is no established leader. */
   readonly racing: boolean;
   /** True if a line, and not the label, shows which leader a node follows. */
@@ -147,7 +140,6 @@ export function createNodeDrawingContext(
     detectionUs: Math.max(...periods.map(({ detectionUs }) => detectionUs)),
     longestUs,
     countdowns,
-    held: findBlockingLease(run),
     racing: world.leaderships.length === 0,
     ...drawn,
     actor: isAtEvent ? world.ids[run.trace.actorOf(event - 1)] : undefined,
@@ -368,7 +360,6 @@ export function buildNodeDrawingData(
   const getValueName = (key: string): string =>
     `${key}.name` in context.face.texts.en ? view.words(`${key}.name`) : '';
   const kind = context.face.kinds?.[node.kind];
-  const queue = findNodeDecoration(decorations, 'queue');
   const role = context.face.roles[node.role];
   const roleWord = role?.word ?? '';
   const mark: NodeDrawingData = {
@@ -398,7 +389,6 @@ export function buildNodeDrawingData(
     badge,
     ring,
     plate: buildNodeValueMark(decorations, getValueName),
-    place: view.isBare ? 0 : (queue?.place ?? 0),
     label: null,
     // The caption may be about something else, such as a whole round.
     isActing: context.actor === node.id && view.named?.[0] === node.id,

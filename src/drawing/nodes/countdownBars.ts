@@ -28,13 +28,17 @@ function formatTimeLeft({ scenario }: RunView, us: Micros, wholeUs: Micros): str
 }
 
 /** Returns null once the deadline has passed. */
-export function buildCountdownMark(
+export function buildCountdownMark(run: RunView, countdown: Countdown): CountdownMark | null {
+  const us = getRemainingUs(run.world, run.playhead.us, countdown.until);
+  return us === null || us <= 0 ? null : buildBarMark(run, countdown, us);
+}
+
+/** `us` is the time left. */
+export function buildBarMark(
   run: RunView,
-  { until, wholeUs, isUngranted = false }: Countdown,
-  atUs = run.playhead.us,
-): CountdownMark | null {
-  const us = getRemainingUs(run.world, atUs, until);
-  if (us === null || us <= 0) return null;
+  { wholeUs, isUngranted = false }: Countdown,
+  us: Micros,
+): CountdownMark {
   const share = Math.min(1, us / wholeUs);
   return {
     share,

@@ -74,7 +74,7 @@ function listParts(node: NodeDrawingData, label: NodeLabelMark, fontPx: number):
   if (getNodeIdFontPx(id, radius) === 0) add('name', [id]);
   add('title', [label.title]);
   add('badge', [label.badge]);
-  if (plate) add('value', [`${plate.name} ${plate.text}`.trim(), plate.text], plate.spent);
+  if (plate) add('value', [`${plate.name} ${plate.text}`.trim(), plate.text]);
   if (tally) add('tally', [formatVoteTally(tally, false), formatVoteTally(tally, true)]);
   for (const { text, short = '', alarm } of label.chips) add('chip', [text, short], alarm);
   if (belief)

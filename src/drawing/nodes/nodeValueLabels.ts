@@ -4,8 +4,8 @@ import { findNodeDecoration } from './timerAndVoteRingMarks';
 import type { LabelChipMark, NodeValueMark } from '../types';
 
 /**
- * Returns a node's main value. The first available one is used: a resource's fencing number, the
- * node's token, or its sequence number in a queue. `getName` takes the key of the legend text.
+ * Returns a node's main value. The first available one is used: a resource's fencing number, or the
+ * node's token. `getName` takes the key of the legend text.
  */
 export function buildNodeValueMark(
   decorations: readonly NodeDecoration[],
@@ -19,10 +19,7 @@ export function buildNodeValueMark(
   const door = findNodeDecoration(decorations, 'door');
   if (door && door.number !== null) return create('door', door.number, door.label);
   const token = findNodeDecoration(decorations, 'token');
-  if (token && !token.isName)
-    return { ...create('token', token.value, token.label), spent: token.spent };
-  const queue = findNodeDecoration(decorations, 'queue');
-  return queue?.number === undefined ? null : create('queue', queue.number, queue.label);
+  return token && !token.isName ? create('token', token.value, token.label) : null;
 }
 
 /** Lists a node's counters, vote, watch and rejected numbers, in the algorithm's order. */

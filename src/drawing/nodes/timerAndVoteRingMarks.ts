@@ -1,5 +1,5 @@
 /**
- * Chooses what the ring around a node shows. Votes take priority, then leases, then timers.
+ * Chooses what the ring around a node shows. Votes take priority over timers.
  * Remaining time is measured on the timer's own clock, using only the state at the playhead.
  */
 import type { NodeView, NodeDecoration, TimerView, Micros } from '../../engine/protocol';
@@ -9,11 +9,6 @@ import type { NodeDrawingContext } from './buildNodeMarks';
 import type { NodeRingMark, VoteSegmentMark } from '../types';
 
 const TOP_ANGLE = -0.25 * TAU;
-/**
- * A holder may trust its lease for longer than the lock service does. The excess is drawn only if
- * it is at least this fraction of the ring.
- */
-const MIN_DANGER_FRACTION = 0.004;
 
 type DecorationOfKind<K extends NodeDecoration['kind']> = Extract<NodeDecoration, { kind: K }>;
 
@@ -73,26 +68,6 @@ function buildVoteRing(decoration: DecorationOfKind<'voters'>): NodeRingMark {
   };
 }
 
-function buildLeaseRing(
-  lease: DecorationOfKind<'lease'>,
-  { run, world, us }: NodeDrawingContext,
-): NodeRingMark | null {
-  const holder = lease.holder === null ? null : getRemainingUs(world, us, lease.holder);
-  const service = lease.service === null ? null : getRemainingUs(world, us, lease.service);
-  const held = holder === null || holder <= 0 ? null : getRemainingFraction(holder, lease.wholeUs);
-  const waits =
-    service === null || service <= 0 ? null : getRemainingFraction(service, lease.wholeUs);
-  if (held === null && waits === null) return null;
-  const from = waits ?? 0;
-  // Servers without a leader expire nothing.
-  const canExpire = service !== null || run.algorithm.storeLeader?.(world) !== null;
-  const danger =
-    canExpire && held !== null && held - from > MIN_DANGER_FRACTION
-      ? ([from, held] as const)
-      : null;
-  return { kind: 'lease', holder: held, service: waits, danger, word: lease.label };
-}
-
 function buildWindowRing(
   window: DecorationOfKind<'window'>,
   node: NodeView,
@@ -111,11 +86,11 @@ function buildArcRing(
   const remainingUs = getRemainingUs(world, us, arc.until);
   if (remainingUs === null || remainingUs <= 0) return null;
   const share = getRemainingFraction(remainingUs, arc.wholeUs);
-  return { kind: 'arc', share, danger: arc.danger === true, word: arc.label };
+  return { kind: 'arc', share, word: arc.label };
 }
 
 /**
- * Returns the ring that draws a node's votes, lease or timer, or null if there is nothing to show
+ * Returns the ring that draws a node's votes or timer, or null if there is nothing to show
  * now.
  */
 function buildDecorationRing(
@@ -126,8 +101,6 @@ function buildDecorationRing(
   switch (decoration.kind) {
     case 'voters':
       return context.seated.has(node.id) && !decoration.hasLines ? null : buildVoteRing(decoration);
-    case 'lease':
-      return buildLeaseRing(decoration, context);
     case 'window':
       return buildWindowRing(decoration, node, context.us);
     case 'arc':
@@ -137,18 +110,7 @@ function buildDecorationRing(
   }
 }
 
-/**
- * Builds a ring that shows how much longer this node's lease or delay blocks a new leader from
- * taking over.
- */
-function buildTakeoverDelayRing(context: NodeDrawingContext, node: NodeView): NodeRingMark | null {
-  if (context.held === null) return null;
-  const { until, wholeUs, label } = context.held;
-  const keeper = 'clock' in until ? until.clock : until.of;
-  return keeper === node.id ? buildArcRing({ kind: 'arc', until, wholeUs, label }, context) : null;
-}
-
-const RING_PRIORITY = ['voters', 'lease', 'window', 'arc'] as const;
+const RING_PRIORITY = ['voters', 'window', 'arc'] as const;
 
 /** Returns the ring to draw around a node at the playhead, or null. */
 export function buildNodeTimerOrVoteRing(
@@ -157,8 +119,6 @@ export function buildNodeTimerOrVoteRing(
   decorations: readonly NodeDecoration[],
 ): NodeRingMark | null {
   if (!node.up) return null;
-  const held = buildTakeoverDelayRing(context, node);
-  if (held !== null) return held;
   for (const kind of RING_PRIORITY) {
     for (const one of decorations) {
       if (one.kind !== kind) continue;

@@ -23,7 +23,7 @@ export const TOY_STORE_NODE_IDS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 export const TOY_CLIENT_IDS: readonly NodeId[] = ['n4', 'n5'];
 export const TOY_BANK_ID: NodeId = 'n6';
 /** The lease duration that a store node enforces. The lease holder wrongly assumes a longer one. */
-export const TOY_STORE_LEASE_US = 500_000;
+const TOY_STORE_LEASE_US = 500_000;
 export const TOY_HOLDER_LEASE_US = 700_000;
 
 interface ToyState extends LayerState {
@@ -143,11 +143,7 @@ const toy: ProtocolLayer<ToyState, ToyMessages, ToyTimer> = {
   },
 };
 
-function getClientDecorations(
-  s: ToyState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
+function getClientDecorations(s: ToyState, node: NodeId): readonly NodeDecoration[] {
   if (s.role === 'asking' && node === 'n5') {
     return [{ kind: 'window', timer: 'answer', label: 'wait.answer' }];
   }
@@ -161,34 +157,26 @@ function getClientDecorations(
   if (s.role === 'queued') {
     const ahead = s.ahead ?? 'n4';
     return [
-      { kind: 'queue', place: s.place, number: 7 },
       { kind: 'sight', to: ahead, label: 'word.watches' },
       { kind: 'tie', to: 'n1' },
       { kind: 'token', value: 'abcdefg', swallowed: 3 },
     ];
   }
   if (s.role !== 'leader') return [{ kind: 'tie', to: 'n1' }];
-  const store = world.part('n1', 'toy') as ToyState;
-  const until = store.leaseUntilUs;
+  const until = { untilUs: s.leaseUntilUs ?? 0, clock: node };
   return [
-    {
-      kind: 'lease',
-      wholeUs: TOY_HOLDER_LEASE_US,
-      holder: { untilUs: s.leaseUntilUs ?? 0, clock: node },
-      service: until === null ? null : { untilUs: until, clock: 'n1' },
-      label: 'word.lease',
-    },
+    { kind: 'arc', until, wholeUs: TOY_HOLDER_LEASE_US, label: 'word.lease' },
     { kind: 'token', value: 40 },
   ];
 }
 
 function getDecorations(
   state: LayerState,
-  world: WorldView,
+  _world: WorldView,
   node: NodeId,
 ): readonly NodeDecoration[] {
   const s = state as ToyState;
-  if (TOY_CLIENT_IDS.includes(node)) return getClientDecorations(s, world, node);
+  if (TOY_CLIENT_IDS.includes(node)) return getClientDecorations(s, node);
   if (node === TOY_BANK_ID) {
     return [
       { kind: 'door', number: s.door, ...(s.refused !== null && { refused: s.refused }) },
@@ -203,7 +191,6 @@ function getDecorations(
       until: { untilUs: s.leaseUntilUs, clock: node },
       wholeUs: TOY_STORE_LEASE_US,
       label: 'word.kept',
-      danger: node === 'n3',
     },
   ];
 }

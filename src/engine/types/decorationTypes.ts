@@ -65,25 +65,12 @@ export type NodeDecoration =
     }
   /**
    * An arc that counts down to a deadline on any node's clock. `wholeUs` is the duration of a full
-   * circle. `danger` marks a final grace period, such as Chubby's jeopardy.
+   * circle.
    */
   | {
       readonly kind: 'arc';
       readonly until: Deadline;
       readonly wholeUs: Micros;
-      readonly label: string;
-      readonly danger?: boolean;
-    }
-  /**
-   * A lease drawn as two arcs. The outer arc is the time left on the service's clock, and the inner
-   * arc the time left on the holder's. Any excess of the inner arc is marked as dangerous. A side
-   * that has no lease is null.
-   */
-  | {
-      readonly kind: 'lease';
-      readonly wholeUs: Micros;
-      readonly holder: Deadline | null;
-      readonly service: Deadline | null;
       readonly label: string;
     }
   /**
@@ -98,14 +85,13 @@ export type NodeDecoration =
     }
   /**
    * A value that the node holds, such as its ring ID or lock number. `swallowed` is the last value
-   * that the node discarded. `spent` is true if the value was revoked without the node knowing.
+   * that the node discarded.
    * The text with the key `<label>.name`, such as "wave", is drawn before the value.
    */
   | {
       readonly kind: 'token';
       readonly value: number | string;
       readonly swallowed?: number | string;
-      readonly spent?: boolean;
       readonly label?: string;
       /** True if the value is the node's own name, so that it is not drawn a second time. */
       readonly isName?: boolean;
@@ -127,20 +113,10 @@ export type NodeDecoration =
       readonly title: TranslatablePhrase;
       readonly note?: TranslatablePhrase;
     } & Countdown)
-  /** A line to the node that this node watches, such as its predecessor in a ZooKeeper queue. */
+  /** A line to the node that this node waits for, such as the candidate to which it has yielded. */
   | { readonly kind: 'sight'; readonly to: NodeId; readonly label?: string }
   /** A line to the node that this node is connected to, such as a client's replica. */
   | { readonly kind: 'tie'; readonly to: NodeId; readonly label?: string }
-  /**
-   * The node's 1-based position in a queue. `number` is the sequence number or revision that
-   * determines it.
-   */
-  | {
-      readonly kind: 'queue';
-      readonly place: number;
-      readonly number?: number;
-      readonly label?: string;
-    }
   /** A fencing check: the highest token seen (null if none yet) and the last token rejected. */
   | {
       readonly kind: 'door';

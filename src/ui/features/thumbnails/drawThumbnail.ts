@@ -57,7 +57,6 @@ function simplifyScene(scene: StageScene): StageScene {
     ...node,
     radius: Math.max(node.radius, minRadius),
     label: null,
-    place: 0,
   }));
   const messages = scene.messages.map((message) =>
     message.form === 'pill'

@@ -1,14 +1,16 @@
 /** Places an algorithm's small card: in the top right corner, or as one row below the cluster. */
-import type { RecordCardRow } from '../../engine/protocol';
+import type { RecordCard, RecordCardRow } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { distanceToBox } from '../geometry';
+import { chooseNodeLayout, getClusterTopology } from '../layout/chooseNodeLayout';
 import { MIN_NODES_FOR_COMPACT_LAYOUT } from '../nodes/labelSizes';
-import type { RecordCardLayout, StageViewOptions } from '../types';
-import { buildRecordCardMark } from './recordCardMarks';
-import { formatRecordText, measureText, sliceBox, stackTexts } from './recordTexts';
-import type { RecordCardMark } from './types';
+import type { Box, StageViewOptions } from '../types';
+import { buildRecordCardMark } from '../records/recordCardMarks';
+import { formatRecordText, measureText, sliceBox, stackTexts } from '../records/recordTexts';
+import type { RecordCardMark } from '../records/types';
+import type { DeclaredLayout } from './types';
 
-const CORNER_WIDTH = 196;
+const CORNER_WIDTH = 208;
 const CORNER_ROWS = 2;
 const HEADING_HEIGHT = 32;
 const ROW_HEIGHT = 40;
@@ -21,16 +23,23 @@ const MARGIN = 4;
 const PADDING = 12;
 const STATUS_ORDER: readonly RecordCardRow['status'][] = ['leading', 'waiting', 'deleted'];
 
+interface RecordCardLayout {
+  /** The space for a full card. */
+  readonly box: Box;
+  /** True if the heading and one record share a row below the cluster. */
+  readonly isStrip: boolean;
+  readonly cluster: Pick<StageViewOptions, 'width' | 'height'>;
+}
+
 /** The result does not depend on the playhead, so the cluster stays in place. */
-export function layOutRecordCard(
-  { algorithm, world }: RunView,
+function layOutRecordCard(
+  { world }: RunView,
   { width, height }: StageViewOptions,
 ): RecordCardLayout | null {
-  if (!algorithm.presentation.card || height < MIN_VIEW_HEIGHT) return null;
+  if (height < MIN_VIEW_HEIGHT) return null;
   const h = HEADING_HEIGHT + CORNER_ROWS * ROW_HEIGHT;
   const corner = { x: width - CORNER_WIDTH - 2 * MARGIN, y: MARGIN, w: CORNER_WIDTH, h };
   const isCornerFree =
-    !algorithm.workload &&
     world.ids.length < MIN_NODES_FOR_COMPACT_LAYOUT &&
     distanceToBox({ x: width / 2, y: height / 2 }, corner) >= height / 2 - CIRCLE_INSET;
   if (isCornerFree) return { box: corner, isStrip: false, cluster: { width, height } };
@@ -40,13 +49,12 @@ export function layOutRecordCard(
   return { box, isStrip: true, cluster: { width, height: box.y } };
 }
 
-export function buildCornerCardMarks(
+function buildCornerCard(
   run: RunView,
+  card: RecordCard,
   { box, isStrip }: RecordCardLayout,
   words: StageViewOptions['words'],
-): readonly RecordCardMark[] {
-  const card = run.algorithm.presentation.card?.(run.world);
-  if (card === undefined) return [];
+): RecordCardMark {
   const kept = card.rows
     .toSorted((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status))
     .slice(0, isStrip ? 1 : CORNER_ROWS);
@@ -67,5 +75,23 @@ export function buildCornerCardMarks(
   const added = isStrip
     ? stackTexts(inner, title, more)
     : stackTexts({ ...inner, h: headingHeight }, { ...more, align: 'end' });
-  return [{ ...mark, texts: [...mark.texts, ...added] }];
+  return { ...mark, texts: [...mark.texts, ...added] };
 }
+
+/** A zoomed cluster takes the whole view. */
+export const cornerCardLayout: DeclaredLayout = (run, view) => {
+  const { card } = run.algorithm.presentation;
+  if (card === undefined || view.isBare || view.zoom) return null;
+  const layout = layOutRecordCard(run, view);
+  if (layout === null) return null;
+  const { box, isStrip, cluster } = layout;
+  const space = { ...view, ...cluster, fullSize: view, reserved: isStrip ? undefined : box };
+  return {
+    key: 'card',
+    arrange: () => ({
+      plan: (view.chooseLayout ?? chooseNodeLayout)(getClusterTopology(run), space),
+      cluster,
+    }),
+    draw: () => ({ cards: [buildCornerCard(run, card(run.world), layout, view.words)] }),
+  };
+};
