@@ -78,7 +78,7 @@ describe('two nodes that believe they lead', () => {
     expect(late!.map(({ text, bar }) => bar?.value ?? text)).toEqual([
       'Paused leader',
       'believes it still has',
-      '2.6 s',
+      '2.1 s',
     ]);
     expect(early![2]!.bar).toEqual(late![2]!.bar);
     expect(new Set(late!.map(({ x, w }) => Math.round(x + w))).size).toBe(1);

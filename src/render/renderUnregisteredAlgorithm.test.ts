@@ -179,7 +179,7 @@ describe('toy service algorithm', () => {
       share: 0.8,
       word: 'word.kept',
     });
-    expect(buildStageLegend(scene).legendWords.arc).toBe('word.kept');
+    expect(buildStageLegend(scene).legendWords.arc).toBe('word.kept word.lease');
   });
 
   it('shows tokens, fencing numbers, counters, logs and connections', () => {

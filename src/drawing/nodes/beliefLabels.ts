@@ -32,8 +32,8 @@ export function buildStatement(
   const { title, isAlarm = false, note, countdown } = belief;
   const { id, glyph, paused, stale } = node;
   const formatTitle = (): string => {
+    if (title && (isAlarm || !(stale || paused))) return words(title.key, title.values);
     if (paused) return glyph === 'crown' ? 'Paused leader' : 'Paused';
-    if (title && (isAlarm || !stale)) return words(title.key, title.values);
     return glyph === 'waiting' && note ? '' : formatNodeTitle(node, '');
   };
   return {

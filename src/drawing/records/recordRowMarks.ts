@@ -57,13 +57,14 @@ function buildOwnerCell(row: RecordCardRow, box: Box, { fontPx, format }: RowSty
 function layOutBar(box: Box, longestValue: string, fontPx: number, hasNote: boolean) {
   const middle = box.y + box.h / 2;
   const canStack = box.h >= STACK_HEIGHT;
-  const step = Math.min(11, box.h / 4.5);
+  const step = Math.min(11, Math.max(8, box.h / 4.5));
   const above = { ...box, y: middle - step - 9, h: canStack ? 18 : 0 };
   const line = hasNote && canStack ? { ...box, y: box.y + step } : box;
   const beside = layOutCountdown(longestValue, line, fontPx);
   const isStacked =
     canStack &&
-    (beside.valueAt === null || (!hasNote && beside.track.w < MIN_BAR_BESIDE_VALUE)) &&
+    !hasNote &&
+    (beside.valueAt === null || beside.track.w < MIN_BAR_BESIDE_VALUE) &&
     estimateTextWidth(longestValue, fontPx, true) <= box.w;
   if (!isStacked) return { layout: beside, noteBox: above };
   const layout: CountdownLayout = {
@@ -71,7 +72,7 @@ function layOutBar(box: Box, longestValue: string, fontPx: number, hasNote: bool
     valueAt: { x: box.x, y: middle - step + 1 },
     fontPx,
   };
-  return { layout, noteBox: { ...above, h: 0 } };
+  return { layout, noteBox: above };
 }
 
 function buildValueCell(
