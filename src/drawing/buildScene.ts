@@ -14,6 +14,7 @@ import { cornerCardLayout } from './declared/cornerCardLayout';
 import { magnifyScene } from './declared/magnifyScene';
 import { storeLayout } from './declared/store/storeLayout';
 import type { DeclaredLayout, LayoutFrame } from './declared/types';
+import { addUndrawnCuts } from './declared/undrawnCuts';
 import { getClusterTopology } from './layout/chooseNodeLayout';
 import type { NodeLayout } from './layout/nodeLayout';
 import { applyManualPositions, interpolateNodePositions } from './layout/nodeLayout';
@@ -81,7 +82,7 @@ export function buildStageScene(
   const layout = getArrangement(run, view, frame, cache);
   const usual = buildClusterScene(run, { ...view, zoom: null, stroke: null }, cache, layout);
   const positions = interpolateNodePositions(layout.plan, view.glide);
-  const whole = { ...usual, ...frame.draw(layout, usual, positions) };
+  const whole = addUndrawnCuts(run, { ...usual, ...frame.draw(layout, usual, positions) });
   const scene = view.zoom ? magnifyScene(whole, view.zoom) : whole;
   return { ...scene, stroke: view.stroke && previewStrokeInScene(run.world, scene, view.stroke) };
 }

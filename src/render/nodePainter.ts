@@ -69,7 +69,7 @@ export class NodePainter {
 
   /**
    * Keeps the DOM order equal to the node order, which keyboard navigation and screen readers
-   * follow. A new run may insert nodes between existing ones.
+   * follow. A new run or unfolding may insert nodes between existing ones.
    */
   private reorder(nodes: readonly NodeDrawingData[]): void {
     let at = 0;
@@ -79,7 +79,11 @@ export class NodePainter {
         const parts = this.getElements(id);
         this.parts.delete(id);
         this.parts.set(id, parts);
-        this.layer.element.appendChild(parts.root.element);
+        const { element } = parts.root;
+        // Moving an element takes its focus away. An exported element has no document.
+        const hasFocus = element.ownerDocument?.activeElement === element;
+        this.layer.element.appendChild(element);
+        if (hasFocus) element.focus();
       }
       return;
     }

@@ -114,7 +114,7 @@ export function captureStageMarks(): StageMarksSnapshot {
       follows: path('.follows', stage),
       followsStale: path('.follows--stale', stage),
       open: path('.stage-link--open', stage),
-      partitionGap: path('.stage-gap', stage),
+      partitionGap: path('.stage-gap', stage) + path('.stage-tear', stage),
       // When there is no space to draw a partition, the isolated nodes get a tinted background
       // instead.
       ground: all('.stage-ground', stage)

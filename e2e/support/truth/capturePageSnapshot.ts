@@ -46,6 +46,15 @@ export interface PageSnapshot {
     readonly badge: string;
     readonly flag: string;
   }[];
+  /** The papers around a service's servers and other groups of nodes. */
+  readonly papers: readonly {
+    readonly x: number;
+    readonly y: number;
+    readonly w: number;
+    readonly h: number;
+  }[];
+  /** The texts that a layout adds, such as "5 more". */
+  readonly figureTexts: readonly string[];
   readonly pills: readonly MessageLabelSnapshot[];
   /** The SVG paths that draw messages as small shapes. One path draws many messages. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
@@ -224,6 +233,15 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     playing: document.querySelector('button[aria-label="Pause"]') !== null,
     nodes,
     labels,
+    papers: all('.record-panel', stage ?? document)
+      .filter((one) => isShown(one))
+      .map((one) => {
+        const read = (name: string): number => Number(one.getAttribute(name));
+        return { x: read('x'), y: read('y'), w: read('width'), h: read('height') };
+      }),
+    figureTexts: all('.layer-figures text', stage ?? document)
+      .filter((one) => isShown(one))
+      .map((one) => text(one)),
     pills,
     small,
     messages: document.querySelector('.page[data-messages="all"]') === null ? 'focus' : 'all',

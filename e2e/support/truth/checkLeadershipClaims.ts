@@ -225,6 +225,15 @@ export function checkLeadershipUiClaim(
       return actualUnless(isSo, claim.is ? 'none such refuses' : 'it refuses');
     }
     case 'link': {
+      if (claim.from === '*' || claim.to === '*') {
+        // Both a cut link and an open one are down from their end to their start.
+        const down = new RegExp(`^${claim.to}>${claim.from}$`.replaceAll('*', '.+'));
+        return actualUnless(
+          claim.is !== 'whole' && [...leadership.cuts].some((way) => down.test(way)),
+          'no such link is cut',
+        );
+      }
+
       const [there, back] = [`${claim.from}>${claim.to}`, `${claim.to}>${claim.from}`].map(
         (way) => !leadership.cuts.has(way),
       );

@@ -49,10 +49,19 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
   switch (claim.on) {
     case 'nodes': {
       const ids = [...expected.nodes.keys()];
-      return ids.join() === claim.ids.join() ? null : `they are ${ids.join(', ')}`;
+      const { folds = [] } = claim;
+      const missing = folds.length > 0 ? ids.filter((id) => !claim.ids.includes(id)) : [];
+      // A fold counts nodes of one kind, which is the first letter of their names.
+      const counts = missing.map((id) => missing.filter((other) => other[0] === id[0]).length);
+      const isSo =
+        ids.filter((id) => !missing.includes(id)).join() === claim.ids.join() &&
+        folds.every((count) => counts.includes(count));
+      return isSo ? null : `they are ${ids.join(', ')}`;
     }
-    case 'tiers':
-      return actualUnless(claim.is === expected.tiers, expected.tiers || 'none');
+    case 'papers': {
+      const servers = expected.servers.filter((id) => claim.drawn.includes(id)).join();
+      return actualUnless(expected.servers.length === 0 || claim.are.includes(servers), servers);
+    }
     case 'instant': {
       const ms = expected.us / 1000;
       return Math.abs(claim.ms - ms) <= claim.within ? null : `it is ${ms} ms`;

@@ -17,6 +17,7 @@ import { expect } from '../playwrightFixtures';
 import type { PageSnapshot } from './capturePageSnapshot';
 import { capturePageSnapshot } from './capturePageSnapshot';
 import { CaptionVerifier } from './captionVerifier';
+import { readFolds } from './readClusterViewClaims';
 import { ReferenceSimulation } from './referenceSimulation';
 
 /**
@@ -153,7 +154,7 @@ export async function openRandomRun(
       async () => {
         await page.clock.runFor(UI_SETTLE_MS);
         const snapshot = await capturePageSnapshot(page);
-        return `${snapshot.us} us, ${snapshot.nodes.length} nodes, ${snapshot.twin.length} lines`;
+        return `${snapshot.us} us, ${readFolds(snapshot).length > 0 ? nodes : snapshot.nodes.length} nodes, ${snapshot.twin.length} lines`;
       },
       { message: name, timeout: OPEN_TIMEOUT_MS },
     )

@@ -95,7 +95,7 @@ export function createSnapshotsWithWrongNodeKinds(
       nodes: nodes.map((node) => ({ ...node, y: -node.y })),
     }),
     inject('stage', 'a client among the servers', {
-      nodes: nodes.map((node) => (node === client ? { ...node, y: server.y } : node)),
+      nodes: nodes.map((node) => (node === client ? { ...node, x: server.x, y: server.y } : node)),
     }),
     inject('stage', 'a client drawn as the leader', {
       nodes: nodes.map((node) => (node === client ? { ...node, glyph: 'crown' } : node)),

@@ -15,14 +15,34 @@ type Point = Pick<MessageLabelSnapshot, 'x' | 'y'>;
 /** The farthest that a message label may be drawn from the line between its sender and receiver. */
 const MAX_PILL_OFFSET_PX = 70;
 
-/** The approximate radius of a drawn node. */
-const NODE_RADIUS_PX = 30;
+/** Returns the counts of tags such as "5 more" and "+5". */
+export const readFolds = ({ figureTexts }: PageSnapshot): readonly number[] =>
+  figureTexts
+    .filter((text) => /^(\d+ more|\+\d+)$/.test(text))
+    .map((text) => Number.parseInt(text));
+
+/** True for a pill such as "×5", which stands for the messages of folded nodes. */
+export const isMergedPill = ({ text }: MessageLabelSnapshot): boolean => text.startsWith('×');
+
+type Paper = PageSnapshot['papers'][number];
+
+const clampToPaper = ({ x, y, w, h }: Paper, at: Point): Point => ({
+  x: Math.max(x, Math.min(x + w, at.x)),
+  y: Math.max(y, Math.min(y + h, at.y)),
+});
+
+export const isOnPaper = ({ x, y, w, h }: Paper, at: Point): boolean =>
+  at.x >= x && at.x <= x + w && at.y >= y && at.y <= y + h;
 
 export function readClusterViewClaims(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
+  const ids = snapshot.nodes.map(({ id }) => id);
+  const are = snapshot.papers.map((paper) =>
+    snapshot.nodes.flatMap((node) => (isOnPaper(paper, node) ? node.id : [])).join(),
+  );
   return [
-    { by, on: 'nodes', ids: snapshot.nodes.map(({ id }) => id) },
-    { by, on: 'tiers', is: readTiers(snapshot.nodes) },
+    { by, on: 'nodes', ids, folds: readFolds(snapshot) },
+    { by, on: 'papers', drawn: ids, are },
     { by, on: 'instant', ms: snapshot.us / 1000, within: 0 },
     ...snapshot.nodes.flatMap((node) => readNodeMarks(node, snapshot.lead)),
     ...snapshot.labels.flatMap((label) => readLabel(snapshot, label)),
@@ -87,40 +107,18 @@ function readLabel(
 }
 
 /**
- * Detects whether all nodes of one type are drawn above all nodes of another. The type is the first
- * letter of a node's name. Nodes off to the side are ignored.
- */
-function readTiers(nodes: readonly RenderedNodeSnapshot[]): string {
-  const getXRange = (letter: string): readonly [number, number] => {
-    const xs = nodes.filter(({ id }) => id[0] === letter).map(({ x }) => x);
-    return [Math.min(...xs), Math.max(...xs)];
-  };
-  const [left, right] = getXRange('n');
-  const letters = [...new Set(nodes.map(({ id }) => id[0] ?? ''))].filter((letter) => {
-    const [from, to] = getXRange(letter);
-    return from <= right + NODE_RADIUS_PX && to >= left - NODE_RADIUS_PX;
-  });
-  const rows = letters.map((letter) => {
-    const ys = nodes.filter(({ id }) => id[0] === letter).map(({ y }) => y);
-    return { letter, top: Math.min(...ys), bottom: Math.max(...ys) };
-  });
-  const [upper, lower] = rows.sort((a, b) => a.top - b.top);
-  if (upper === undefined || lower === undefined || upper.bottom >= lower.top) return '';
-  return `${upper.letter} over ${lower.letter}`;
-}
-
-/**
  * Reads the label of each drawn message, and uses its position to find the possible senders and
  * receivers.
  */
 function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
-  const { pills, small, nodes } = snapshot;
+  const { small } = snapshot;
+  const pills = snapshot.pills.filter((pill) => !isMergedPill(pill));
   // A heartbeat that has no room for its label is drawn as a heart, also if all messages are shown.
   const hearts = small
     .filter(({ look }) => look.includes('heartbeat') || look === 'heart')
     .flatMap(({ d }) => d.match(/M/g) ?? []).length;
-  const some = snapshot.messages === 'focus';
+  const some = snapshot.messages === 'focus' || readFolds(snapshot).length > 0;
   // Messages drawn as dots have no labels.
   if (small.some(({ look }) => look.startsWith('dot'))) return [];
   const words = pills.map(({ text }) => text);
@@ -130,31 +128,43 @@ function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
       by,
       on: 'flight',
       word: pill.text,
-      ways: findLinksNearPoint(pill, nodes),
+      ways: findLinksNearPoint(pill, snapshot),
     })),
   ];
 }
 
+function isNearLine({ x, y }: Point, from: Point, to: Point): boolean {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const length = Math.hypot(dx, dy) || 1;
+  const offset = Math.abs((x - from.x) * dy - (y - from.y) * dx) / length;
+  const along = ((x - from.x) * dx + (y - from.y) * dy) / (length * length);
+  const slack = MAX_PILL_OFFSET_PX / length;
+  return offset <= MAX_PILL_OFFSET_PX && along >= -slack && along <= 1 + slack;
+}
+
 /**
  * Returns the directed network links, such as `n1>n2`, on which a message drawn at this point could
- * be traveling.
+ * be traveling. The way to a node on a paper may end at the paper's edge. A folded node has no place to check.
  */
 export function findLinksNearPoint(
-  { x, y }: Point,
-  nodes: readonly RenderedNodeSnapshot[],
+  at: Point,
+  { nodes, papers, twin }: PageSnapshot,
 ): readonly string[] {
-  const links: string[] = [];
-  for (const from of nodes) {
-    for (const to of nodes) {
-      if (from.id === to.id) continue;
-      const [dx, dy] = [to.x - from.x, to.y - from.y];
-      const length = Math.hypot(dx, dy) || 1;
-      const offset = Math.abs((x - from.x) * dy - (y - from.y) * dx) / length;
-      const along = ((x - from.x) * dx + (y - from.y) * dy) / (length * length);
-      const slack = MAX_PILL_OFFSET_PX / length;
-      if (offset <= MAX_PILL_OFFSET_PX && along >= -slack && along <= 1 + slack)
-        links.push(`${from.id}>${to.id}`);
-    }
-  }
-  return links;
+  const isOnLane = (from: Point, to: Point): boolean =>
+    papers.some(
+      (paper) =>
+        isOnPaper(paper, to) &&
+        !isOnPaper(paper, from) &&
+        isNearLine(at, from, clampToPaper(paper, from)),
+    );
+  const isNear = (...ends: string[]): boolean => {
+    const [a, b] = ends.map((end) => nodes.find(({ id }) => id === end));
+    return !a || !b || isNearLine(at, a, b) || isOnLane(a, b) || isOnLane(b, a);
+  };
+  const ids = [
+    ...new Set([...nodes.map(({ id }) => id), ...twin.map((line) => line.replace(/:.*/, ''))]),
+  ];
+  return ids.flatMap((from) =>
+    ids.filter((to) => to !== from && isNear(from, to)).map((to) => `${from}>${to}`),
+  );
 }

@@ -6,7 +6,7 @@ import type { UiClaim } from './uiClaimTypes';
 import type { DrawnLinkState } from './checkLeadershipClaims';
 import type { VoteRingSnapshot } from './captureClusterViewMarks';
 import type { PageSnapshot, RenderedNodeSnapshot } from './capturePageSnapshot';
-import { findLinksNearPoint } from './readClusterViewClaims';
+import { findLinksNearPoint, isMergedPill, isOnPaper } from './readClusterViewClaims';
 import type { LeaderStatus } from './expectedLeadership';
 
 const FULL_CIRCLE = 2 * Math.PI;
@@ -35,7 +35,8 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
       { by, on: 'believes', node, is: parseLeaderFromFollowsLabel(word) },
     ]),
     ...outlines.flatMap(({ shape, signed, ...pill }): readonly UiClaim[] => {
-      const ways = findLinksNearPoint(pill, nodes);
+      if (isMergedPill(pill)) return [];
+      const ways = findLinksNearPoint(pill, snapshot);
       const isClear = signed === (shape === 'refusal' || shape === 'grant');
       if (!isClear) return [{ by, on: 'unreadable', text: `${pill.text}: a ${shape}` }];
       // A pill without a text can be any message that has a long name and no value.
@@ -133,7 +134,8 @@ function readFollowerLines({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
 }
 
 /** Matches each drawn link to the pair of nodes that it connects. */
-function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
+function readLinks(snapshot: PageSnapshot): readonly UiClaim[] {
+  const { nodes, marks, figureTexts } = snapshot;
   const by = 'stage';
   const { whole = '', cut = '', open = '', step = '', closed = '' } = marks.links;
   const claims: UiClaim[] = [];
@@ -143,7 +145,7 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
       const start = (parts[at] ?? []).slice(0, 2);
       // A cut link is drawn in pieces, and its second half ends at the other node.
       const end = (parts[is === 'cut' ? at + every / 2 : at] ?? []).slice(2, 4);
-      const pair = findLinkEndpoints(nodes, start, end);
+      const pair = findLinkEndpoints(nodes, start, end) ?? findLaneEndpoints(snapshot, start, end);
       if (pair === null) claims.push({ by, on: 'unreadable', text: `a ${is} link` });
       else claims.push({ by, on: 'link', from: pair[0], to: pair[1], is });
     }
@@ -172,9 +174,26 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
     {
       by,
       on: 'partitioned',
-      is: `${cut}${open}${marks.links['partitionGap']}${marks.links['ground']}` !== '',
+      is:
+        `${cut}${open}${marks.links['partitionGap']}${marks.links['ground']}` !== '' ||
+        figureTexts.some((text) => text.startsWith('Cut: ')),
     },
   ];
+}
+
+/** A lane starts within this distance of its node's center. */
+const LANE_START_PX = 32;
+
+/** A line can also end at a paper or a fold. That end is `*`, because it does not say which node it means. */
+function findLaneEndpoints(
+  { nodes, papers }: PageSnapshot,
+  start: readonly number[],
+  end: readonly number[],
+): readonly [string, string] | null {
+  const loose = nodes.filter((node) => !papers.some((paper) => isOnPaper(paper, node)));
+  const find = ([x = 0, y = 0]: readonly number[]): string =>
+    loose.find((node) => Math.hypot(node.x - x, node.y - y) < LANE_START_PX)?.id ?? '*';
+  return papers.length > 0 ? [find(start), find(end)] : null;
 }
 
 interface Link {

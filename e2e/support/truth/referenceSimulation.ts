@@ -68,11 +68,8 @@ export interface ExpectedRunState {
   readonly us: Micros;
   readonly events: number;
   readonly nodes: ReadonlyMap<string, ExpectedNodeState>;
-  /**
-   * Which kind of node is drawn above which, by name prefix, such as `n over c`. Empty if the nodes
-   * are not arranged in rows.
-   */
-  readonly tiers: string;
+  /** The servers that have a paper to themselves. */
+  readonly servers: readonly string[];
   readonly flights: readonly ExpectedInFlightMessage[];
   /** The state of each node just before the first event at this timestamp. */
   readonly before: ReadonlyMap<string, ExpectedNodeState>;
@@ -219,7 +216,7 @@ export class ReferenceSimulation {
       us,
       events,
       nodes,
-      tiers: this.tiers(),
+      servers: this.servers(),
       flights: flights.filter(({ from, to }) => from !== to).map((one) => this.flight(one)),
       before,
       leadership: computeExpectedLeadership(
@@ -233,16 +230,15 @@ export class ReferenceSimulation {
     };
   }
 
-  private tiers(): string {
-    const { view } = this.kernel;
-    const { presentation } = this.algorithm;
-    const at = (place: string): string | undefined =>
-      view.ids.find(
-        (id) => (presentation.kinds?.[view.node(id).kind]?.place ?? 'main') === place,
-      )?.[0];
-    const [upper, lower] = [at('service'), at('main')];
-    const isBoth = presentation.layout === 'tiers' && upper !== undefined && lower !== undefined;
-    return isBoth ? `${upper} over ${lower}` : '';
+  private servers(): readonly string[] {
+    const { ids, node } = this.kernel.view;
+    const { presentation, workload } = this.algorithm;
+    return ids.filter(
+      (id) =>
+        presentation.store &&
+        presentation.kinds?.[node(id).kind]?.place === 'service' &&
+        !(workload && node(id).candidate),
+    );
   }
 
   private node(node: NodeView, status: ClusterStatus): ExpectedNodeState {

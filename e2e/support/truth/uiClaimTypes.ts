@@ -28,7 +28,12 @@ export type TimelineLaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain'
 /** One statement that can be read from a UI area. */
 export type UiClaim = { readonly by: UiArea } & (
   | LeadershipUiClaim
-  | { readonly on: 'nodes'; readonly ids: readonly string[] }
+  | {
+      readonly on: 'nodes';
+      readonly ids: readonly string[];
+      /** The number of nodes that each fold stands for. */
+      readonly folds?: readonly number[];
+    }
   | { readonly on: 'up'; readonly node: string; readonly is: boolean }
   | { readonly on: 'paused'; readonly node: string; readonly is: boolean }
   /** The role's label, or an empty string if the node has no role yet. */
@@ -38,11 +43,8 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'badge'; readonly node: string; readonly is: string }
   | { readonly on: 'seated'; readonly node: string; readonly is: boolean }
   | { readonly on: 'believes'; readonly node: string; readonly is: string | null }
-  /**
-   * Which node type is drawn above which. `n over c` means that nodes n1, n2, … are above c1, c2,
-   * …. Empty if the nodes are not in rows.
-   */
-  | { readonly on: 'tiers'; readonly is: string }
+  /** The nodes on each paper. */
+  | { readonly on: 'papers'; readonly drawn: readonly string[]; readonly are: readonly string[] }
   /**
    * The node's timeline row has one of these styles at the playhead. There are several if the style
    * changes close to the playhead.
@@ -107,8 +109,8 @@ export function formatUiClaim(claim: UiClaim): string {
       return `${claim.node} ${claim.is ? 'is' : 'is not'} shown as a leader`;
     case 'believes':
       return `${claim.node} believes in ${claim.is ?? 'nobody'}`;
-    case 'tiers':
-      return `the tiers are ${claim.is || 'none'}`;
+    case 'papers':
+      return `the papers hold ${claim.are.join(' and ') || 'nothing'}`;
     case 'look':
       return `the lane of ${claim.node} is drawn as ${claim.among.join(' or ')}`;
     case 'instant':

@@ -62,6 +62,14 @@ it('ends a lane in the ID of a server that does not lead', async () => {
   expect(listTags(scene)).toEqual(others);
 });
 
+it('names a cut link that has no lane', async () => {
+  const { scene } = await open(500, {
+    commands: [{ atMs: 490, do: 'cut', from: ['n1'], to: ['n2', 's1'] }],
+  });
+  expect(getLane(scene, 'n1').state).toBe('cut');
+  expect(listTags(scene)).toEqual(['Cut: n1–n2']);
+});
+
 describe('folding', () => {
   it('keeps the leader, the next in line, and selected and faulty nodes', async () => {
     const { run, draw, scene } = await open(500, { nodes: 25 });
