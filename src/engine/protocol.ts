@@ -18,6 +18,7 @@ export type * from './types/recordTypes';
 export type * from './types/textTypes';
 export type * from './types/ruleTypes';
 export type * from './types/runRecordTypes';
+export type * from './types/sidePanelTypes';
 export type * from './types/valueTypes';
 export type * from './types/workloadTypes';
 export type { CommandSkipReason } from './commands/skipReasons';

@@ -16,16 +16,20 @@ export interface RegisterOperation {
 }
 
 /** The earliest end and latest start among all accepted operations on one value. */
-interface ValueZone {
+export interface ValueZone {
   readonly from: number;
   readonly end: number;
   readonly begin: number;
 }
 
-const INITIAL_ZONE: ValueZone = { from: -Infinity, end: -Infinity, begin: -Infinity };
+export const INITIAL_ZONE: ValueZone = { from: -Infinity, end: -Infinity, begin: -Infinity };
+
+export function extendZone(zone: ValueZone, from: number, to: number): ValueZone {
+  return { ...zone, end: Math.min(zone.end, to), begin: Math.max(zone.begin, from) };
+}
 
 /** True if all operations on one value can be ordered before all operations on the other value. */
-function areZonesCompatible(a: ValueZone, b: ValueZone): boolean {
+export function areZonesCompatible(a: ValueZone, b: ValueZone): boolean {
   const isAForward = a.end < a.begin;
   const isBForward = b.end < b.begin;
   if (isAForward && isBForward) return a.begin < b.end || b.begin < a.end;
@@ -59,11 +63,7 @@ export function findNonLinearizableReads(
       violations.push(at);
       continue;
     }
-    const extended = {
-      ...previous,
-      end: Math.min(previous.end, end),
-      begin: Math.max(previous.begin, from),
-    };
+    const extended = extendZone(previous, from, end);
     let isLinearizable = true;
     for (const [other, zone] of zones) {
       if (other === value || areZonesCompatible(extended, zone)) continue;

@@ -165,6 +165,9 @@ class SessionImpl implements Session {
   get facts(): RunRecorder['facts'] {
     return this.recorder.facts;
   }
+  get journalChanges(): Session['journalChanges'] {
+    return this.recorder.journalChanges;
+  }
   get statusChanges(): Session['statusChanges'] {
     return this.recorder.statuses.changes;
   }

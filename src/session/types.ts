@@ -117,6 +117,12 @@ export interface CommandRecord {
   } | null;
 }
 
+/** The journal of a workload's panels after the event with this number. */
+export interface JournalChange {
+  readonly event: number;
+  readonly journal: unknown;
+}
+
 /** Read-only access to a run and its playback position. */
 export interface RunView {
   readonly scenario: Scenario;
@@ -133,6 +139,7 @@ export interface RunView {
   readonly trace: TraceView;
   readonly facts: readonly Fact[];
   readonly statusChanges: readonly StatusChange[];
+  readonly journalChanges: readonly JournalChange[];
   readonly leadershipPeriods: readonly LeadershipPeriod[];
   readonly elections: readonly Election[];
   readonly selfBeliefs: readonly LeadershipClaim[];

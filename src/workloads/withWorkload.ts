@@ -89,6 +89,7 @@ function mergePresentations(
       Object.hasOwn(own.messages, message.type)
         ? own.routine(message)
         : presentation.routine(message),
+    ...(own.panels && { panels: own.panels }),
     waits: { ...presentation.waits, ...own.waits },
     sentences: mergeByRule(presentation.sentences, own.sentences, kinds),
     ...(own.stops && { stops: own.stops }),

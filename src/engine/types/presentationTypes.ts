@@ -5,6 +5,7 @@
 import type { LayerState } from './layerTypes';
 import type { AnyMessage } from './messageTypes';
 import type { Fact, Step, WorldView } from './runRecordTypes';
+import type { SidePanels } from './sidePanelTypes';
 import type { Json, Micros, NodeId } from './valueTypes';
 import type { Deadline, NodeDecoration } from './decorationTypes';
 import type { RecordCard, StorePanel } from './recordTypes';
@@ -380,6 +381,8 @@ export interface Presentation {
   readonly card?: (world: WorldView) => RecordCard;
   /** The service in which the candidates keep their records. `centerText` is then its heading. */
   readonly store?: (world: WorldView) => StorePanel;
+  /** A workload's panels beside the candidates. */
+  readonly panels?: SidePanels;
   /** True if nodes have `countdown` decorations, so that the layout leaves room for their bars. */
   readonly hasCountdowns?: true;
   readonly ring?: RingLayoutOptions;

@@ -33,6 +33,7 @@ export interface WorkloadPresentation {
   readonly kinds: NonNullable<Presentation['kinds']>;
   readonly messages: Presentation['messages'];
   readonly routine: Presentation['routine'];
+  readonly panels?: NonNullable<Presentation['panels']>;
   readonly waits: Presentation['waits'];
   /**
    * Functions that build step captions, by rule ID. IDs of rules that run on candidate nodes have

@@ -26,6 +26,11 @@ export function incrementCountAt(counts: ChunkedCounts, position: number): Chunk
   return chunks;
 }
 
+/** Returns the number of counters up to the last one that was incremented. */
+export function getCounterCount(counts: ChunkedCounts): number {
+  return Math.max(0, counts.length - 1) * CHUNK_SIZE + (counts.at(-1)?.length ?? 0);
+}
+
 /** Sums all counters, applying `transform` to each first. */
 export function sumCounts(
   counts: ChunkedCounts,

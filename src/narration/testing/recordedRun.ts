@@ -38,6 +38,7 @@ export class RecordedRun implements RunView {
   readonly trace: Trace;
   readonly facts: Fact[] = [];
   readonly statusChanges: RunView['statusChanges'];
+  readonly journalChanges = [];
   readonly leadershipPeriods: Mutable<LeadershipPeriod>[] = [];
   readonly elections: Mutable<Election>[] = [];
   readonly selfBeliefs: readonly LeadershipClaim[] = [];

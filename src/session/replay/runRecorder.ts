@@ -10,12 +10,12 @@ import { getNetworkDelayBounds } from '../../engine/network/networkDelay';
 import { Trace } from '../../engine/packedTrace';
 import { getGraphSize } from '../../lib/graphs/graphSearch';
 import { ProgramError } from '../../lib/programs/programError';
-import { StatusRecorder } from '../../measure/statusHistory';
+import { StatusRecorder, countChanges } from '../../measure/statusHistory';
 import { PropertyMonitor } from '../../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../../properties/types';
 import { KeyframeStore } from './keyframeStore';
 import { markElectionMessages } from '../../measure/markElectionMessages';
-import type { TriggeredModelDeviation, RunEndInfo } from '../types';
+import type { JournalChange, TriggeredModelDeviation, RunEndInfo } from '../types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
 export function getRunNetworkDelayBounds({ link, links }: RunSpec): {
@@ -82,6 +82,7 @@ export class RunRecorder {
   readonly trace: Trace;
   readonly facts: Fact[] = [];
   readonly statuses: StatusRecorder;
+  readonly journalChanges: JournalChange[] = [];
   deviations: readonly TriggeredModelDeviation[] = [];
   readonly keyframes = new KeyframeStore();
   /** The virtual time up to which the run has been computed. It can lie between two events. */
@@ -105,6 +106,7 @@ export class RunRecorder {
         markElectionMessages(spec.algorithm, step, this.trace);
         this.monitor.see(step, this.facts);
         this.recordDeviations(step);
+        this.recordJournal(step);
       },
     });
     this.takeKeyframe();
@@ -195,6 +197,7 @@ export class RunRecorder {
     this.kernel.restore(frame.snapshot);
     this.trace.truncate(frame.events);
     this.statuses.truncate(frame.events);
+    this.journalChanges.length = countChanges(this.journalChanges, frame.events);
     const kept = this.facts.findIndex((fact) => fact.event >= frame.events);
     if (kept >= 0) this.facts.length = kept;
     this.deviations = this.deviations.filter(({ event }) => event < frame.events);
@@ -206,6 +209,15 @@ export class RunRecorder {
       }
       if (this.keyframes.wants(this.kernel.events)) this.takeKeyframe();
     }
+  }
+
+  private recordJournal(step: Step): void {
+    const { panels } = this.spec.algorithm.presentation;
+    if (panels === undefined) return;
+    const { working, conflicting = [] } = this.statuses.changes.at(-1) ?? {};
+    const before = this.journalChanges.at(-1)?.journal ?? panels.emptyJournal;
+    const journal = panels.record(before, step, working ? [working, ...conflicting] : conflicting);
+    if (journal !== before) this.journalChanges.push({ event: step.event.number, journal });
   }
 
   private recordDeviations(step: Step): void {

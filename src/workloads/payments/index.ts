@@ -9,7 +9,7 @@ import { presentation } from './presentation/index';
 import { rules } from './presentation/rules';
 import { bank, database } from './protocol/bankAndDatabase';
 import { customer } from './protocol/customer';
-import { deriveParams, listCustomers, params } from './protocol/params';
+import { BANK, DATABASE, deriveParams, listCustomers, params } from './protocol/params';
 import { server } from './protocol/server';
 import { scenarios } from './scenarios';
 
@@ -23,8 +23,8 @@ export const workload = defineWorkload({
   candidateLayer: server,
   nodeKinds: {
     customer: { layer: customer, nodes: listCustomers },
-    bank: { layer: bank, nodes: () => ['b1'] },
-    database: { layer: database, nodes: () => ['d1'] },
+    bank: { layer: bank, nodes: () => [BANK] },
+    database: { layer: database, nodes: () => [DATABASE] },
   },
   metrics: computeMetrics,
   rules,

@@ -175,6 +175,9 @@ export class CombinedSession implements Session {
   get facts(): Session['facts'] {
     return this.first.facts;
   }
+  get journalChanges(): Session['journalChanges'] {
+    return this.first.journalChanges;
+  }
   get statusChanges(): Session['statusChanges'] {
     return this.first.statusChanges;
   }

@@ -7,12 +7,9 @@ import type {
   AnyMessage,
   MessageStyle,
   NodeDecoration,
-  NodeId,
-  WithWorkloadParams,
   WorldView,
 } from '../../../engine/protocol';
 import {
-  EMPTY_CHUNKED_COUNTS,
   getCountAt,
   sumCounts,
 } from '../../../lib/collections/immutableCounterArray';
@@ -20,15 +17,13 @@ import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
 import { countDuplicateCharges } from '../metrics';
-import { getInvoiceNumber } from '../protocol/customer';
 import type {
   BankState,
   CustomerState,
   DatabaseState,
-  Params,
   ServerState,
-  Service,
 } from '../protocol/types';
+import { panels } from './panels';
 import { getRequestValues } from './rules';
 import { texts } from './texts';
 
@@ -73,42 +68,11 @@ const messages: NonNullable<WorkloadPresentationOptions['messages']> = {
 /** Message types that are sent for every purchase, which the UI treats as background traffic. */
 const ROUTINE_MESSAGES: readonly string[] = ['Order', 'Lookup', 'LookupReply', 'Mark', 'MarkReply'];
 
-function getFenceDecorations(
-  service: Service,
-  { stable, refused }: BankState | DatabaseState,
-  world: WorldView,
-): readonly NodeDecoration[] {
-  if ((world.params as WithWorkloadParams<Params>).workload.fence !== service) return [];
-  const rejection = refused === null ? {} : { refused };
-  return [{ kind: 'door', number: stable.maxToken, ...rejection, label: 'payments.mark.door' }];
-}
-
-function getBankDecorations(s: BankState, world: WorldView): readonly NodeDecoration[] {
-  const found = [...getFenceDecorations('bank', s, world)];
-  const doubles = sumCounts(s.stable.charges, countDuplicateCharges);
-  // Duplicate charges come first, so that they are shown when there is space for only one number.
-  if (doubles > 0)
-    found.push({ kind: 'count', word: 'payments.count.double', value: doubles, alarm: true });
-  found.push({ kind: 'count', word: 'payments.count.charges', value: sumCounts(s.stable.charges) });
-  return found;
-}
-
-/** Counts the bank's charges to a customer, including those not yet confirmed. */
-function countCharges(world: WorldView, customer: NodeId): NodeDecoration {
-  const nodes = world.ids.map((id) => world.node(id));
-  const customers = nodes.filter(({ kind }) => kind === 'customer');
-  const bank = nodes.find(({ kind }) => kind === 'bank')?.state as BankState | undefined;
-  const index = customers.findIndex(({ id }) => id === customer);
-  const { made } = (world.node(customer).state as CustomerState).stable;
-  let value = 0;
-  let alarm = false;
-  for (let order = 0; order < made; order++) {
-    const invoice = getInvoiceNumber(order, index, customers.length);
-    const charges = getCountAt(bank?.stable.charges ?? EMPTY_CHUNKED_COUNTS, invoice - 1);
-    value += charges;
-    alarm ||= charges > 1;
-  }
-  return { kind: 'count', word: 'payments.count.charged', value, alarm };
+/** Says what a server is doing with its oldest invoice. */
+function getServerDecorations({ jobs: [job] }: ServerState): readonly NodeDecoration[] {
+  if (job === undefined) return [];
+  const note = { key: `payments.job.${job.stage}`, values: { invoice: job.invoice } };
+  return [{ kind: 'belief', note }];
 }
 
 /**
@@ -175,17 +139,9 @@ export const presentation: WorkloadPresentationOptions = {
     work: { label: 'processing time' },
     patience: { label: 'reply timeout' },
   },
-  onCandidate: ({ jobs }: ServerState) => {
-    if (jobs.length === 0) return [];
-    const value = jobs.map(({ invoice }) => invoice).join(' ');
-    return [{ kind: 'count', word: 'payments.count.jobs', value }];
-  },
-  decorations: (state, world, node) => {
-    const { kind } = world.node(node);
-    if (kind === 'bank') return getBankDecorations(state as BankState, world);
-    if (kind === 'database') return getFenceDecorations(kind, state as DatabaseState, world);
-    return [countCharges(world, node)];
-  },
+  onCandidate: getServerDecorations,
+  decorations: () => [],
+  panels,
   onWaking: describePendingCharge,
   getCaptionValues: getRequestValues,
   texts,

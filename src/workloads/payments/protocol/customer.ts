@@ -10,7 +10,7 @@ import type { CustomerState, Messages, Params } from './types';
 type CustomerContext = Context<Messages, 'order', WithWorkloadParams<Params>>;
 
 /** Invoice numbers start at 1 and are interleaved among the customers. `order` and `customerIndex` count from 0. */
-export function getInvoiceNumber(order: number, customerIndex: number, customers: number): number {
+function getInvoiceNumber(order: number, customerIndex: number, customers: number): number {
   return order * customers + customerIndex + 1;
 }
 

@@ -4,6 +4,8 @@ import { numberNodes } from '../../../sdk/nodeKinds';
 import type { NodeList } from '../../../sdk/nodeKinds';
 import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
+export const BANK = 'b1';
+export const DATABASE = 'd1';
 const MAX_CUSTOMERS = 20;
 
 export const params = {

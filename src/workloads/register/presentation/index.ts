@@ -9,11 +9,11 @@ import type {
   WithWorkloadParams,
   WorldView,
 } from '../../../engine/protocol';
-import { getListItem } from '../../../lib/collections/persistentList';
 import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
 import { formatMs, listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
 import type { Params, ServerState, UserState } from '../protocol/types';
+import { panels } from './panels';
 import { getRegisterValue } from './rules';
 import { texts } from './texts';
 
@@ -39,16 +39,9 @@ function getServerDecorations(
   ];
 }
 
-function getUserDecorations({ failed, seen }: UserState): readonly NodeDecoration[] {
-  const found: NodeDecoration[] = [];
-  const last = getListItem(seen, seen.length - 1);
-  if (last !== undefined && last.to !== null) {
-    const word = last.kind === 'read' ? 'register.count.read' : 'register.count.wrote';
-    found.push({ kind: 'count', word, value: last.value });
-  }
-  if (failed > 0)
-    found.push({ kind: 'count', word: 'register.count.failed', value: failed, alarm: true });
-  return found;
+function getUserDecorations({ failed }: UserState): readonly NodeDecoration[] {
+  if (failed === 0) return [];
+  return [{ kind: 'count', word: 'register.count.failed', value: failed, alarm: true }];
 }
 
 function getUserVariables({ stable: { made, op }, open, failed, vainUs }: UserState): Variables {
@@ -87,6 +80,7 @@ export const presentation: WorkloadPresentationOptions = {
   },
   onCandidate: getServerDecorations,
   decorations: getUserDecorations,
+  panels,
   underLeader: ({ queue }: ServerState, _world, leader) =>
     queue.length > 1 ? { key: 'register.under.line', values: { leader } } : null,
   getCaptionValues: getRegisterValue,

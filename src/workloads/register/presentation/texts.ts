@@ -10,8 +10,6 @@ export const texts: Texts = {
   'register.word.Copy': 'Store this value',
 
   'register.count.value': 'value',
-  'register.count.read': 'read',
-  'register.count.wrote': 'wrote',
   'register.figure.reads': 'reads: {{value}}',
   'register.figure.writes': 'writes: {{value}}',
   'register.alarm.staleReads': 'stale reads: {{value}}',
@@ -32,6 +30,22 @@ export const texts: Texts = {
   'register.var.open': 'the operation that is awaiting a response',
   'register.var.failed': 'the number of operations that timed out',
   'register.var.vain': 'the total time spent on operations that timed out',
+
+  'register.panel.title': 'Register',
+  'register.panel.initial': 'initial value: 0',
+  'register.panel.written': 'last value written: {{value}}',
+  'register.panel.operation': 'Operation',
+  'register.panel.server': 'Served by',
+  'register.panel.value': 'Value',
+  'register.panel.empty': 'No operations yet',
+  'register.panel.read': '{{user}} reads',
+  'register.panel.write': '{{user}} writes',
+  'register.panel.at': 'at {{ms, duration}}',
+  'register.panel.stale': 'stale',
+  'register.panel.timeout': 'timed out',
+  'register.panel.tie': 'old value',
+  'register.panel.alarm': 'Stale read',
+  'register.panel.alarms': '{{staleReads}} stale reads',
 
   'register.under.line':
     '{{leader, Node}} is the leader. Requests are queuing because it processes only one at a time.',

@@ -1,0 +1,11 @@
+/** Reads a workload's panels at the playhead. */
+import type { SidePanel } from '../engine/protocol';
+import { countChanges } from '../measure/statusHistory';
+import type { RunView } from './types';
+
+export function listSidePanels(run: RunView): readonly SidePanel[] {
+  const { panels } = run.algorithm.presentation;
+  if (panels === undefined) return [];
+  const change = run.journalChanges[countChanges(run.journalChanges, run.playhead.event) - 1];
+  return panels.list(change?.journal ?? panels.emptyJournal, run.world);
+}

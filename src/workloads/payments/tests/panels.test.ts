@@ -1,0 +1,68 @@
+/** The ledger agrees with the bank, and shows why an invoice was charged twice. */
+import { expect, it } from 'vitest';
+import { listSidePanels } from '../../../session/sidePanels';
+import { openPreset, readPanels } from '../../testing/readPanels';
+import { computeMetrics } from '../metrics';
+import { scenarios } from '../scenarios';
+
+async function readAt(id: string, ms: number, changes = {}): Promise<readonly string[]> {
+  const run = await openPreset(scenarios, id, changes);
+  run.seekUs(ms * 1000);
+  return readPanels(run);
+}
+
+it('lists charges by invoice and token, and keeps a duplicate pinned', async () => {
+  const pinned = ['alarm: Invoice 1 n1 stale 1, tied', 'alarm: Invoice 1 n2 2, tied'];
+  expect(await readAt('twice', 1250)).toEqual([
+    'Bank: 4 charges for 3 invoices',
+    'Charged twice',
+    ...pinned,
+    'waiting: Invoice 2 n2 2',
+    'waiting: Invoice 3 n2 2',
+    'Database: invoices 1 to 3 marked as paid',
+  ]);
+  expect((await readAt('twice', 2900)).slice(2, 4)).toEqual(pinned);
+});
+
+it.each([
+  ['fenced-bank', 1250, 'deleted: Invoice 1 n1 rejected 1, tied'],
+  ['fenced-bank', 1200, 'Bank: fence: highest token 2; 3 charges for 3 invoices'],
+  ['fenced-database', 1275, 'Database: highest token 2, rejected 1'],
+  ['idempotent', 1250, 'deleted: Invoice 1 n1 ignored 1, tied'],
+  ['crash-between', 1000, 'alarm: Invoice 1 n1 1, tied'],
+  ['no-election', 300, 'Charged 3 times'],
+])('%s at %i ms shows "%s"', async (id, ms, line) => {
+  expect((await readAt(id, ms)).join('\n')).toContain(line);
+});
+
+it('counts what the bank counts, forward and backward, also after the bank loses charges', async () => {
+  const run = await openPreset(scenarios, 'no-election', {
+    disk: { writeMs: 8 },
+    commands: [
+      { atMs: 480, do: 'crash', node: 'b1' },
+      { atMs: 500, do: 'restart', node: 'b1' },
+      { atMs: 650, do: 'pause', node: 'b1', forMs: 100 },
+      { atMs: 1100, do: 'crash', node: 'b1' },
+      { atMs: 1110, do: 'wipe', node: 'b1' },
+      { atMs: 1120, do: 'restart', node: 'b1' },
+    ],
+  });
+  const seen = [listSidePanels(run)];
+  while (run.stepForward()) {
+    seen.push(listSidePanels(run));
+    const { charges = 0, doubleCharges = 0 } = computeMetrics(run.world);
+    expect(readPanels(run)[0], `${run.playhead.us}`).toMatch(
+      charges === 0 ? 'no charges' : new RegExp(` ${charges} charges? for ${charges - doubleCharges} `),
+    );
+  }
+  while (run.stepBack()) expect(listSidePanels(run)).toEqual(seen[run.playhead.event]);
+});
+
+it('forgets a duplicate that an action in the past prevents', async () => {
+  const run = await openPreset(scenarios, 'twice');
+  run.seekUs(2_000_000);
+  run.seekUs(1_000_000);
+  run.act({ do: 'crash', node: 'n1' });
+  run.seekUs(2_000_000);
+  expect(readPanels(run)).not.toContain('Charged twice');
+});

@@ -1,0 +1,39 @@
+/** The register's panel marks exactly the reads that the checker and the metric call stale. */
+import { expect, it } from 'vitest';
+import { listSidePanels } from '../../../session/sidePanels';
+import { openPreset, readPanels } from '../../testing/readPanels';
+import { computeMetrics } from '../metrics';
+import { scenarios } from '../scenarios';
+
+const FAULTY = {
+  network: { delayMs: 25, loss: 0.1 },
+  commands: [{ atMs: 1000, do: 'pause', node: 'u2', forMs: 700 }],
+};
+
+it.each([...scenarios.map(({ id }) => [id, {}] as const), ['local', FAULTY] as const])(
+  'marks the stale reads of %s',
+  async (id, changes) => {
+    const run = await openPreset(scenarios, id, changes);
+    const marked = new Set<number>();
+    while (run.stepForward())
+      for (const row of listSidePanels(run)[0]!.card!.rows)
+        if (row.status === 'alarm') marked.add(Number(row.id));
+    expect(marked.size).toBe(computeMetrics(run.world)['staleReads']);
+    expect([...marked][0]).toBe(run.findings().find((one) => one.property.id === 'REG1')!.violation?.event);
+  },
+);
+
+it('pins a stale read below the write that it missed', async () => {
+  const run = await openPreset(scenarios, 'leader-reads');
+  run.seekUs(1_800_000);
+  expect(readPanels(run)).toMatchInlineSnapshot(`
+    [
+      "Register: last value written: 30",
+      "Stale read",
+      "waiting: u3 writes n2 30, tied",
+      "waiting: u1 writes timed out 25",
+      "alarm: u1 reads n1 stale 16, tied",
+      "waiting: u2 reads n2 30",
+    ]
+  `);
+});
