@@ -41,7 +41,8 @@ export function buildGroupTints(
   return [...positions].flatMap(([id, { x, y }]) => {
     const group = plan.groupOf.get(id);
     if (group === undefined || group === served) return [];
-    return [{ group, apart: served !== null, x, y, radius }];
+    const own = plan.radii?.get(id);
+    return [{ group, apart: served !== null, x, y, radius: own === undefined ? radius : own + 5 }];
   });
 }
 

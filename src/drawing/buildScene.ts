@@ -12,6 +12,7 @@ import {
 } from './clusterScene';
 import { cornerCardLayout } from './declared/cornerCardLayout';
 import { magnifyScene } from './declared/magnifyScene';
+import { panelLayout } from './declared/panels/panelLayout';
 import { storeLayout } from './declared/store/storeLayout';
 import type { DeclaredLayout, LayoutFrame } from './declared/types';
 import { addUndrawnCuts } from './declared/undrawnCuts';
@@ -24,7 +25,7 @@ import type { StageScene, StageViewOptions } from './types';
 export { createStageSceneCache };
 
 /** The first that applies is used, so a workload's comes before the store's. */
-const LAYOUTS: readonly DeclaredLayout[] = [storeLayout, cornerCardLayout];
+const LAYOUTS: readonly DeclaredLayout[] = [panelLayout, storeLayout, cornerCardLayout];
 
 function findFrame(run: RunView, view: StageViewOptions): LayoutFrame | null {
   for (const layout of LAYOUTS) {

@@ -102,6 +102,13 @@ function renderWatch(kind: keyof typeof WATCH_CLASSES): ReactNode {
   );
 }
 
+const renderRowLine = (tone: string): ReactNode => (
+  <g className={`figure-line is-${tone}`}>
+    <path className="watch-line" d="M-14 0H10" />
+    <circle className="watch-solid" cx={10} r={4} />
+  </g>
+);
+
 function renderBar(isHatched: boolean): ReactNode {
   return (
     <g>
@@ -174,12 +181,8 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
       {renderText('ID')}
     </g>
   ),
-  owns: () => (
-    <g className="figure-line is-plain">
-      <path className="watch-line" d="M-14 0H10" />
-      <circle className="watch-solid" cx={10} r={4} />
-    </g>
-  ),
+  owns: () => renderRowLine('plain'),
+  caused: () => renderRowLine('alarm'),
   tie: () => <path className="tie" d="M-13 0H13" />,
   parent: () => <path className="tree-edge" d="M-13 0H11L4 3.5V-3.5L11 0" />,
   ringStep: () => (

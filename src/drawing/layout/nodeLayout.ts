@@ -123,7 +123,9 @@ export interface NodeLayout {
   readonly radii?: ReadonlyMap<NodeId, number>;
   /** Returns the way of a link's messages, or null for the straight line between the nodes at `a` and `b`. */
   readonly route?: (from: NodeId, to: NodeId, a: Point, b: Point) => LinkCourse | null;
-  /** Boxes that the names of messages must not cover. */
+  /** Even a routine message to or from one of these nodes shows its name, if that fits. */
+  readonly namedEnds?: ReadonlySet<NodeId>;
+  /** Boxes that labels and the names of messages must not cover. */
   readonly obstacles?: readonly Box[];
   /** The nodes glide to their positions when this changes. */
   readonly glideKey?: string;

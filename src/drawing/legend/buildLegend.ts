@@ -209,6 +209,7 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'heartbeat',
   'cells',
   'followsStale',
+  'caused',
   'follows',
   'tally',
   'agreed',

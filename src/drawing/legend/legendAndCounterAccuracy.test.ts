@@ -78,23 +78,16 @@ describe('payments without a leader', () => {
     network: { delayMs: 10 },
     workload: { kind: 'payments', customers, elect: false },
   });
-  const listChips = (scene: StageScene, id: string) =>
-    scene.nodes.find((node) => node.id === id)?.label?.chips.map(({ text }) => text);
+  const listSenders = ({ cards }: StageScene) => cards[0]?.rows.map(({ owner }) => owner);
 
   it('labels the order as an order', async () => {
     const session = await createTestSession(createScenario(1));
     expect(formatTickEntry(session, buildSceneAt(session, 205_000))).toBe('Order');
   });
 
-  it('shows three charges on the customer before any receipt arrives', async () => {
+  it('shows three charges in the ledger before any receipt arrives', async () => {
     const session = await createTestSession(createScenario(1));
-    expect(listChips(buildSceneAt(session, 205_000), 'u1')).toEqual(['charged 0']);
-    expect(listChips(buildSceneAt(session, 261_000), 'u1')).toEqual(['charged 3']);
-  });
-
-  it('attributes each charge to the customer who ordered', async () => {
-    const scene = buildSceneAt(await createTestSession(createScenario(2)), 170_000);
-    expect(listChips(scene, 'u1')).toEqual(['charged 3']);
-    expect(listChips(scene, 'u2')).toEqual(['charged 0']);
+    expect(listSenders(buildSceneAt(session, 205_000))).toEqual([]);
+    expect(listSenders(buildSceneAt(session, 261_000))).toEqual(['n1', 'n2', 'n3']);
   });
 });

@@ -26,6 +26,7 @@ export type LegendKey =
   | 'watchSilent'
   | 'watchPaused'
   | 'owns'
+  | 'caused'
   | 'via'
   | 'vote'
   | 'bar'

@@ -200,6 +200,14 @@ class MessageMarkBuilder {
     return route === undefined ? null : { form: 'pill', route, text, along: null };
   }
 
+  private isTick({ story, flight }: VisibleMessage): boolean {
+    if (story) return false;
+    const { namedEnds } = this.paths.plan;
+    const isNamed = namedEnds?.has(flight.from) || namedEnds?.has(flight.to);
+    const route = isNamed && !flight.waiting && this.burst.runs.get(flight.sent)?.route;
+    return !route || getPillDetailLevel(route) !== 'words';
+  }
+
   private getPlacement(visible: VisibleMessage): MessagePlacement {
     const { flight, look } = visible;
     const place = this.queues.places.get(flight.sent);
@@ -207,7 +215,7 @@ class MessageMarkBuilder {
       const form = this.queues.detail === 'dots' ? 'dot' : 'pill';
       return { form, route: place.route, text: place.text, along: place.along };
     }
-    if (!visible.story)
+    if (this.isTick(visible))
       return { form: 'tick', route: this.getDotRoute(visible), text: '', along: null };
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
@@ -273,7 +281,7 @@ class MessageMarkBuilder {
 
   buildMark(visible: VisibleMessage): MessageDrawingData {
     const { flight, look } = visible;
-    const isBare = !visible.story || this.burst.detail === 'dots';
+    const isBare = this.isTick(visible) || this.burst.detail === 'dots';
     if (isBare && this.changes.length === 0 && this.queues.places.size === 0)
       return this.buildSimpleMark(visible);
     const { form, text, along, ...planned } = this.getPlacement(visible);
@@ -380,7 +388,7 @@ export function buildInFlightMessageMarks(
     (visible) => visible.story && isWaiting(visible.flight, us),
   );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
-  const flying = counts.shown - waiting.length;
+  const flying = (paths.plan.namedEnds ? chosen.length : counts.shown) - waiting.length;
   // For consistency, moving messages never get longer labels than the messages that are already
   // waiting at a receiver.
   const burst = layoutInFlightMessages(

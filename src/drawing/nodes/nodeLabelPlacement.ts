@@ -130,7 +130,7 @@ function getCornerPlacements(size: NodeLabelSize, gap: number): readonly Candida
   });
 }
 
-function getLabelBox(node: Point, place: NodeLabelPlacement): Box {
+export function getLabelBox(node: Point, place: NodeLabelPlacement): Box {
   return { x: node.x + place.dx, y: node.y + place.dy, w: place.w, h: place.h };
 }
 
@@ -186,6 +186,7 @@ function computePlacementCost(
   const box = getLabelBox(node, place);
   let sum = isBoxWithinBounds(box, context.width, context.height) ? 0 : 5000;
   if (context.plan.reserved && doBoxesOverlap(context.plan.reserved, box)) sum += 5000;
+  if (context.plan.obstacles?.some((other) => doBoxesOverlap(other, box))) sum += 5000;
   const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
   const facing = 24 * (1 - (place.ux * out.x + place.uy * out.y));
   if (sum + facing >= limit) return Infinity;

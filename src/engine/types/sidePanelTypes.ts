@@ -7,6 +7,8 @@ import type { NodeId } from './valueTypes';
 export interface HistoryRow extends RecordCardRow {
   /** Joins the row to its owner with a line. Such rows are the last to be left out. */
   readonly tie?: {
+    /** The translation key of the line's legend entry. */
+    readonly legend: string;
     /** Written beside the line, such as "charged again". */
     readonly label?: RecordText;
     /** The owner's label while it has nothing else to report, such as "Old leader". */

@@ -35,6 +35,7 @@ export const legendTexts = {
   'legend.bar': 'time left',
   'legend.barUngranted': 'time not granted',
   'legend.via': 'connected server (if not the leading one)',
+  'legend.caused': 'caused this record',
   'legend.owns': 'owns',
   'legend.tie': 'connected',
   'legend.parent': 'spanning tree, pointing to the parent',

@@ -1,28 +1,11 @@
-/**
- * The payments presentation: customers on one side, the bank and database on the other. Requests
- * show their fencing token, and the fencing service shows the highest token it has seen. Contains
- * only data and pure functions of state.
- */
-import type {
-  AnyMessage,
-  MessageStyle,
-  NodeDecoration,
-  WorldView,
-} from '../../../engine/protocol';
-import {
-  getCountAt,
-  sumCounts,
-} from '../../../lib/collections/immutableCounterArray';
+/** The payments presentation. Every message shows its invoice. Contains only data and pure functions. */
+import type { AnyMessage, MessageStyle, NodeDecoration, WorldView } from '../../../engine/protocol';
+import { getCountAt, sumCounts } from '../../../lib/collections/immutableCounterArray';
 import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
 import { countDuplicateCharges } from '../metrics';
-import type {
-  BankState,
-  CustomerState,
-  DatabaseState,
-  ServerState,
-} from '../protocol/types';
+import type { BankState, CustomerState, DatabaseState, ServerState } from '../protocol/types';
 import { panels } from './panels';
 import { getRequestValues } from './rules';
 import { texts } from './texts';
@@ -32,14 +15,6 @@ type Style = Partial<MessageStyle>;
 const showInvoice =
   (style: Style) =>
   ({ invoice }: AnyMessage): Style => ({ ...style, carries: Number(invoice) });
-
-/** Styles a request with its fencing token, if it has one, instead of its invoice number. */
-const styleRequest =
-  (initial: string) =>
-  ({ type, invoice, token }: AnyMessage): Style =>
-    token === null
-      ? { initial, color: 'lead', carries: Number(invoice) }
-      : { initial, color: 'lead', carries: Number(token), word: `payments.word.${type}.token` };
 
 const styleResult =
   (initial: string) =>
@@ -58,9 +33,9 @@ const messages: NonNullable<WorkloadPresentationOptions['messages']> = {
     const word = paid === true ? 'payments.word.paidAlready' : 'payments.word.unpaid';
     return { word, initial: 'LR', shape: 'answer', color: 'quiet', carries: Number(invoice) };
   },
-  Charge: styleRequest('CH'),
+  Charge: showInvoice({ initial: 'CH', color: 'lead' }),
   ChargeReply: styleResult('CR'),
-  Mark: styleRequest('M'),
+  Mark: showInvoice({ initial: 'M', color: 'lead' }),
   MarkReply: styleResult('MR'),
   Paid: showInvoice({ initial: 'PD', shape: 'announce', color: 'yes' }),
 };
@@ -71,7 +46,11 @@ const ROUTINE_MESSAGES: readonly string[] = ['Order', 'Lookup', 'LookupReply', '
 /** Says what a server is doing with its oldest invoice. */
 function getServerDecorations({ jobs: [job] }: ServerState): readonly NodeDecoration[] {
   if (job === undefined) return [];
-  const note = { key: `payments.job.${job.stage}`, values: { invoice: job.invoice } };
+  const { stage, invoice, token } = job;
+  const note =
+    stage === 'charge' && token !== null
+      ? { key: 'payments.job.token', values: { token } }
+      : { key: `payments.job.${stage}`, values: { invoice } };
   return [{ kind: 'belief', note }];
 }
 

@@ -3,6 +3,7 @@ import type { NodeId, Step, WithWorkloadParams } from '../../../engine/protocol'
 import { getCountAt } from '../../../lib/collections/immutableCounterArray';
 import type { LinkedList } from '../../../lib/collections/linkedList';
 import { iterateList, takeItems } from '../../../lib/collections/linkedList';
+import { BANK } from '../protocol/params';
 import type { BankState, Messages, Params } from '../protocol/types';
 
 export const LEDGER_ROWS = 4;
@@ -51,7 +52,7 @@ function addEntry({ entries, pinned, charges, invoices }: Ledger, entry: LedgerE
 const countCharges = ({ stable }: BankState, invoice: number): number =>
   getCountAt(stable.charges, invoice - 1);
 
-/** A restarted bank has lost the charges that were not on its disk. */
+/** A crashed bank has lost the charges that were not on its disk. */
 function dropLostEntries({ entries }: Ledger, bank: BankState): Ledger {
   return [...iterateList(entries)]
     .filter(({ invoice, times }) => times <= countCharges(bank, invoice))
@@ -60,14 +61,17 @@ function dropLostEntries({ entries }: Ledger, bank: BankState): Ledger {
 
 export function recordCharge(ledger: Ledger, step: Step, leaders: readonly NodeId[]): Ledger {
   const { event, node, from: sender, world } = step;
-  if (node === null || step.after === null || world.node(node).kind !== 'bank') return ledger;
+  if (event.kind === 'command' && !world.node(BANK).up)
+    return dropLostEntries(ledger, world.node(BANK).state as BankState);
+  if (node !== BANK || step.after === null) return ledger;
   const [before, after] = [step.before as BankState | null, step.after as BankState];
   if (before === null) return dropLostEntries(ledger, after);
   if (event.kind !== 'deliver' || step.message?.type !== 'Charge' || sender === null) return ledger;
   const { invoice, token } = step.message as unknown as Messages['Charge'];
   const times = countCharges(after, invoice);
   const declined = after.refusals > before.refusals ? 'rejected' : 'ignored';
-  const hasLeader = (step.params as WithWorkloadParams<Params>).workload.elect && leaders.length > 0;
+  const hasLeader =
+    (step.params as WithWorkloadParams<Params>).workload.elect && leaders.length > 0;
   const crown = leaders.includes(sender) ? 'solid' : 'stale';
   return addEntry(ledger, {
     event: event.number,

@@ -40,6 +40,7 @@ function buildRow(entry: LedgerEntry, pinned: Ledger['pinned']): HistoryRow {
     ...(crown !== null && (isPinned || isStale) && { crown }),
     ...(isPinned && {
       tie: {
+        legend: 'payments.mark.sent',
         ...(entry === pinned[0] && { label: phrase(`tie.${outcome}`) }),
         ...(isStale && { owner }),
       },
@@ -72,7 +73,9 @@ function buildBankPanel(ledger: Ledger, bank: NodeView): SidePanel {
       title: phrase('ledger'),
       columns: { owner: phrase('sender'), value: phrase('token') },
       rows: [...pinned, ...recent]
-        .sort((a, b) => a.invoice - b.invoice || (a.token ?? 0) - (b.token ?? 0) || a.event - b.event)
+        .sort(
+          (a, b) => a.invoice - b.invoice || (a.token ?? 0) - (b.token ?? 0) || a.event - b.event,
+        )
         .map((entry) => buildRow(entry, pinned)),
       whenEmpty: phrase('empty'),
       ...(times > 1 && { alarm: phrase(times === 2 ? 'twice' : 'times', { times }) }),
@@ -101,5 +104,8 @@ function buildDatabasePanel(database: NodeView): SidePanel {
 export const panels: SidePanels<Ledger> = {
   emptyJournal: EMPTY_LEDGER,
   record: recordCharge,
-  list: (ledger, { node }) => [buildBankPanel(ledger, node(BANK)), buildDatabasePanel(node(DATABASE))],
+  list: (ledger, { node }) => [
+    buildBankPanel(ledger, node(BANK)),
+    buildDatabasePanel(node(DATABASE)),
+  ],
 };

@@ -36,7 +36,8 @@ export interface History {
   readonly startedUs: { readonly [user: NodeId]: Micros };
   /** The latest stale read, and the operation with the value that it missed. */
   readonly pinned: readonly HistoryEntry[];
-  readonly lastWritten: number | null;
+  /** The value that was the last to appear in a response. */
+  readonly newest: number;
   readonly staleReads: number;
 }
 
@@ -45,7 +46,7 @@ export const EMPTY_HISTORY: History = {
   values: { first: { value: 0, zone: INITIAL_ZONE, usedUs: 0, witness: null }, rest: null },
   startedUs: {},
   pinned: [],
-  lastWritten: null,
+  newest: 0,
   staleReads: 0,
 };
 
@@ -70,7 +71,7 @@ function addResponse(history: History, response: HistoryEntry): History {
     ...history,
     entries: { first: entry, rest: history.entries },
     values: { first: { ...accepted, usedUs: us }, rest },
-    ...(kind === 'write' && { lastWritten: value }),
+    ...(accepted.witness === entry && { newest: record.value }),
     ...(conflict && {
       pinned: conflict.witness ? [entry, conflict.witness] : [entry],
       staleReads: history.staleReads + 1,

@@ -26,10 +26,13 @@ const showValue =
 
 /** Shows the server's value, or its queue if requests take time to process. */
 function getServerDecorations(
-  { stable, queue }: ServerState,
+  { stable, queue, mine, ready, shown }: ServerState,
   { params }: WorldView,
 ): readonly NodeDecoration[] {
-  const { workUs } = (params as WithWorkloadParams<Params>).workload;
+  const { workUs, reads } = (params as WithWorkloadParams<Params>).workload;
+  // A leader returns the value that a quorum has stored, which its own copy may be ahead of.
+  if (workUs === 0 && mine && ready && reads !== 'local' && shown !== stable.value)
+    return [{ kind: 'count', word: 'register.count.committed', value: shown }];
   if (workUs === 0) return [{ kind: 'count', word: 'register.count.value', value: stable.value }];
   if (queue.length === 0) return [{ kind: 'count', word: 'register.count.idle' }];
   const users = [...new Set(queue.map(({ user }) => user))];

@@ -1,5 +1,10 @@
 /** The panel beside the servers: the latest writes and reads, in the order in which they ended. */
-import type { HistoryRow, SidePanel, SidePanels, TranslatablePhrase } from '../../../engine/protocol';
+import type {
+  HistoryRow,
+  SidePanel,
+  SidePanels,
+  TranslatablePhrase,
+} from '../../../engine/protocol';
 import { takeItems } from '../../../lib/collections/linkedList';
 import type { History, HistoryEntry } from './history';
 import { EMPTY_HISTORY, recordOperation } from './history';
@@ -24,16 +29,18 @@ function buildRow(entry: HistoryEntry, isPinned: boolean): HistoryRow {
     // Not struck through, because such a write may still have taken effect.
     ...(server === null && { warning: phrase('timeout') }),
     ...(crown !== null && (isPinned || crown === 'stale') && { crown }),
-    ...(isPinned && { tie: isStale ? { label: phrase('tie') } : {} }),
+    ...(isPinned && {
+      tie: { legend: 'register.mark.served', ...(isStale && { label: phrase('tie') }) },
+    }),
   };
 }
 
-function buildPanel({ entries, pinned, lastWritten, staleReads }: History): SidePanel {
+function buildPanel({ entries, pinned, newest, staleReads }: History): SidePanel {
   const recent = takeItems(entries, ROWS - pinned.length, (one) => !pinned.includes(one));
   return {
     nodes: [],
     title: phrase('title'),
-    details: [lastWritten === null ? phrase('initial') : phrase('written', { value: lastWritten })],
+    details: [phrase('newest', { newest })],
     card: {
       title: phrase('operation'),
       columns: { owner: phrase('server'), value: phrase('value') },

@@ -9,6 +9,7 @@ export const texts: Texts = {
   'register.word.FollowReply': 'Follower status',
   'register.word.Copy': 'Store this value',
 
+  'register.count.committed': 'committed',
   'register.count.value': 'value',
   'register.figure.reads': 'reads: {{value}}',
   'register.figure.writes': 'writes: {{value}}',
@@ -22,6 +23,7 @@ export const texts: Texts = {
   'register.count.failed': 'timeouts',
   'register.count.queue': 'queue:',
   'register.count.idle': 'idle',
+  'register.mark.served': 'served this stale read',
   'register.mark.waits': 'has a request queued at this server',
   'register.figure.waitMs': 'mean latency: {{value, duration}}',
   'register.amount.waitMs': 'spent waiting for a response, on average',
@@ -32,8 +34,7 @@ export const texts: Texts = {
   'register.var.vain': 'the total time spent on operations that timed out',
 
   'register.panel.title': 'Register',
-  'register.panel.initial': 'initial value: 0',
-  'register.panel.written': 'last value written: {{value}}',
+  'register.panel.newest': 'newest value seen: {{newest}}',
   'register.panel.operation': 'Operation',
   'register.panel.server': 'Served by',
   'register.panel.value': 'Value',

@@ -19,7 +19,7 @@ it.each([...scenarios.map(({ id }) => [id, {}] as const), ['local', FAULTY] as c
       for (const row of listSidePanels(run)[0]!.card!.rows)
         if (row.status === 'alarm') marked.add(Number(row.id));
     expect(marked.size).toBe(computeMetrics(run.world)['staleReads']);
-    expect([...marked][0]).toBe(run.findings().find((one) => one.property.id === 'REG1')!.violation?.event);
+    expect([...marked][0]).toBe(run.findings().find((one) => one.id === 'REG1')!.breach?.event);
   },
 );
 
@@ -28,7 +28,7 @@ it('pins a stale read below the write that it missed', async () => {
   run.seekUs(1_800_000);
   expect(readPanels(run)).toMatchInlineSnapshot(`
     [
-      "Register: last value written: 30",
+      "Register: newest value seen: 30",
       "Stale read",
       "waiting: u3 writes n2 30, tied",
       "waiting: u1 writes timed out 25",

@@ -1,0 +1,114 @@
+/** Arranges the nodes of a workload with panels: its callers, the candidates' disc or ring, and any store above them. */
+import type { NodeId, SidePanel } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+import type { Arrangement } from '../../clusterScene';
+import { getClusterTopology } from '../../layout/chooseNodeLayout';
+import type { NodeLayout, NodeLayoutTopology } from '../../layout/nodeLayout';
+import { applyManualPositions, computeNodeLayout } from '../../layout/nodeLayout';
+import { MAX_NODES_FOR_FULL_LABELS } from '../../nodes/labelSizes';
+import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
+import { getLabelBox } from '../../nodes/nodeLabelPlacement';
+import type { Box, Point, StageViewOptions } from '../../types';
+import type { SmallStoreArrangement } from '../store/smallStore';
+import { LARGE_LABEL, placeCandidateLabels } from './candidateLabels';
+import type { PanelBoxes } from './panelBoxes';
+import { layOutSideColumn } from './sideColumn';
+
+/** Room for the lines and messages between the disc and the panels, as a share of the free width. */
+const LANE_SHARE = 0.06;
+/** With more pairs of a caller and a candidate, the names of requests would crowd out all others. */
+const MAX_NAMED_PAIRS = 10;
+
+/** Lays out the candidates as if the box were the whole view. */
+function layOutCandidates(cast: NodeLayoutTopology, box: Box, view: StageViewOptions): NodeLayout {
+  const hasLabelsAbove =
+    !view.isBare && box.h > 440 && cast.main.length <= MAX_NODES_FOR_FULL_LABELS;
+  const plan = computeNodeLayout(
+    { ...cast, ids: cast.main, places: new Map() },
+    { width: box.w, height: box.h, positions: view.positions },
+    { form: 'small', w: 0, h: hasLabelsAbove ? LARGE_LABEL.h : 0 },
+    !hasLabelsAbove,
+  );
+  const move = <T extends Point>(at: T): T => ({ ...at, x: at.x + box.x, y: at.y + box.y });
+  const gap = plan.partitionGap;
+  return {
+    ...plan,
+    center: move(plan.center),
+    table: move(plan.table),
+    positions: new Map([...plan.positions].map(([id, at]) => [id, move(at)])),
+    partitionGap: gap && {
+      ...gap,
+      lines: gap.lines.map(([a, b]) => [move(a), move(b)]),
+      center: gap.center && move(gap.center),
+    },
+    // The gap cannot show on which side a customer is.
+    tinted: plan.groups > 1,
+  };
+}
+
+interface Surroundings {
+  readonly panels: readonly SidePanel[];
+  readonly boxes: PanelBoxes;
+  readonly store: SmallStoreArrangement | undefined;
+  readonly focused: readonly NodeId[];
+}
+
+export function arrangeCluster(
+  run: RunView,
+  view: StageViewOptions,
+  { panels, boxes, store, focused }: Surroundings,
+): Arrangement {
+  const { ids, candidates } = run.world;
+  const { papers, free, isBeside } = boxes;
+  const isBare = view.isBare === true;
+  const top = store ? store.box.y + store.box.h : 0;
+  const area = { ...free, y: top, h: free.h - top };
+  const resources = panels.flatMap(({ nodes }) => nodes);
+  const callers = ids.filter(
+    (id) => !candidates.includes(id) && !resources.includes(id) && !store?.positions.has(id),
+  );
+  const loose = panels.slice(papers.length).flatMap(({ nodes }) => nodes);
+  const left = layOutSideColumn(callers, area, 'left', isBare);
+  const right = layOutSideColumn(loose, area, 'right', isBare);
+  const x =
+    isBeside && callers.length === 1 && candidates.length < 5 ? left.width * 0.6 : left.width;
+  const w = area.w - x - right.width - (isBeside ? LANE_SHARE * area.w : 0);
+  const usual = getClusterTopology(run);
+  const cast: NodeLayoutTopology = {
+    ...usual,
+    ...(usual.layout === 'tiers' && { layout: 'circle', main: candidates }),
+  };
+  const disc = layOutCandidates(cast, { ...area, x, w }, view);
+
+  const positions = new Map([...disc.positions, ...(store?.positions ?? [])]);
+  const radii = new Map(store?.radii);
+  const labels = new Map<NodeId, NodeLabelPlacement | null>(store?.fixedLabels);
+  const onPaper = papers.map((paper) => ({ ...paper, radius: boxes.nodeRadius, label: null }));
+  for (const group of [left, right, ...onPaper]) {
+    for (const [id, at] of group.positions) {
+      positions.set(id, at);
+      radii.set(id, group.radius);
+      labels.set(id, group.label);
+    }
+  }
+  const folded = new Set(store?.row.folded);
+  applyManualPositions(
+    positions,
+    ids.filter((id) => !folded.has(id)),
+    view,
+  );
+  const namesRequests = isBeside && callers.length * candidates.length <= MAX_NAMED_PAIRS;
+  const plan: NodeLayout = {
+    ...disc,
+    positions,
+    radii,
+    ...(store && { route: store.route }),
+    ...(namesRequests && { namedEnds: new Set([...callers, ...resources]) }),
+  };
+  const taken = [...labels].flatMap(([id, place]) =>
+    place ? getLabelBox(positions.get(id) as Point, place) : [],
+  );
+  if (store) taken.push(store.box);
+  const placed = isBare ? [] : placeCandidateLabels(plan, candidates, focused, free, taken);
+  return { plan, cast, folded, fixedLabels: new Map([...labels, ...placed]) };
+}
