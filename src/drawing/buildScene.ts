@@ -14,6 +14,7 @@ import { cornerCardLayout } from './declared/cornerCardLayout';
 import { magnifyScene } from './declared/magnifyScene';
 import { panelLayout } from './declared/panels/panelLayout';
 import { storeLayout } from './declared/store/storeLayout';
+import { supervisionLayout } from './declared/supervision/supervisionLayout';
 import type { DeclaredLayout, LayoutFrame } from './declared/types';
 import { addUndrawnCuts } from './declared/undrawnCuts';
 import { getClusterTopology } from './layout/chooseNodeLayout';
@@ -25,7 +26,12 @@ import type { StageScene, StageViewOptions } from './types';
 export { createStageSceneCache };
 
 /** The first that applies is used, so a workload's comes before the store's. */
-const LAYOUTS: readonly DeclaredLayout[] = [panelLayout, storeLayout, cornerCardLayout];
+const LAYOUTS: readonly DeclaredLayout[] = [
+  supervisionLayout,
+  panelLayout,
+  storeLayout,
+  cornerCardLayout,
+];
 
 function findFrame(run: RunView, view: StageViewOptions): LayoutFrame | null {
   for (const layout of LAYOUTS) {

@@ -409,6 +409,8 @@ export interface MessageDrawingData {
   /** The point where the message's path leaves the edge of the sending node. */
   readonly leaves: Point;
   readonly meets: Point;
+  /** How far the path's middle bends to the left, as a fraction of its length. */
+  readonly bend?: number;
   /**
    * The furthest point that the message can currently reach: the receiver's edge, or a partition in
    * the way.

@@ -30,6 +30,7 @@ export interface WorldViewSource {
   readonly namedNodes: NamedNodes | null;
   readonly holding: HeldEvents;
   readonly paramTable: ParamTable;
+  findSpawnUs(actor: Actor): Micros | null;
 }
 
 class ActorView implements NodeView {
@@ -168,6 +169,9 @@ export class LiveWorldView implements WorldView {
   readonly part = (id: NodeId, part: string): LayerState => this.runtime(id, part).state;
 
   readonly durable = (id: NodeId, part: string): object => this.runtime(id, part).durable;
+
+  readonly findSpawnUs = (id: NodeId): Micros | null =>
+    this.kernel.findSpawnUs(this.kernel.actors[this.node(id).index] as Actor);
 
   readonly linked = (from: NodeId, to: NodeId): boolean => {
     const a = this.indices.get(from);

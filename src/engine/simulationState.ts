@@ -233,6 +233,16 @@ export class World {
     this.queue.push(this.item(time, this.seq++, due, actor, null, slot, null, command));
   }
 
+  /** Of several requests to restart a node, the earliest takes effect. */
+  findSpawnUs({ index, incarnation }: Actor): Micros | null {
+    let us: Micros | null = null;
+    this.queue.forEach((item) => {
+      if (item.due === 'spawn' && item.actor === index && item.incarnation === incarnation)
+        us = Math.min(item.time, us ?? Infinity);
+    });
+    return us;
+  }
+
   /** Queues the arrival or loss of a message. */
   scheduleMessage(time: Micros, actor: Actor, flying: MessageEnvelope): void {
     this.queue.push(this.item(time, this.seq++, 'message', actor, flying, -1, null, -1));

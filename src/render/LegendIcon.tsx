@@ -202,7 +202,6 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   'kind.client': () => renderNode('', 'client'),
   'kind.person': () => renderStatusSymbol('person'),
   'kind.bank': () => renderStatusSymbol('bank'),
-  'kind.gateway': () => renderStatusSymbol('gateway'),
   cut: () => <path className="stage-link stage-link--cut" d="M-13 0H-4M4 0H13M-4 -5V5M4 -5V5" />,
   writing: () => renderNode('is-writing'),
   request: (initial) => renderPill('request', 'ask', initial),

@@ -3,6 +3,7 @@
  * all messages of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
+import { distance } from '../drawing/geometry';
 import { getMessageAnchor } from '../drawing/messages/messageRoutes';
 import type { MessageDrawingData, Point } from '../drawing/types';
 import { roundToTenth } from './cachedSvgElements';
@@ -143,5 +144,18 @@ export function buildMessageTrailPath(mark: MessageDrawingData, px: number): str
   const { leaves, angle } = mark;
   const start =
     px === Infinity ? leaves : { x: x - Math.cos(angle) * px, y: y - Math.sin(angle) * px };
-  return `M${n(start.x)} ${n(start.y)}L${n(x)} ${n(y)}`;
+  return buildCoursePath(mark, start, { x, y });
+}
+
+/** Builds the line between two points of a message's way. `direction` is -1 to draw it backward. */
+export function buildCoursePath(
+  { bend, leaves, meets }: MessageDrawingData,
+  a: Point,
+  b: Point,
+  direction = 1,
+): string {
+  const [start, end] = [`M${n(a.x)} ${n(a.y)}`, `${n(b.x)} ${n(b.y)}`];
+  if (!bend) return `${start}L${end}`;
+  const lift = (2 * direction * bend * distance(a, b)) / (distance(leaves, meets) || 1);
+  return `${start}Q${n((a.x + b.x) / 2 + (b.y - a.y) * lift)} ${n((a.y + b.y) / 2 - (b.x - a.x) * lift)} ${end}`;
 }

@@ -5,7 +5,12 @@
 import { PILL_SIGN_WIDTH, hasPillSign } from '../drawing/messages/messagePillSizes';
 import { getMessageAnchor } from '../drawing/messages/messageRoutes';
 import type { MessageDropMark, MessageDrawingData, StageScene } from '../drawing/types';
-import { buildClusterDotPath, buildMessageTrailPath, buildHeartPath } from './messageDotPaths';
+import {
+  buildClusterDotPath,
+  buildCoursePath,
+  buildMessageTrailPath,
+  buildHeartPath,
+} from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
 import {
@@ -115,7 +120,7 @@ export class MessagePainter {
       const cell = isCrowded ? getGridCell(mark) : 0;
       if (mark.form === 'tick') {
         if (scene.messages.length <= MAX_MESSAGES_WITH_ROUTE && !isOnConnectionLine(scene, mark))
-          this.add(this.lines, 'tail--ahead', buildPolylinePath([mark.aim, mark]));
+          this.add(this.lines, 'tail--ahead', buildCoursePath(mark, mark.aim, mark, -1));
         this.paintTick(mark, scene.detail === 'dots', cell);
         continue;
       }
@@ -156,7 +161,7 @@ export class MessagePainter {
     this.add(this.lines, `tail${weight} tone-${mark.color}`, buildMessageTrailPath(mark, tail));
     if (shown > MAX_MESSAGES_WITH_ROUTE && mark.form !== 'pill') return;
     const anchor = getMessageAnchor(mark);
-    this.add(this.lines, 'tail--ahead', buildPolylinePath([mark.aim, anchor]));
+    this.add(this.lines, 'tail--ahead', buildCoursePath(mark, mark.aim, anchor, -1));
     this.add(this.lines, `tail-head tone-${mark.color}`, buildArrowheadPath(anchor, mark.aim));
   }
 

@@ -7,12 +7,12 @@ import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 
-/** Returns the attributes of a node's `rect`. Stores, banks and gateways are squares. */
+/** Returns the attributes of a node's `rect`. Stores and banks are squares. */
 export function getNodeShape(
   kind: NodeKindGlyph,
   radius: number,
 ): Readonly<Record<'x' | 'y' | 'width' | 'height' | 'rx', number>> {
-  const isSquare = kind === 'store' || kind === 'bank' || kind === 'gateway';
+  const isSquare = kind === 'store' || kind === 'bank';
   const half = isSquare ? radius * 0.9 : radius;
   return {
     x: -half,

@@ -39,7 +39,7 @@ type Decorator = Method<
 
 /** `WorkloadPresentation` documents the hooks. Those for candidates receive the state of the workload's layer. */
 export interface WorkloadPresentationOptions
-  extends StyleOptions, Pick<WorkloadPresentation, 'routine' | 'panels' | 'stops'> {
+  extends StyleOptions, Pick<WorkloadPresentation, 'routine' | 'panels' | 'stops' | 'supervision'> {
   readonly onCandidate: Decorator;
   readonly decorations: Decorator;
   readonly underLeader?: Method<

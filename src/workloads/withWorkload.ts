@@ -92,6 +92,7 @@ function mergePresentations(
     ...(own.panels && { panels: own.panels }),
     waits: { ...presentation.waits, ...own.waits },
     sentences: mergeByRule(presentation.sentences, own.sentences, kinds),
+    ...(own.supervision && { supervision: own.supervision }),
     ...(own.stops && { stops: own.stops }),
     decorations: (state, world, node) => {
       const { kind, candidate } = world.node(node);

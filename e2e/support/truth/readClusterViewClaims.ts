@@ -80,7 +80,7 @@ function readNodeMarks(
 
 function readTitle(node: string, title: string, glyph = 'plain'): readonly UiClaim[] {
   const by = 'stage';
-  if (title === 'Crashed') return [{ by, on: 'up', node, is: false }];
+  if (/^(Crashed|Down|Restarting)$/.test(title)) return [{ by, on: 'up', node, is: false }];
   if (title === 'Paused') return [{ by, on: 'paused', node, is: true }];
   if (/^(Stale leader|Thinks it leads)$/.test(title))
     return [

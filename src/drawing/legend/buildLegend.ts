@@ -245,6 +245,5 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'kind.client',
   'kind.bank',
   'kind.person',
-  'kind.gateway',
   'kind.server',
 ];

@@ -266,6 +266,7 @@ class MessageMarkBuilder {
       angle: path.angle,
       leaves: path.rim,
       meets: path.end,
+      bend: path.bend,
       aim: path.end,
       copy: flight.name.endsWith('b'),
       word: this.getLegendWord(look),
@@ -325,6 +326,7 @@ class MessageMarkBuilder {
       angle: path.angle,
       leaves: path.rim,
       meets: path.end,
+      bend: path.bend,
       aim:
         isCut && progress.share <= path.partitionLineAt
           ? getPointOnPath(path, path.partitionLineAt)

@@ -39,6 +39,8 @@ export interface MessagePath {
   readonly bow: number;
   /** Set if the layout has given the path. */
   readonly course?: LinkCourse | null | undefined;
+  /** The bend of an arc that the layout gives, as in `MessageDrawingData`. */
+  readonly bend: number;
   /** Where a message stops if the link is cut, as a fraction of the path's length. */
   readonly partitionLineAt: number;
 }
@@ -121,6 +123,7 @@ export class MessagePathCache {
           ? this.computeBend(from, to, { ux, uy, whole }, out, offset)
           : givenBow,
       course,
+      bend: (course?.bow ?? 0) / whole,
       partitionLineAt: getStopBeforePartitionGap(plan.partitionGap, start, end, leave),
     };
   }

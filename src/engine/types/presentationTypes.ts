@@ -6,6 +6,7 @@ import type { LayerState } from './layerTypes';
 import type { AnyMessage } from './messageTypes';
 import type { Fact, Step, WorldView } from './runRecordTypes';
 import type { SidePanels } from './sidePanelTypes';
+import type { Supervision } from './supervisionTypes';
 import type { Json, Micros, NodeId } from './valueTypes';
 import type { Deadline, NodeDecoration } from './decorationTypes';
 import type { RecordCard, StorePanel } from './recordTypes';
@@ -47,10 +48,9 @@ export interface MessageStyle {
 /**
  * The shape and icon of a kind of node. `server` is an ordinary
  * candidate, `store` is a service replica, and `client` uses a service. `person` is a customer,
- * `bank` is a resource whose operations must not be repeated, and `gateway` is a server that
- * answers users.
+ * and `bank` is a resource whose operations must not be repeated.
  */
-export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank' | 'gateway';
+export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank';
 
 /**
  * Where a kind of node is drawn. `main` is the central ring, circle or lower row, and `service` is
@@ -377,6 +377,8 @@ export interface Presentation {
   readonly chain?: (world: WorldView) => readonly NodeId[];
   /** The translation keys of two short lines in the middle of the disc that state the main rule. */
   readonly centerText?: { readonly title: string; readonly detail: string };
+  /** Who supervises whom. It replaces the algorithm's layout. */
+  readonly supervision?: (world: WorldView) => Supervision;
   /** A small card beside the disc. Leading rows are the last to be folded. */
   readonly card?: (world: WorldView) => RecordCard;
   /** The service in which the candidates keep their records. `centerText` is then its heading. */

@@ -372,6 +372,8 @@ export interface WorldView {
    * implementations omit this method.
    */
   readonly durable?: (id: NodeId, part: string) => object;
+  /** Returns when a node that `ctx.spawn` is restarting will be up, or null if it is not restarting. */
+  readonly findSpawnUs?: (id: NodeId) => Micros | null;
   /** The edges between the nodes, which never change. Null or omitted for a full mesh. */
   readonly topology?: Topology | null | undefined;
   /**

@@ -40,6 +40,7 @@ export interface WorkloadPresentation {
    * the prefix `app:`.
    */
   readonly sentences: Presentation['sentences'];
+  readonly supervision?: NonNullable<Presentation['supervision']>;
   /** Replaces the algorithm's stops, so that a presentation follows the workload. */
   readonly stops?: NonNullable<Presentation['stops']>;
   /**

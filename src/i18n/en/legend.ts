@@ -46,7 +46,6 @@ export const legendTexts = {
   'legend.kind.client': 'client',
   'legend.kind.person': 'customer',
   'legend.kind.bank': 'bank',
-  'legend.kind.gateway': 'gateway',
   'legend.request': 'request',
   'legend.grant': 'granted',
   'legend.refusal': 'rejected',

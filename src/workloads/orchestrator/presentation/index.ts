@@ -1,59 +1,13 @@
-/**
- * The orchestrator's presentation: API servers are drawn beside the workers, and each worker shows
- * which nodes it is restarting.
- */
-import type {
-  NodeDecoration,
-  NodeId,
-  TranslatablePhrase,
-  WithWorkloadParams,
-  WorldView,
-} from '../../../engine/protocol';
+/** The orchestrator's presentation: its hierarchy, its messages, and the captions under a faulty leader. */
+import type { NodeId, TranslatablePhrase, WorldView } from '../../../engine/protocol';
 import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
 import { listVariables } from '../../../sdk/styles';
-import type { ApiServerState, Params, WorkerState } from '../protocol/types';
-import { listAssignedApiServers } from '../protocol/worker';
+import type { ApiServerState, WorkerState } from '../protocol/types';
+import { getParams, getSupervision, isStopped } from './supervision';
 import { texts } from './texts';
-
-const getParams = (world: WorldView): Params =>
-  (world.params as WithWorkloadParams<Params>).workload;
-
-/**
- * Returns the nodes that this worker monitors: its API servers, plus the other workers if it is the
- * supervisor.
- */
-function listMonitoredNodes(
-  { mine }: WorkerState,
-  world: WorldView,
-  self: NodeId,
-): readonly NodeId[] {
-  const { workers, elect } = getParams(world);
-  const all = world.candidates;
-  const apis = world.ids.filter((id) => world.node(id).kind === 'api');
-  const isSupervisor = elect ? mine : all[0] === self;
-  const others = isSupervisor ? all.filter((id) => id !== self) : [];
-  return [...listAssignedApiServers(self, all, apis, workers), ...others];
-}
 
 function isFaulty(world: WorldView, node: NodeId): boolean {
   return world.candidates.indexOf(node) + 1 === getParams(world).wrong;
-}
-
-function getWorkerDecorations(
-  s: WorkerState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
-  const found = listMonitoredNodes(s, world, node).map((to): NodeDecoration => ({
-    kind: 'sight',
-    to,
-    label: 'orchestrator.mark.watches',
-  }));
-  if (isFaulty(world, node))
-    found.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });
-  if (s.mending.length > 0)
-    found.push({ kind: 'count', word: 'orchestrator.count.mending', value: s.mending.join(' ') });
-  return found;
 }
 
 /**
@@ -66,9 +20,7 @@ function describeLeaderProblem(
   leader: NodeId,
 ): TranslatablePhrase | null {
   if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
-  const isOff = world.ids
-    .map((id) => world.node(id))
-    .some(({ kind, up, state }) => kind === 'api' && up && !(state as ApiServerState).serves);
+  const isOff = world.ids.some((id) => isStopped(world.node(id)));
   return isOff ? { key: 'orchestrator.under.stopped', values: { leader } } : null;
 }
 
@@ -79,7 +31,7 @@ export const presentation: WorkloadPresentationOptions = {
   kinds: {
     api: {
       label: 'API server',
-      glyph: 'gateway',
+      glyph: 'store',
       place: 'resource',
       variables: ({ checks, serves }: ApiServerState) =>
         listVariables({ checks, serves }, { prefix: 'orchestrator.' }),
@@ -105,9 +57,12 @@ export const presentation: WorkloadPresentationOptions = {
     checkRound: { label: 'next health check' },
     checkWait: { label: 'health check timeout' },
   },
-  onCandidate: getWorkerDecorations,
-  decorations: ({ serves }: ApiServerState) =>
-    serves ? [] : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
+  supervision: getSupervision,
+  onCandidate: (_s, world, node) =>
+    isFaulty(world, node)
+      ? [{ kind: 'count', word: 'orchestrator.count.faulty', alarm: true }]
+      : [],
+  decorations: () => [],
   underLeader: describeLeaderProblem,
   texts,
 };

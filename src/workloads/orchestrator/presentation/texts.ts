@@ -12,10 +12,18 @@ export const texts: Texts = {
     '{{node, Node}} receives {{from, node}}’s reply to a health check.',
   'quiet.orchestrator.wait.checkWait': '{{node, Node}} checks for missing health check replies.',
 
-  'orchestrator.count.mending': 'restarting',
-  'orchestrator.count.stopped': 'stopped',
   'orchestrator.count.faulty': 'faulty',
-  'orchestrator.mark.watches': 'monitors this node and restarts it after a crash',
+  'orchestrator.outage.down': 'Down',
+  'orchestrator.outage.restarting': 'Restarting',
+  'orchestrator.outage.stopped': 'Stopped',
+
+  'orchestrator.row.leader': 'Leader',
+  'orchestrator.row.supervisor': 'Supervisor',
+  'orchestrator.row.restartsWorkers': 'restarts workers',
+  'orchestrator.row.workers': 'Workers',
+  'orchestrator.row.restartServers': 'restart API servers',
+  'orchestrator.row.servers': 'API servers',
+  'orchestrator.row.serving': '{{serving}} of {{total}} in service',
 
   'orchestrator.figure.apiUptime': 'API uptime: {{percent}}',
   'orchestrator.figure.apisUp': 'API servers up: {{value}}',
