@@ -38,7 +38,7 @@ test(
     for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
     await expect.poll(getWorkload).toEqual({ kind: 'payments', customers: 1 });
     await expect(await showFinalDoubleCharges()).toContainText('1');
-    await expect(new ClusterView(conclave).label('b1')).toContainText('charges');
+    await expect(page.locator('.layer-card')).toContainText('Charged twice');
 
     const settings = await new SettingsDialog(conclave).open();
     await expectChosenValue(settings.workload, 'payments');

@@ -19,6 +19,17 @@ export interface Cluster {
 
 export const NO_LEADER: ClusterStatus = { working: null, conflicting: [], stale: [] };
 
+/** Lists the candidates that can act, and are established, working or one of two active leaders. */
+export const listCrowned = (
+  { candidates, leaderships }: WorldView,
+  { working, conflicting, stale }: ClusterStatus,
+): readonly NodeId[] =>
+  candidates.filter(
+    (id) =>
+      !stale.includes(id) &&
+      (id === working || conflicting.includes(id) || leaderships.some(({ node }) => node === id)),
+  );
+
 const isRunning = ({ up, paused }: NodeView): boolean => up && !paused;
 
 const isLinked = (world: WorldView, a: NodeId, b: NodeId): boolean =>

@@ -32,6 +32,15 @@ export function chooseLessonNodeLayout(
   const usual = chooseNodeLayout(connected, stage);
   const plan =
     usual.nodeRadius >= MIN_NODE_RADIUS ? usual : (enlargeNodes(connected, stage) ?? usual);
+  return addPartition(plan, topology, stage);
+}
+
+/** Shows a partition on the plan of the connected cluster, without moving its nodes. */
+export function addPartition(
+  plan: NodeLayout,
+  topology: NodeLayoutTopology,
+  stage: StageLayoutOptions,
+): NodeLayout {
   const { groupOf, groups, partitionGap, tinted } = computeNodeLayout(
     topology,
     stage,

@@ -14,6 +14,7 @@ import type {
 } from '../../engine/protocol';
 import { listReachableNodes } from '../../lib/graphs/graphSearch';
 import { getRunHistory } from '../../narration/runHistoryIndex';
+import { listCrowned } from '../../measure/clusterStatus';
 import { getStatus } from '../../measure/measureAtPlayhead';
 import { isNewlyElected } from '../../narration/key-events/newlyElectedLeader';
 import type { RunView } from '../../session/types';
@@ -263,15 +264,9 @@ function countSupport(
   return progress.have >= progress.need ? null : { unit: 'nodes', ...progress };
 }
 
-/** True if the node gets a solid crown: it can act, and it is established, working or one of two active leaders. */
+/** True if the node gets a solid crown. */
 export function isShownAsLeader(run: RunView, id: NodeId, status = getStatus(run)): boolean {
-  const { working, conflicting, stale } = status;
-  if (stale.includes(id) || !run.world.node(id).candidate) return false;
-  return (
-    id === working ||
-    conflicting.includes(id) ||
-    run.world.leaderships.some(({ node }) => node === id)
-  );
+  return listCrowned(run.world, status).includes(id);
 }
 
 function formatBadge(context: NodeDrawingContext, node: NodeView, view: StageViewOptions): string {

@@ -10,6 +10,7 @@ import { getNetworkDelayBounds } from '../../engine/network/networkDelay';
 import { Trace } from '../../engine/packedTrace';
 import { getGraphSize } from '../../lib/graphs/graphSearch';
 import { ProgramError } from '../../lib/programs/programError';
+import { NO_LEADER, listCrowned } from '../../measure/clusterStatus';
 import { StatusRecorder, countChanges } from '../../measure/statusHistory';
 import { PropertyMonitor } from '../../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../../properties/types';
@@ -214,9 +215,10 @@ export class RunRecorder {
   private recordJournal(step: Step): void {
     const { panels } = this.spec.algorithm.presentation;
     if (panels === undefined) return;
-    const { working, conflicting = [] } = this.statuses.changes.at(-1) ?? {};
     const before = this.journalChanges.at(-1)?.journal ?? panels.emptyJournal;
-    const journal = panels.record(before, step, working ? [working, ...conflicting] : conflicting);
+    const journal = panels.record(before, step, () =>
+      listCrowned(step.world, this.statuses.changes.at(-1) ?? NO_LEADER),
+    );
     if (journal !== before) this.journalChanges.push({ event: step.event.number, journal });
   }
 

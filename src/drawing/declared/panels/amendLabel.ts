@@ -16,13 +16,13 @@ export function amendLabel(
     return { ...label, statement: { title, note, isAlarm: true, bar: null } };
   }
   const { statement, chips, box, form } = label;
-  if (!statement) return label;
-  if (chips.some(({ what }) => what === 'count')) return { ...label, statement: null };
-  if (statement.bar || statement.note === '') return label;
-  if (form !== 'rows' || estimateTextWidth(statement.note, MIN_FONT_PX) <= box.w)
-    return { ...label, tally: null };
-  // A note that is too wide takes both lines. The node itself shows its role.
+  if (form === 'small' || chips.some(({ what }) => what === 'count'))
+    return { ...label, statement: null, badge: form === 'rows' ? label.badge : '' };
+  if (!statement || statement.bar || statement.note === '') return label;
+  const fits = estimateTextWidth(statement.note, MIN_FONT_PX) <= box.w;
+  if (fits === (form === 'rows')) return { ...label, tally: null };
+  // The note takes the title's line too, because the node itself shows its role.
   const parts = statement.note.split(' ');
-  const title = parts.splice(0, parts.length >> 1).join(' ');
+  const title = parts.splice(0, fits ? 0 : parts.length >> 1).join(' ');
   return { ...label, tally: null, statement: { ...statement, title, note: parts.join(' ') } };
 }

@@ -2,9 +2,11 @@
 import type { NodeId, SidePanel } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { Arrangement } from '../../clusterScene';
+import { addPartition } from '../../layout/chooseLessonNodeLayout';
 import { getClusterTopology } from '../../layout/chooseNodeLayout';
 import type { NodeLayout, NodeLayoutTopology } from '../../layout/nodeLayout';
 import { applyManualPositions, computeNodeLayout } from '../../layout/nodeLayout';
+import { getNodeRadiusWithRing } from '../../layout/nodeSizes';
 import { MAX_NODES_FOR_FULL_LABELS } from '../../nodes/labelSizes';
 import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
 import { getLabelBox } from '../../nodes/nodeLabelPlacement';
@@ -12,7 +14,7 @@ import type { Box, Point, StageViewOptions } from '../../types';
 import type { SmallStoreArrangement } from '../store/smallStore';
 import { LARGE_LABEL, placeCandidateLabels } from './candidateLabels';
 import type { PanelBoxes } from './panelBoxes';
-import { layOutSideColumn } from './sideColumn';
+import { TAP_RADIUS, layOutSideColumn } from './sideColumn';
 
 /** Room for the lines and messages between the disc and the panels, as a share of the free width. */
 const LANE_SHARE = 0.06;
@@ -23,16 +25,24 @@ const MAX_NAMED_PAIRS = 10;
 function layOutCandidates(cast: NodeLayoutTopology, box: Box, view: StageViewOptions): NodeLayout {
   const hasLabelsAbove =
     !view.isBare && box.h > 440 && cast.main.length <= MAX_NODES_FOR_FULL_LABELS;
-  const plan = computeNodeLayout(
-    { ...cast, ids: cast.main, places: new Map() },
-    { width: box.w, height: box.h, positions: view.positions },
-    { form: 'small', w: 0, h: hasLabelsAbove ? LARGE_LABEL.h : 0 },
-    !hasLabelsAbove,
-  );
-  const move = <T extends Point>(at: T): T => ({ ...at, x: at.x + box.x, y: at.y + box.y });
+  const own = { ...cast, ids: cast.main, places: new Map() };
+  const stage = { width: box.w, height: box.h, positions: view.positions };
+  const label = { form: 'small', w: 0, h: hasLabelsAbove ? LARGE_LABEL.h : 0 } as const;
+  const compute = (groups: typeof cast.groups): NodeLayout =>
+    computeNodeLayout({ ...own, groups }, stage, label, !hasLabelsAbove);
+  // In a lesson, the nodes stay in place.
+  const plan = view.chooseLayout
+    ? addPartition(compute([own.ids]), own, stage)
+    : compute(own.groups);
+  const canGrow = !view.isBare && plan.table.radius >= 10 * Math.max(4, own.ids.length);
+  const nodeRadius = Math.max(plan.nodeRadius, canGrow ? TAP_RADIUS : 0);
+  const top = box.y + (nodeRadius - plan.nodeRadius);
+  const move = <T extends Point>(at: T): T => ({ ...at, x: at.x + box.x, y: at.y + top });
   const gap = plan.partitionGap;
   return {
     ...plan,
+    nodeRadius,
+    clearance: getNodeRadiusWithRing(nodeRadius),
     center: move(plan.center),
     table: move(plan.table),
     positions: new Map([...plan.positions].map(([id, at]) => [id, move(at)])),
@@ -49,6 +59,8 @@ function layOutCandidates(cast: NodeLayoutTopology, box: Box, view: StageViewOpt
 interface Surroundings {
   readonly panels: readonly SidePanel[];
   readonly boxes: PanelBoxes;
+  /** A store's servers. They join the right column if the store has no room. */
+  readonly servers: readonly NodeId[];
   readonly store: SmallStoreArrangement | undefined;
   readonly focused: readonly NodeId[];
 }
@@ -56,7 +68,7 @@ interface Surroundings {
 export function arrangeCluster(
   run: RunView,
   view: StageViewOptions,
-  { panels, boxes, store, focused }: Surroundings,
+  { panels, boxes, servers, store, focused }: Surroundings,
 ): Arrangement {
   const { ids, candidates } = run.world;
   const { papers, free, isBeside } = boxes;
@@ -65,11 +77,15 @@ export function arrangeCluster(
   const area = { ...free, y: top, h: free.h - top };
   const resources = panels.flatMap(({ nodes }) => nodes);
   const callers = ids.filter(
-    (id) => !candidates.includes(id) && !resources.includes(id) && !store?.positions.has(id),
+    (id) => !candidates.includes(id) && !resources.includes(id) && !servers.includes(id),
   );
-  const loose = panels.slice(papers.length).flatMap(({ nodes }) => nodes);
-  const left = layOutSideColumn(callers, area, 'left', isBare);
-  const right = layOutSideColumn(loose, area, 'right', isBare);
+  const loose = [
+    ...(store ? [] : servers),
+    ...panels.slice(papers.length).flatMap(({ nodes }) => nodes),
+  ];
+  const isTight = isBare || (!isBeside && candidates.length > MAX_NODES_FOR_FULL_LABELS);
+  const left = layOutSideColumn(callers, area, 'left', isTight);
+  const right = layOutSideColumn(loose, area, 'right', isTight);
   const x =
     isBeside && callers.length === 1 && candidates.length < 5 ? left.width * 0.6 : left.width;
   const w = area.w - x - right.width - (isBeside ? LANE_SHARE * area.w : 0);

@@ -19,9 +19,12 @@ const SIZES: readonly NodeLabelSize[] = [
   LARGE_LABEL,
   { form: 'rows', w: 126, h: 2 * LABEL_LINE_HEIGHT },
   { form: 'rows', w: 92, h: 2 * LABEL_LINE_HEIGHT },
+  { form: 'line', w: 126, h: LABEL_LINE_HEIGHT },
   { form: 'line', w: 92, h: LABEL_LINE_HEIGHT },
   { form: 'line', w: 56, h: LABEL_LINE_HEIGHT },
 ];
+/** The part of the disc's radius that belongs to lines and messages. */
+const INNER_SHARE = 0.7;
 const MAX_FOCUSED = 5;
 const MAX_NODES_WITH_LARGE_LABELS = 5;
 
@@ -56,32 +59,39 @@ export function placeCandidateLabels(
 ): ReadonlyMap<NodeId, NodeLabelPlacement | null> {
   const obstacles = [...taken];
   const places = new Map<NodeId, NodeLabelPlacement | null>(ids.map((id) => [id, null]));
-  const accept = (id: NodeId, place: NodeLabelPlacement | undefined): boolean => {
+  const accept = (
+    id: NodeId,
+    place: NodeLabelPlacement | undefined,
+    mayBeInside = false,
+  ): boolean => {
     if (place === undefined) return false;
     const box = getLabelBox(plan.positions.get(id) as Point, place);
     const isFree =
       isBoxWithinBounds(box, w, h) &&
+      (mayBeInside || distanceToBox(plan.table, box) >= INNER_SHARE * plan.table.radius) &&
       !plan.partitionGap?.lines.some(([a, b]) => doesSegmentIntersectBox(a, b, widen(box))) &&
       !obstacles.some((other) => doBoxesOverlap(other, box)) &&
       [...plan.positions].every(
         ([other, at]) => distanceToBox(at, box) > (plan.radii?.get(other) ?? plan.clearance - 1),
       );
     if (!isFree) return false;
-    places.set(id, place);
+    // A short text stays next to its node.
+    const align = place.dx > 0 ? 'start' : place.dx + place.w < 0 ? 'end' : place.align;
+    places.set(id, { ...place, align });
     obstacles.push(box);
     return true;
   };
-  const place = (id: NodeId, sizes: readonly NodeLabelSize[]): void => {
-    const base = { ...plan, obstacles, narrow: true, detail: 'compact' } as const;
-    for (const label of sizes)
-      if (accept(id, placeNodeLabels({ ...base, label }, [id], w, h).get(id))) return;
-  };
+  const base = { ...plan, obstacles, narrow: true, detail: 'compact' } as const;
+  const place = (id: NodeId, sizes: readonly NodeLabelSize[], mayBeInside = false): boolean =>
+    sizes.some((label) =>
+      accept(id, placeNodeLabels({ ...base, label }, [id], w, h).get(id), mayBeInside),
+    );
   const sizes = h > 300 ? SIZES : SIZES.slice(1);
-  for (const id of focused) place(id, sizes);
+  for (const id of focused) if (!place(id, sizes.slice(0, -2))) place(id, sizes, true);
   if (plan.detail === 'words')
     for (const id of ids.filter((one) => !focused.includes(one)))
       place(id, ids.length <= MAX_NODES_WITH_LARGE_LABELS ? sizes : SIZES.slice(-1));
   const rest = ids.filter((id) => places.get(id) === null);
-  for (const [id, small] of placeNodeLabels(plan, [], w, h, rest)) accept(id, small);
+  for (const [id, small] of placeNodeLabels(plan, [], w, h, rest)) accept(id, small, true);
   return places;
 }

@@ -91,19 +91,14 @@ function placeBeside(panels: readonly SidePanel[], whole: Box): PanelBoxes | nul
   };
 }
 
-function placeBelow(
-  panel: SidePanel,
-  whole: Box,
-  needed: number,
-  wanted: number,
-): PanelBoxes | null {
+function placeBelow(panel: SidePanel, whole: Box, extraHeight: number): PanelBoxes | null {
   const size = panel.nodes.length > 0 ? SMALL : { ...SMALL, header: TITLE_HEIGHT };
   const bottom = whole.h - MARGIN / 2;
-  const rows = Math.max(MIN_ROWS, countRows(bottom - USUAL_CLUSTER_HEIGHT - needed - wanted, size));
+  const rows = Math.max(MIN_ROWS, countRows(bottom - USUAL_CLUSTER_HEIGHT - extraHeight, size));
   const h = getHeightWithoutRows(size) + rows * (MIN_ROW_HEIGHT + 1);
   const w = Math.min(MAX_WIDTH, whole.w - 2 * MARGIN);
   const box = { x: (whole.w - w) / 2, y: bottom - h, w, h };
-  if (w < MIN_WIDTH || box.y < MIN_CLUSTER_HEIGHT + needed) return null;
+  if (w < MIN_WIDTH || box.y < MIN_CLUSTER_HEIGHT) return null;
   return {
     papers: [layOutPaper(panel, box, size)],
     card: layOutCard(box, size),
@@ -114,20 +109,17 @@ function placeBelow(
 }
 
 /**
- * In a narrow view, only the first panel fits, below the cluster. It gives up rows for the height that
- * the cluster has `wanted` beyond the usual, and its place for the height that is `needed`.
+ * In a narrow view, only the first panel fits, below the cluster. It gives up rows for the
+ * `extraHeight` of a large cluster.
  */
 export function layOutPanels(
   panels: readonly SidePanel[],
   { width, height, isBare }: StageViewOptions,
-  needed: number,
-  wanted: number,
+  extraHeight: number,
 ): PanelBoxes {
   const whole = { x: 0, y: 0, w: width, h: height };
   const none = { papers: [], card: null, nodeRadius: 0, isBeside: false, free: whole };
   if (isBare || !panels[0]) return none;
   const isWide = width >= NARROW_STAGE_WIDTH_PX && width > height;
-  return (
-    (isWide ? placeBeside(panels, whole) : placeBelow(panels[0], whole, needed, wanted)) ?? none
-  );
+  return (isWide ? placeBeside(panels, whole) : placeBelow(panels[0], whole, extraHeight)) ?? none;
 }

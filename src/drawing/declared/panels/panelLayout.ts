@@ -14,6 +14,8 @@ import { MARGIN, layOutPanels } from './panelBoxes';
 import { drawRowTies } from './rowTies';
 
 const STORE_HEIGHT = 100;
+/** With less height than this below it, a store shows only its servers. */
+const MIN_HEIGHT_BELOW_STORE = 140;
 /** What each candidate beyond the fifth adds to the height of the disc. */
 const HEIGHT_PER_CANDIDATE = 8;
 
@@ -32,10 +34,14 @@ export const panelLayout: DeclaredLayout = (run, view) => {
   // Where the store's own servers are the candidates, they form the disc.
   const store = declared?.nodes.some((id) => world.node(id).candidate) ? undefined : declared;
   const crowd = Math.max(0, world.candidates.length - 5) * HEIGHT_PER_CANDIDATE;
-  const boxes = layOutPanels(panels, view, store ? STORE_HEIGHT : 0, crowd);
+  const boxes = layOutPanels(panels, view, crowd + (store ? STORE_HEIGHT : 0));
   const storeBox = { x: MARGIN, y: MARGIN, w: boxes.free.w - 2 * MARGIN };
   const servers = store ? foldServers(world, view, store, storeBox.w) : [];
-  const small = store && arrangeSmallStore(store, storeBox, undefined, servers);
+  const wanted = store && arrangeSmallStore(store, storeBox, undefined, servers);
+  const small =
+    wanted && wanted.box.h + MIN_HEIGHT_BELOW_STORE + crowd / 2 <= boxes.free.h
+      ? wanted
+      : undefined;
   const rows = selectRows(card.rows, boxes.card?.rows ?? card.rows.length);
   const focused = listFocusedNodes(
     run,
@@ -43,20 +49,27 @@ export const panelLayout: DeclaredLayout = (run, view) => {
     rows.flatMap(({ tie, owner }) => (tie ? owner : [])),
   );
 
-  const drawCard = (nodes: readonly NodeDrawingData[]): Partial<StageScene> => {
+  const drawCard = (cluster: Pick<StageScene, 'nodes' | 'table'>): Partial<StageScene> => {
     if (boxes.card === null) return {};
     const { box, headingHeight } = boxes.card;
     const rowHeight = (box.h - headingHeight - (card.alarm ? BANNER_HEIGHT : 0)) / boxes.card.rows;
     const mark = buildRecordCardMark(run, card, { box, headingHeight, rowHeight, rows }, words);
     return {
       cards: [mark],
-      ...(boxes.isBeside && { figures: drawRowTies(rows, mark, nodes, words) }),
+      ...(boxes.isBeside && { figures: drawRowTies(rows, mark, cluster, words) }),
     };
   };
 
   return {
     key: `${servers.join(' ')};${focused.join(' ')}`,
-    arrange: () => arrangeCluster(run, view, { panels, boxes, store: small, focused }),
+    arrange: () =>
+      arrangeCluster(run, view, {
+        panels,
+        boxes,
+        servers: store?.nodes ?? [],
+        store: small,
+        focused,
+      }),
     draw: (_, usual) => {
       const onPaper = new Map(boxes.papers.flatMap(({ positions }) => positions));
       const nodes = usual.nodes.map((node): NodeDrawingData => ({
@@ -70,7 +83,7 @@ export const panelLayout: DeclaredLayout = (run, view) => {
         nodes,
         panels: boxes.papers.map((paper, index) => buildPanelMark(panels[index]!, paper, words)),
         centerText: null,
-        ...drawCard(nodes),
+        ...drawCard({ nodes, table: usual.table }),
       };
       return store && small ? addSmallStore(run, view, store, small, scene) : scene;
     },

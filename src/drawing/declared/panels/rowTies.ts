@@ -7,13 +7,23 @@ import { CROWN_REACH } from '../../layout/nodeSizes';
 import { getNodeLabelBoxes } from '../../nodes/nodeLabelLayout';
 import { formatRecordText } from '../../records/recordTexts';
 import type { RecordCardMark } from '../../records/types';
-import type { Box, NodeDrawingData, Point, StageViewOptions, TextMark } from '../../types';
+import type {
+  Box,
+  ClusterCircleMark,
+  NodeDrawingData,
+  Point,
+  StageScene,
+  StageViewOptions,
+  TextMark,
+} from '../../types';
 
 const FONT_PX = 16;
 /** The level part of a line before its row. It also keeps a label off the panel. */
 const APPROACH = 20;
 /** How far above or below its owner a line may run, in node radii. */
 const DETOURS = [0, -2.4, 2.4, -4, 4];
+/** In radians. */
+const RIM_STEP = 0.25;
 
 /** Includes the ring and the crown. */
 function getNodeBox({ x, y, radius, glyph }: NodeDrawingData): Box {
@@ -22,57 +32,79 @@ function getNodeBox({ x, y, radius, glyph }: NodeDrawingData): Box {
 }
 
 const isCrossing = (points: readonly Point[], box: Box): boolean =>
-  points.slice(1).some((to, at) => doesSegmentIntersectBox(points[at] as Point, to, box));
+  points.some((to, at) => at > 0 && doesSegmentIntersectBox(points[at - 1] as Point, to, box));
 
-/** Returns the first course that crosses the fewest obstacles. */
-function findCourse(
-  owner: NodeDrawingData,
-  end: Point,
-  obstacles: readonly Box[],
-): readonly Point[] {
-  const { x, y, radius } = owner;
-  const getX = (share: number): number => x + radius + (end.x - APPROACH / 2 - x - radius) * share;
-  const courses = DETOURS.flatMap((detour) => {
-    const level = y + detour * radius;
-    const leave = { x: getX(0.35), y: level };
-    return [
-      [leave, { x: getX(0.65), y: end.y }],
-      [leave, { x: getX(0.85), y: level }, { x: getX(0.92), y: end.y }],
-    ].map((bends) => [trimSegment(owner, leave, radius)[0], ...bends, end]);
+/** Goes around the disc on the shorter side, for an owner that other nodes hide from the card. */
+function followRim(owner: NodeDrawingData, end: Point, table: ClusterCircleMark): readonly Point[] {
+  const getAngle = ({ x, y }: Point): number => Math.atan2(y - table.y, (x - table.x) / table.wide);
+  const [from, to] = [getAngle(owner), getAngle(end)];
+  const steps = Math.max(1, Math.round(Math.abs(to - from) / RIM_STEP));
+  const away = 2.1 * owner.radius;
+  return Array.from({ length: steps }, (_, step) => {
+    const angle = from + ((to - from) * step) / (steps - 0.7);
+    return {
+      x: table.x + (table.radius * table.wide + away) * Math.cos(angle),
+      y: table.y + (table.radius + away) * Math.sin(angle),
+    };
   });
-  let [best, fewest]: [readonly Point[], number] = [[], Infinity];
-  for (const points of courses.filter(([, leave]) => leave!.y > 0)) {
-    const crossed = obstacles.filter((box) => isCrossing(points, box)).length;
-    if (crossed === 0) return points;
-    if (crossed < fewest) [best, fewest] = [points, crossed];
-  }
-  return best;
 }
 
-/** Returns the label at the free place that is nearest to the line's end, if there is one. */
-function placeLabel(text: string, end: Point, isFree: (box: Box) => boolean): readonly TextMark[] {
+/** Lists the ways from an owner to its row, most direct first. */
+function listCourses(
+  owner: NodeDrawingData,
+  end: Point,
+  table: ClusterCircleMark,
+): readonly (readonly Point[])[] {
+  const { x, y, radius } = owner;
+  const getX = (share: number): number => x + radius + (end.x - APPROACH / 2 - x - radius) * share;
+  const direct = DETOURS.flatMap((detour) => {
+    const leave = { x: getX(0.35), y: y + detour * radius };
+    return [
+      [leave, { x: getX(0.65), y: end.y }],
+      [leave, { ...leave, x: getX(0.85) }, { x: getX(0.92), y: end.y }],
+    ];
+  });
+  return [...direct, ...(table.radius > 0 ? [followRim(owner, end, table)] : [])]
+    .filter((bends) => bends.every((bend) => bend.y > 0))
+    .map((bends) => [trimSegment(owner, bends[0] as Point, radius)[0], ...bends, end]);
+}
+
+/** Returns the label at a free place near the line's end, and on the owner's side if possible. */
+function placeLabel(
+  text: string,
+  end: Point,
+  owner: Point,
+  isFree: (box: Box) => boolean,
+): readonly TextMark[] {
   const [w, h] = [estimateTextWidth(text, FONT_PX, true), FONT_PX + 8];
   const x = end.x - APPROACH - w;
-  const y = [-16, 16, -28, 28, -40, 40, -52, 52, -64]
-    .map((offset) => end.y + offset)
+  const y = [16, 28, 40, 52, -16, 64, 76, -26]
+    .map((offset) => end.y + (owner.y < end.y ? -offset : offset))
     .find((middle) => isFree({ x, y: middle - h / 2, w, h }));
   return y === undefined ? [] : [{ text, x, y, fontPx: FONT_PX, isBold: true, tone: 'alarm' }];
 }
 
+/** A line that would have to pass through another node is left out, because it would seem to start there. */
 export function drawRowTies(
   rows: readonly HistoryRow[],
   card: RecordCardMark,
-  nodes: readonly NodeDrawingData[],
+  { nodes, table }: Pick<StageScene, 'nodes' | 'table'>,
   words: StageViewOptions['words'],
 ): FigureMarks {
+  if (!rows.some(({ tie }) => tie)) return { lines: [], tags: [], texts: [] };
+  const [bodies, labels] = [nodes.map(getNodeBox), nodes.flatMap(getNodeLabelBoxes)];
   const tied = rows.flatMap(({ tie, owner, status }, index) => {
     const [node, end] = [nodes.find(({ id }) => id === owner), card.rows[index]?.anchor];
-    return tie && node && end ? [{ ...tie, status, node, end }] : [];
+    if (!tie || !node || !end) return [];
+    const others = bodies.toSpliced(nodes.indexOf(node), 1);
+    const courses = listCourses(node, end, table);
+    const findAvoiding = (boxes: readonly Box[]): readonly Point[] | undefined =>
+      courses.find((course) => !boxes.some((box) => isCrossing(course, box)));
+    const points = findAvoiding([...labels, ...others]) ?? findAvoiding(others);
+    return points ? [{ ...tie, status, node, end, points }] : [];
   });
-  const obstacles =
-    tied.length > 0 ? [...nodes.map(getNodeBox), ...nodes.flatMap(getNodeLabelBoxes)] : [];
-  const lines = tied.map(({ node, end, status, legend }): FigureLineMark => ({
-    points: findCourse(node, end, obstacles.toSpliced(nodes.indexOf(node), 1)),
+  const lines = tied.map(({ points, status, legend }): FigureLineMark => ({
+    points,
     end: 'dot',
     isDashed: status === 'deleted',
     ...(status === 'waiting'
@@ -80,10 +112,10 @@ export function drawRowTies(
       : { tone: 'alarm', legend: 'caused', word: legend }),
   }));
   const isFree = (box: Box): boolean =>
-    !obstacles.some((other) => doBoxesOverlap(other, box)) &&
+    ![...bodies, ...labels].some((other) => doBoxesOverlap(other, box)) &&
     !lines.some(({ points }) => isCrossing(points, box));
-  const texts = tied.flatMap(({ label, end }) =>
-    label ? placeLabel(formatRecordText(label, words), end, isFree) : [],
+  const texts = tied.flatMap(({ label, end, node }) =>
+    label ? placeLabel(formatRecordText(label, words), end, node, isFree) : [],
   );
   return { lines, tags: [], texts };
 }

@@ -7,7 +7,7 @@ import type { Box, Point } from '../../types';
 const MIN_SPACING = 31;
 const MAX_SPACING = 150;
 const MAX_RADIUS = 26;
-const TAP_RADIUS = 20.5;
+export const TAP_RADIUS = 20.5;
 const LABEL_WIDTH = 84;
 const LABEL_GAP = 5;
 
@@ -22,18 +22,22 @@ export function layOutSideColumn(
   ids: readonly NodeId[],
   { x, y, w, h }: Box,
   side: 'left' | 'right',
-  isBare: boolean,
+  isTight: boolean,
 ): SideColumn {
   const isTall = h > 300;
   const columns = Math.ceil(ids.length / Math.max(1, Math.floor(h / MIN_SPACING)));
   const rows = Math.ceil(ids.length / columns) || 1;
   const spacing = Math.min(MAX_SPACING, h / rows);
-  const largest = isBare ? MIN_SPACING / 2 : isTall ? MAX_RADIUS : TAP_RADIUS;
-  const radius = Math.min(largest, spacing / 2 - 1.5, (0.14 * w) / columns);
+  const largest = isTight ? MIN_SPACING / 2 : isTall ? MAX_RADIUS : TAP_RADIUS;
+  const radius = Math.min(
+    largest,
+    spacing / 2 - (isTall && spacing > 36 ? 4 : 1.5),
+    (0.14 * w) / columns,
+  );
   const spare = spacing - 2 * radius - LABEL_GAP;
   const lines =
-    isBare || columns > 1 ? 0 : Math.min(isTall ? 2 : 1, Math.floor(spare / LABEL_LINE_HEIGHT));
-  const cell = lines > 0 ? LABEL_WIDTH : 2 * radius + 4;
+    isTight || columns > 1 ? 0 : Math.min(isTall ? 2 : 1, Math.floor(spare / LABEL_LINE_HEIGHT));
+  const cell = lines > 0 ? LABEL_WIDTH : 2 * radius + (columns > 1 || isTight ? 4 : 12);
   // If it can, a single node sits high, where the circle leaves room and no candidate hides another from it.
   const top =
     y +

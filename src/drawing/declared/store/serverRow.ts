@@ -79,8 +79,12 @@ export function layOutServerRow(
   const left = isStacked ? PADDING / 2 : TITLE_WIDTH + PADDING / 2;
   const room = w - left - PADDING / 2;
   const spacing = Math.min(MAX_SPACING, room / count);
-  const radius = count === 1 ? SIZES[size].radius : Math.min(SIZES[size].radius, spacing * 0.42);
-  const middle = count === 1 ? 1.54 * radius : (isStacked ? TITLE_LINE_HEIGHT : 0) + above + radius;
+  const radius =
+    count === 1
+      ? Math.max(SIZES.medium.radius, SIZES[size].radius)
+      : Math.min(SIZES[size].radius, spacing * 0.42);
+  const middle =
+    count === 1 ? 1.54 * SIZES[size].radius : (isStacked ? TITLE_LINE_HEIGHT : 0) + above + radius;
   const first = count === 1 ? PADDING + radius : left + (room - (count - 1) * spacing) / 2;
   const getX = (id: NodeId): number =>
     x + first + shown.indexOf(shown.includes(id) ? id : null) * spacing;

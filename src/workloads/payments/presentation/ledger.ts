@@ -59,7 +59,11 @@ function dropLostEntries({ entries }: Ledger, bank: BankState): Ledger {
     .reduceRight(addEntry, EMPTY_LEDGER);
 }
 
-export function recordCharge(ledger: Ledger, step: Step, leaders: readonly NodeId[]): Ledger {
+export function recordCharge(
+  ledger: Ledger,
+  step: Step,
+  listLeaders: () => readonly NodeId[],
+): Ledger {
   const { event, node, from: sender, world } = step;
   if (event.kind === 'command' && !world.node(BANK).up)
     return dropLostEntries(ledger, world.node(BANK).state as BankState);
@@ -70,6 +74,7 @@ export function recordCharge(ledger: Ledger, step: Step, leaders: readonly NodeI
   const { invoice, token } = step.message as unknown as Messages['Charge'];
   const times = countCharges(after, invoice);
   const declined = after.refusals > before.refusals ? 'rejected' : 'ignored';
+  const leaders = listLeaders();
   const hasLeader =
     (step.params as WithWorkloadParams<Params>).workload.elect && leaders.length > 0;
   const crown = leaders.includes(sender) ? 'solid' : 'stale';

@@ -52,10 +52,17 @@ it('counts what the bank counts, forward and backward, also after the bank loses
     seen.push(listSidePanels(run));
     const { charges = 0, doubleCharges = 0 } = computeMetrics(run.world);
     expect(readPanels(run)[0], `${run.playhead.us}`).toMatch(
-      charges === 0 ? 'no charges' : new RegExp(` ${charges} charges? for ${charges - doubleCharges} `),
+      charges === 0
+        ? 'no charges'
+        : new RegExp(` ${charges} charges? for ${charges - doubleCharges} `),
     );
   }
   while (run.stepBack()) expect(listSidePanels(run)).toEqual(seen[run.playhead.event]);
+});
+
+it('does not call Chubby’s master stale because a client holds the lock', async () => {
+  const lines = await readAt('twice', 2900, { algorithm: 'chubby', initial: {}, commands: [] });
+  expect(lines.at(-2)).toMatch(/^waiting: Invoice \d+ n\d \d+$/);
 });
 
 it('forgets a duplicate that an action in the past prevents', async () => {

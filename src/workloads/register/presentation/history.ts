@@ -81,7 +81,12 @@ function addResponse(history: History, response: HistoryEntry): History {
 
 type Operation = NonNullable<UserState['open']>;
 
-function addRequest(history: History, user: NodeId, { kind, value }: Operation, us: Micros): History {
+function addRequest(
+  history: History,
+  user: NodeId,
+  { kind, value }: Operation,
+  us: Micros,
+): History {
   const first = { value, zone: { from: us, begin: us, end: Infinity }, usedUs: us, witness: null };
   return {
     ...history,
@@ -90,7 +95,11 @@ function addRequest(history: History, user: NodeId, { kind, value }: Operation, 
   };
 }
 
-export function recordOperation(history: History, step: Step, leaders: readonly NodeId[]): History {
+export function recordOperation(
+  history: History,
+  step: Step,
+  listLeaders: () => readonly NodeId[],
+): History {
   const { event, node: user, from: server, before, after, message, world } = step;
   if (user === null || !before || !after || world.node(user).kind !== 'user') return history;
   const [was, now] = [(before as UserState).open, (after as UserState).open];
@@ -108,5 +117,8 @@ export function recordOperation(history: History, step: Step, leaders: readonly 
   };
   if (server === null) return { ...history, entries: { first: entry, rest: history.entries } };
   const claimed = world.node(server).belief.leader === server ? 'stale' : null;
-  return addResponse(history, { ...entry, crown: leaders.includes(server) ? 'solid' : claimed });
+  return addResponse(history, {
+    ...entry,
+    crown: listLeaders().includes(server) ? 'solid' : claimed,
+  });
 }

@@ -12,6 +12,7 @@ const FAULTY = {
 
 it.each([...scenarios.map(({ id }) => [id, {}] as const), ['local', FAULTY] as const])(
   'marks the stale reads of %s',
+  { tags: ['full'] },
   async (id, changes) => {
     const run = await openPreset(scenarios, id, changes);
     const marked = new Set<number>();

@@ -1,0 +1,99 @@
+/** Tests that the ledger's picture explains a double charge, and stays legible over every kind of cluster. */
+import { expect, it } from 'vitest';
+import { fillTemplate } from '../../../lib/textFormats';
+import type { Session } from '../../../session/types';
+import { scenarios } from '../../../workloads/payments/scenarios';
+import { openPreset } from '../../../workloads/testing/readPanels';
+import { buildStageScene, createStageSceneCache } from '../../buildScene';
+import { distance, distanceToBox } from '../../geometry';
+import { getNodeLabelBoxes } from '../../nodes/nodeLabelLayout';
+import { findLayoutProblems } from '../../testing/findLayoutProblems';
+import { createTestSession, createTestViewOptions } from '../../testing/fixtures';
+import type { StageScene, StageViewOptions } from '../../types';
+
+const LAPTOP = { width: 802, height: 506 };
+const PHONE = { width: 390, height: 442 };
+
+function draw(
+  run: Session,
+  ms: number,
+  size = LAPTOP,
+  cache = createStageSceneCache(),
+): StageScene {
+  run.seekUs(ms * 1000);
+  const words: StageViewOptions['words'] = (key, values) =>
+    fillTemplate(run.algorithm.presentation.texts.en[key] ?? key, values);
+  return buildStageScene(run, createTestViewOptions({ words, ...size }), cache);
+}
+
+const readLabel = ({ nodes }: StageScene, index: number): string =>
+  getNodeLabelBoxes(nodes[index]!)
+    .map(({ text }) => text)
+    .join(' ');
+
+it.each([LAPTOP, PHONE])(
+  'shows two servers about to charge one invoice at $width px',
+  async (size) => {
+    const run = await openPreset(scenarios, 'twice');
+    const before = draw(run, 640, size);
+    expect(readLabel(before, 0)).toBe('Paused leader will charge invoice 1');
+    expect(readLabel(before, 1)).toContain('will charge invoice 1');
+    expect(readLabel(draw(run, 1250, size), 0)).toBe('Old leader led with token 1');
+  },
+);
+
+it.each([3, 12, 25])('joins the duplicates to their senders among %i nodes', async (count) => {
+  const { nodes, cards, figures } = draw(
+    await openPreset(scenarios, 'twice', { nodes: count }),
+    1290,
+  );
+  const findSender = (start: { x: number; y: number }) =>
+    nodes.find((node) => distance(node, start) < node.radius + 1)?.id;
+  expect(figures?.lines.map(({ points }) => [findSender(points[0]!), points.at(-1)])).toEqual(
+    cards[0]!.rows.slice(0, 2).map(({ owner, anchor }) => [owner, anchor]),
+  );
+});
+
+it('names the order that goes to the leader, and its lookup', async () => {
+  const run = await openPreset(scenarios, 'twice');
+  const listNames = (ms: number) => draw(run, ms).messages.flatMap(({ text }) => text || []);
+  expect([205, 215].map(listNames)).toEqual([['Order(1)'], ['Lookup(1)']]);
+});
+
+it.each(['raft', 'ring', 'successor-watch', 'zookeeper', 'etcd', 'chubby'])(
+  'keeps the nodes, labels and cards of %s apart, whatever was drawn before',
+  { tags: ['full'] },
+  async (algorithm) => {
+    for (const kind of ['payments', 'register']) {
+      for (const nodes of [3, 12, 25]) {
+        const run = await createTestSession({
+          algorithm,
+          nodes,
+          workload: { kind },
+          commands: [{ atMs: 600, do: 'partition', groups: [['n1', 'u1'], ['rest']] }],
+        });
+        for (const size of [LAPTOP, PHONE]) {
+          const cache = createStageSceneCache();
+          for (const ms of [900, 100, 500]) {
+            const scene = draw(run, ms, size, cache);
+            const covered = scene.nodes.filter(
+              (node) =>
+                scene.cards.some(({ box }) => distanceToBox(node, box) < node.radius) ||
+                scene.nodes.some(
+                  (one) => one !== node && distance(one, node) < one.radius + node.radius,
+                ),
+            );
+            const where = `${kind}, ${nodes} nodes, ${size.width} px, ${ms} ms`;
+            expect
+              .soft(
+                [...findLayoutProblems(scene, size.width), ...covered.map(({ id }) => id)],
+                where,
+              )
+              .toEqual([]);
+            expect(scene, where).toEqual(draw(run, ms, size));
+          }
+        }
+      }
+    }
+  },
+);
