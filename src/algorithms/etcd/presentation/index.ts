@@ -154,7 +154,7 @@ export const presentation: PresentationOptions = {
   roles: {
     outside: { label: 'not in the queue' },
     campaigning: { label: 'joining or leaving the queue', glyph: 'hand' },
-    waiting: { label: 'in the queue', glyph: 'waiting' },
+    waiting: { label: 'in the queue' },
     leader: { glyph: 'crown' },
     ...serverRoles,
   },
