@@ -5,6 +5,7 @@ import type {
   Micros,
   NodeBelief,
   NodeId,
+  NodeView,
   RecordCard,
   RecordCardRow,
   StorePanel,
@@ -29,6 +30,8 @@ export const storePanelTexts: Texts = {
   'store.abandoned': 'abandoned',
   'belief.first': 'First in line',
   'belief.next': 'Next in line',
+  'belief.old': 'Old leader',
+  'belief.ignores': 'no longer renews',
   'belief.unaware': 'does not know yet',
   'belief.stillHas': 'believes it still has',
 };
@@ -104,10 +107,19 @@ export function describeEmptyStore(world: WorldView, isLoaded: boolean): RecordC
   return { key: isOnDisk ? 'store.onDisk' : 'store.empty' };
 }
 
-/** A leader's own deadline matters only once it can differ from the store's, so only then is it drawn. */
-export function describeLeaderBelief(countdown: Countdown, canRenew: boolean): NodeBelief {
-  if (canRenew && countdown.isUngranted !== true) return { note: { key: 'belief.renews' } };
-  return { note: { key: 'belief.stillHas' }, countdown };
+/**
+ * A leader's own deadline is drawn only once it can differ from the store's. It is null if the
+ * application still leads after its library has given up.
+ */
+export function describeLeaderBelief(
+  { paused }: NodeView,
+  own: Countdown | null,
+  { isUngranted, canRenew }: { readonly isUngranted: boolean; readonly canRenew: boolean },
+): NodeBelief {
+  const warning = isUngranted && !paused && { title: { key: 'belief.old' }, isAlarm: true };
+  if (own === null) return { ...warning, note: { key: 'belief.ignores' } };
+  if (canRenew && !isUngranted) return { note: { key: 'belief.renews' } };
+  return { ...warning, note: { key: 'belief.stillHas' }, countdown: { ...own, isUngranted } };
 }
 
 /** Describes a candidate that does not lead. `place` counts from 0, and is -1 without a record. */

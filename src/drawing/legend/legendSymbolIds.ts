@@ -12,6 +12,7 @@ export type LegendKey =
   | 'asking'
   | 'electing'
   | 'keeps'
+  | 'holds'
   | 'countdown'
   | 'agreed'
   | 'tally'

@@ -108,9 +108,6 @@ export interface BlockingLease {
    */
   readonly endedBy?: string;
   readonly until: Deadline;
-  readonly wholeUs: Micros;
-  /** Text key of the legend entry for the lease's arc. */
-  readonly label: string;
 }
 
 /** When a lease or session ends for its holder and for its grantor. A side that has none is null. */

@@ -70,7 +70,7 @@ describe('a store’s picture', () => {
       n1 | watches 0002
       n2 | Next in line | watches 0001
       n3 | watches 0003
-      n4 | believes it still has | 97 ms hatched
+      n4 | Old leader | believes it still has | 97 ms hatched
       n5 | renews its session"
     `);
     expect(await readPreset('etcd', 'pause', 12_500)).toMatchInlineSnapshot(`
@@ -78,7 +78,7 @@ describe('a store’s picture', () => {
       key 1 | deleted | n1 | DELETED | expired
       key 2 | leader key | n2 | LEADING | 2730 ms
       key 3 | n3 | 2730 ms
-      n1 | ignores the expiry
+      n1 | Old leader | no longer renews
       n2 | renews its lease
       n3 | Next in line | watches key 2"
     `);
@@ -88,7 +88,7 @@ describe('a store’s picture', () => {
       session 1 | has the lock | n2 | 948 ms
       session 2 | deleted | n1 | DELETED | expired
       session 3 | n3 | 967 ms
-      n1 | believes it still has | 422 ms hatched
+      n1 | Old leader | believes it still has | 422 ms hatched
       n2 | renews its session
       n3 | watches the lock"
     `);
@@ -101,7 +101,7 @@ describe('a store’s picture', () => {
       Lock | generation 1 | lock-delay | 1664 ms
       session 1 | deleted | c1 | DELETED | expired
       session 2 | c2 | 479 ms
-      c1 | In jeopardy | grace period ends in | 3245 ms
+      c1 | In jeopardy | grace period left | 3245 ms
       c2 | watches the lock"
     `);
   });

@@ -61,17 +61,11 @@ function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBel
   if (s.holds === null) return { note: { key: 'belief.watches' } };
   const { generation, holder } = findCommittedDatabase(world);
   const isUngranted = generation !== s.holds || holder !== s.session;
-  const { paused } = world.node(node);
-  const countdown = {
-    until: { untilUs: s.leaseEnd, clock: node },
-    wholeUs: sessionLeaseUs,
+  const own = { until: { untilUs: s.leaseEnd, clock: node }, wholeUs: sessionLeaseUs };
+  return describeLeaderBelief(world.node(node), own, {
     isUngranted,
-  };
-  return {
-    title: { key: paused ? 'belief.paused' : isUngranted ? 'belief.stale' : 'belief.primary' },
-    isAlarm: paused || isUngranted,
-    ...describeLeaderBelief(countdown, canReach(world, node, s.master)),
-  };
+    canRenew: canReach(world, node, s.master),
+  });
 }
 
 export function getClientDecorations(

@@ -1,7 +1,7 @@
 /** The master lease as the replicas see it: how long their promises last. */
 import type { BlockingLease, Deadline, NodeId, WorldView } from '../../../engine/protocol';
 import { getHighestReachedByMajority, getMajoritySize } from '../../shared/quorum';
-import type { Params, ReplicaState } from '../protocol/types';
+import type { ReplicaState } from '../protocol/types';
 
 /**
  * Finds a former master's lease that still prevents an election, because too many replicas have
@@ -23,8 +23,7 @@ export function findBlockingLease(world: WorldView): BlockingLease | null {
   // If the promised node is a running candidate, the promises are votes in its election and not an
   // old lease.
   if (up && (state as ReplicaState).role === 'candidate') return null;
-  const { leaseUs: wholeUs } = world.params as Params;
-  return { what: 'held.lease', of, until: { untilUs, clock }, wholeUs, label: 'mark.held' };
+  return { what: 'held.lease', of, until: { untilUs, clock } };
 }
 
 /** Returns the time at which this master stops holding promises from a majority. */

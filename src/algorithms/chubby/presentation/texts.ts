@@ -34,7 +34,6 @@ export const texts: Texts = {
   'held.lease': 'lease',
   'awaits.promises':
     'There is no master. After a restart, {{nodes, node}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',
-  'mark.held': 'time until a new master can be elected',
   'mark.primary': 'primary (the client that holds the lock)',
   'mark.tie': 'the client’s master',
 
@@ -48,11 +47,9 @@ export const texts: Texts = {
   'store.notRenewed': 'not renewed',
   'belief.seeks': 'looks for the master',
   'belief.opens': 'opens a session',
-  'belief.primary': 'Primary',
-  'belief.paused': 'Paused primary',
-  'belief.stale': 'Stale primary',
+  'belief.old': 'Old primary',
   'belief.jeopardy': 'In jeopardy',
-  'belief.grace': 'grace period ends in',
+  'belief.grace': 'grace period left',
 
   'action.release': 'Release the lock',
 

@@ -63,7 +63,6 @@ const messages: NonNullable<PresentationOptions['messages']> = {
  * lock-delay.
  */
 function findLockBlocker(world: WorldView): BlockingLease | null {
-  const { ttlUs } = world.params as Params;
   const key = findLatestDatabase<Database>(world)?.key ?? null;
   if (key !== null && key.holder !== null && key.session !== null) {
     const { holder: of, session } = key;
@@ -72,11 +71,10 @@ function findLockBlocker(world: WorldView): BlockingLease | null {
     // If a running client still uses this session, that client holds the lock and will soon be told
     // so.
     if (until === null || (up && (state as ClientState).session === session)) return null;
-    const wholeUs = 2 * ttlUs;
-    return { what: 'held.session', of, isOld: up, until, wholeUs, label: 'mark.held' };
+    return { what: 'held.session', of, isOld: up, until };
   }
   const delay = findLockDelay(world);
-  return delay && { what: 'held.lock', of: null, ...delay, label: 'mark.lockDelay' };
+  return delay && { what: 'held.lock', of: null, until: delay.until };
 }
 
 function getClientVariables(s: ClientState): Variables {

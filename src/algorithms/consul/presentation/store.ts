@@ -19,6 +19,7 @@ import {
   describeExpiry,
   describeLeaderBelief,
 } from '../../shared/storePanel';
+import { EMPTY_DATABASE, getFencingToken } from '../protocol/database';
 import type { ClientState, Database, Params, ServerState } from '../protocol/types';
 
 /** Returns when a session expires on the Raft leader's clock, or null if it has no timer for it. */
@@ -48,11 +49,13 @@ function listRows(world: WorldView, database: Database, leader: NodeId | null): 
   const lock = { sessions, lastSession, holder: key?.session ?? null };
   // The servers wait twice the TTL.
   const wholeUs = 2 * (world.params as Params).ttlUs;
+  const isDestroyed = ({ status, owner }: RecordCardRow): boolean =>
+    status === 'deleted' && (world.node(owner!).state as ClientState).awaited?.what === 'destroy';
   return [
     createLockRow(lock, key?.lockIndex ?? 0, findLockDelay(world)),
     ...listSessionRows(world, world.candidates, lock, (session) =>
       describeExpiry(findServerSessionExpiry(session, world, leader), wholeUs),
-    ),
+    ).map((row) => (isDestroyed(row) ? { ...row, value: { key: 'store.destroyed' } } : row)),
   ];
 }
 
@@ -68,18 +71,23 @@ export function describeStore(world: WorldView): StorePanel {
 
 const hasBlockingQuery = ({ awaited }: ClientState): boolean => (awaited?.index ?? 0) > 0;
 
+/** A database that lags behind the grant has not taken the lock away. */
+function hasLostLock({ session, token }: ClientState, world: WorldView): boolean {
+  const { key, index } = findLatestDatabase<Database>(world) ?? EMPTY_DATABASE;
+  const reached = { lockIndex: key?.lockIndex ?? 0, lockedAt: index };
+  return (
+    key?.session !== session && getFencingToken(reached, world.params as Params) >= (token ?? 0)
+  );
+}
+
 function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBelief {
   const { ttlUs, retryUs } = world.node(node).params as Params;
   if (s.role === 'leader') {
-    if (s.sessionEnd === null) return { note: { key: 'belief.ignores' } };
-    const database = findLatestDatabase<Database>(world);
-    const isUngranted = database !== null && database.key?.session !== s.session;
-    const countdown = {
-      until: { untilUs: s.sessionEnd, clock: node },
-      wholeUs: ttlUs,
-      isUngranted,
-    };
-    return describeLeaderBelief(countdown, canReach(world, node, findLeadingServer(world)));
+    const until = s.sessionEnd === null ? null : { untilUs: s.sessionEnd, clock: node };
+    return describeLeaderBelief(world.node(node), until && { until, wholeUs: ttlUs }, {
+      isUngranted: hasLostLock(s, world),
+      canRenew: canReach(world, node, findLeadingServer(world)),
+    });
   }
   if (hasBlockingQuery(s)) return { note: { key: 'belief.watches' } };
   if (s.awaited !== null) return { note: { key: `belief.${s.awaited.what}` } };

@@ -29,8 +29,6 @@ export const texts: Texts = {
   'mark.storeCandidate': 'Raft candidate: requests votes',
   'held.session': 'session',
   'held.lock': 'lock',
-  'mark.held': 'time until the old leader loses the lock',
-  'mark.lockDelay': 'time until the lock-delay ends',
 
   'doubt.noLeader':
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',
@@ -38,6 +36,7 @@ export const texts: Texts = {
   'store.rule': 'The lock holder leads',
   'store.rule.detail': 'The lock is freed when its session expires',
   'store.generation': 'LockIndex {{generation}}',
+  'store.destroyed': 'ended',
   'belief.create': 'opens a session',
   'belief.acquire': 'requests the lock',
   'belief.query': 'reads the lock',
@@ -45,7 +44,6 @@ export const texts: Texts = {
   'belief.release': 'releases the lock',
   'belief.destroy': 'ends its session',
   'belief.retries': 'tries again in',
-  'belief.ignores': 'ignores the expiry',
 
   'action.release': 'Release the lock',
   'action.destroy': 'Destroy its session',

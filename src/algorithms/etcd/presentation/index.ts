@@ -90,8 +90,7 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
   const ownerUsesLease = up && (state as ClientState).lease === lease;
   // The lease's owner is first in the election queue and is about to learn that it is the leader.
   if (ownerUsesLease) return null;
-  const wholeUs = database?.leases.find((one) => one.lease === lease)?.ttlUs ?? 0;
-  return { what: 'held.lease', of, isOld: up, until, wholeUs, label: 'mark.held' };
+  return { what: 'held.lease', of, isOld: up, until };
 }
 
 /** Explains a missing leader when the candidate that is or will be first in the queue is paused. */

@@ -86,10 +86,11 @@ export function describeStore(world: WorldView): StorePanel {
 function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBelief {
   const database = findLatestDatabase<Database>(world) ?? EMPTY_DATABASE;
   if (s.role === 'leader') {
-    if (s.leaseEnd === null) return { note: { key: 'belief.ignores' } };
-    const until = { untilUs: s.leaseEnd, clock: node };
-    const countdown = { until, wholeUs: s.leaseLengthUs, isUngranted: isDeleted(database, s.rev) };
-    return describeLeaderBelief(countdown, canReach(world, node, findLeadingServer(world)));
+    const until = s.leaseEnd === null ? null : { untilUs: s.leaseEnd, clock: node };
+    return describeLeaderBelief(world.node(node), until && { until, wholeUs: s.leaseLengthUs }, {
+      isUngranted: isDeleted(database, s.rev),
+      canRenew: canReach(world, node, findLeadingServer(world)),
+    });
   }
   if (isResigning(s)) return { note: { key: 'belief.resigns' } };
   if (s.rev === null) return { note: { key: s.lease === null ? 'belief.asks' : 'belief.creates' } };

@@ -42,7 +42,6 @@ export const texts: Texts = {
     'There is no leader because {{next, node}}, which is first in the queue, is paused.',
   'awaits.next':
     'There is no leader because {{of, node}}’s lease lasts about {{left, duration}} more, and the next candidate, {{next, node}}, is paused.',
-  'mark.held': 'time until the blocking lease expires',
 
   'store.rule': 'The oldest key leads',
   'store.rule.detail': 'A key is deleted when its lease expires',
@@ -56,7 +55,6 @@ export const texts: Texts = {
   'belief.reads': 'reads the queue',
   'belief.watches': 'watches key {{rev}}',
   'belief.renews': 'renews its lease',
-  'belief.ignores': 'ignores the expiry',
   'belief.resigns': 'deletes its key',
 
   'action.resign': 'Resign',

@@ -10,7 +10,7 @@ import type {
   StorePanel,
   WorldView,
 } from '../../../engine/protocol';
-import { createStorePanel } from '../../shared/storePanel';
+import { createStorePanel, describeLeaderBelief } from '../../shared/storePanel';
 import { API_SERVER_ID } from '../protocol/apiServer';
 import { getNodeOfIdentity, isLeaseHolder } from '../protocol/candidate';
 import type { CandidateState, Params, Store } from '../protocol/types';
@@ -58,14 +58,11 @@ export function findHeldLease(world: WorldView): BlockingLease | null {
   const isHolderProcess = up && identity === holder;
   // The holder has only just acquired the lease, or is releasing it.
   if (isHolderProcess && (observed === null || (pending?.record ?? null) !== null)) return null;
-  const { leaseUs } = world.params as Params;
   return {
     what: 'held.lease',
     of,
     isOld: up && !isHolderProcess,
     until: getEarliestTakeover(of, world),
-    wholeUs: leaseUs,
-    label: 'mark.observed',
   };
 }
 
@@ -109,10 +106,11 @@ function describeBelief(s: CandidateState, world: WorldView, node: NodeId): Node
   const { params, paused } = world.node(node);
   const { leaseUs, actUs } = params as Params;
   if (s.leading && s.deadline !== null) {
+    const countdown = { until: { untilUs: s.deadline, clock: node }, wholeUs: actUs };
     const isUngranted = !isStoredHolder(s, world);
     return {
-      note: { key: isUngranted || paused ? 'belief.stillHas' : 'belief.renews' },
-      countdown: { until: { untilUs: s.deadline, clock: node }, wholeUs: actUs, isUngranted },
+      countdown,
+      ...describeLeaderBelief(world.node(node), countdown, { isUngranted, canRenew: !paused }),
     };
   }
   if (isLeaseHolder(s)) return { note: { key: 'belief.retries' } };

@@ -20,7 +20,6 @@ export const texts: Texts = {
 
   'mark.leader': 'leader (holds the lease)',
   'mark.claims': 'stale leader (no longer holds the lease)',
-  'mark.observed': 'time until the lease can be taken over',
   'mark.tie': 'connection to the API server',
 
   'doubt.lease':

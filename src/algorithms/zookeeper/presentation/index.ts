@@ -70,15 +70,7 @@ function findBlockingSession(world: WorldView): BlockingLease | null {
   const ownsSession = up && own === session;
   // The first znode's owner is still connected, so it will soon learn that it is the leader.
   if (ownsSession && link === 'connected') return null;
-  const { sessionTimeoutUs: wholeUs } = world.params as Params;
-  return {
-    what: 'held.session',
-    of,
-    isOld: up && !ownsSession,
-    until,
-    wholeUs,
-    label: 'mark.held',
-  };
+  return { what: 'held.session', of, isOld: up && !ownsSession, until };
 }
 
 function getDecorations(

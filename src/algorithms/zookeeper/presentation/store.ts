@@ -89,8 +89,12 @@ function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBel
     const { careful, silenceUs, expiryUs } = world.node(node).params as Params;
     const wholeUs = careful && isConnected ? silenceUs : expiryUs;
     const until = { untilUs: s.heardUs + wholeUs, clock: node };
-    const countdown = { until, wholeUs, isUngranted: isDeleted(tree, s.node) };
-    return describeLeaderBelief(countdown, isConnected && canReach(world, node, s.server));
+    const canRenew = isConnected && canReach(world, node, s.server);
+    return describeLeaderBelief(
+      world.node(node),
+      { until, wholeUs },
+      { isUngranted: isDeleted(tree, s.node), canRenew },
+    );
   }
   if (!isConnected)
     return { note: { key: s.session === null ? 'belief.connects' : 'belief.reconnects' } };

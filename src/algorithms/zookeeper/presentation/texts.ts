@@ -20,7 +20,6 @@ export const texts: Texts = {
   'mark.claims': 'stale leader (no longer first in the queue)',
   'mark.tie': 'connection to a server',
   'held.session': 'session',
-  'mark.held': 'time until the blocking session expires',
 
   'store.rule': 'The lowest znode leads',
   'store.rule.detail': 'A znode is deleted when its session expires',

@@ -99,8 +99,7 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
     if (up && (state as LeaseState).phase !== 'none') continue;
     const until = findProtectionEnd(world, of);
     if (until === null || !('timer' in until) || until.timer !== 'accepted') continue;
-    const { leaseUs: wholeUs } = world.params as LeaseParams;
-    return { what: 'held.lease', of, until, wholeUs, label: 'lease.left', endedBy: 'Release' };
+    return { what: 'held.lease', of, until, endedBy: 'Release' };
   }
   return null;
 }

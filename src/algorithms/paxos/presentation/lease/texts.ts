@@ -23,7 +23,6 @@ export const texts: Texts = {
   'lease.granted': 'Granted to {{owner}}',
   'lease.silence': 'time until a restarted acceptor may reply',
   'held.lease': 'lease',
-  'lease.left': 'time until the lease expires',
   'until.retry': 'time until the next lease request',
   'action.release': 'Release the lease',
 
