@@ -19,7 +19,7 @@ export const lockTexts: Texts = {
   'store.lockDelay.ended': 'ended',
   'store.heldBy': 'held by session {{session}}',
   'store.session': 'session {{session}}',
-  'store.holdsLock': 'has the lock',
+  'store.holdsLock': 'has lock',
   'belief.renews': 'renews its session',
   'belief.watches': 'watches the lock',
 };
@@ -54,7 +54,7 @@ export function createLockRow(
   const row = {
     id: LOCK_ROW_ID,
     name: { key: 'store.lock' },
-    ...(generation > 0 && { note: { key: 'store.generation', values: { generation } } }),
+    ...(generation > 0 && { valueNote: { key: 'store.generation', values: { generation } } }),
     isShared: true,
   };
   const held = sessions.find(({ session }) => session === holder);

@@ -1,6 +1,7 @@
 /** Reads what each coordination service declares for its picture, in the library's scenarios. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
+import { parseScenarioOrThrow } from '../../algorithms/shared/testing/serviceTestRun';
 import { createTestSession } from '../../drawing/testing/fixtures';
 import type { Countdown, RecordText } from '../../engine/protocol';
 import { fillTemplate } from '../../lib/textFormats';
@@ -9,7 +10,11 @@ import { getAlgorithmPresets } from '../../scenario/library/loadAlgorithmPresets
 import type { Session } from '../../session/types';
 
 async function listPresets(algorithm: string) {
-  return getAlgorithmPresets((await loadAlgorithm(algorithm))!);
+  const loaded = (await loadAlgorithm(algorithm))!;
+  return getAlgorithmPresets(loaded).map(({ id, scenario }) => ({
+    id,
+    scenario: parseScenarioOrThrow(scenario, loaded),
+  }));
 }
 
 /** Returns the card and the beliefs as lines of text. A missing text throws. */
@@ -84,8 +89,8 @@ describe('a store’s picture', () => {
     `);
     expect(await readPreset('consul', 'drift', 4300)).toMatchInlineSnapshot(`
       "s1
-      Lock | LockIndex 2 | n2 | LEADING | held by session 1
-      session 1 | has the lock | n2 | 948 ms
+      Lock | n2 | LEADING | LockIndex 2 | held by session 1
+      session 1 | has lock | n2 | 948 ms
       session 2 | deleted | n1 | DELETED | expired
       session 3 | n3 | 967 ms
       n1 | Old leader | believes it still has | 422 ms hatched
@@ -98,7 +103,7 @@ describe('a store’s picture', () => {
     expect(await readPreset('chubby', 'cut-off', 4000)).toMatchInlineSnapshot(`
       "n1
       Master | by majority | n1 | 370 ms
-      Lock | generation 1 | lock-delay | 1664 ms
+      Lock | lock-delay | 1664 ms
       session 1 | deleted | c1 | DELETED | expired
       session 2 | c2 | 479 ms
       c1 | In jeopardy | grace period left | 3245 ms

@@ -44,7 +44,7 @@ export const texts: Texts = {
   'store.master': 'Master',
   'store.lease': 'by majority',
   'store.noLease': 'no lease',
-  'store.notRenewed': 'not renewed',
+  'store.notRenewed': 'expiring',
   'belief.seeks': 'looks for the master',
   'belief.opens': 'opens a session',
   'belief.old': 'Old primary',

@@ -56,7 +56,9 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   const aboveCandidates = isOnTop ? aboveRows + TOP_ROW_HEIGHT + 3 * padding : RULE_HEIGHT;
   const top = paper.y + (isSingleRecord(store) ? aboveCandidates : aboveRows);
   const room = height - 1.5 * paper.y - padding - top;
-  const places = Math.max(3, Math.floor(room / (size === 'small' ? 32 : 40)));
+  // A lesson has no Details in which to select a folded node, so its rows shrink further first.
+  const minRowHeight = view.chooseLayout ? 30 : size === 'small' ? 32 : 40;
+  const places = Math.max(3, Math.floor(room / minRowHeight));
   // Once some rows are folded anyway, the others get more room.
   const foldedPlaces = Math.max(Math.min(places, 5), Math.floor(room / 50));
   return {

@@ -37,6 +37,7 @@ export interface PlayedScene extends LoadedLessonScene {
   /** The scene's start, and its end unless it has a task. */
   readonly moments: readonly SceneMoment[];
   readonly nodeCount: number;
+  readonly hasStore: boolean;
   readonly hasLogGrid: boolean;
 }
 
@@ -82,6 +83,7 @@ export function playLessonScene(loaded: LoadedLessonScene): PlayedScene {
     ...loaded,
     moments: scene.task ? [start] : [start, createMoment(run.until!, true)],
     nodeCount: session.world.ids.length,
+    hasStore: session.algorithm.presentation.store !== undefined,
     hasLogGrid: layOutLogGrid(session, LESSON_SCREENS.laptop) !== null,
   };
 }

@@ -13,14 +13,12 @@ import { findLayoutProblems } from '../../../../drawing/testing/findLayoutProble
 import type { StageScene } from '../../../../drawing/types';
 import { playLessonScene } from '../testing/playLessonScene';
 
-/** ZooKeeper's candidates are drawn in queue order, so they change places in this scene. */
-const SCENE_THAT_REORDERS_NODES = 'A queue of znodes';
-
-function findProblems(picture: StageScene): readonly string[] {
+function findProblems(picture: StageScene, hasStore: boolean): readonly string[] {
   const { nodes, width, height } = picture;
   const problems = [...findLayoutProblems(picture, width)];
-  // A scene that shows how an algorithm scales has more than 15 nodes, which cannot all be 40 px.
-  const minDiameter = nodes.length > 15 ? 28 : 40;
+  // A scene that shows how an algorithm scales has more than 15 nodes or a column of 8, which cannot all be 40 px.
+  const isCrowded = nodes.length > 15 || (hasStore && nodes.length > 8);
+  const minDiameter = isCrowded ? 28 : 40;
   for (const [index, node] of nodes.entries()) {
     const { id, radius } = node;
     if (2 * radius < minDiameter) problems.push(`${id} is ${2 * radius} px across`);
@@ -35,8 +33,11 @@ function findProblems(picture: StageScene): readonly string[] {
   return problems;
 }
 
-const listCenters = ({ nodes }: StageScene): readonly string[] =>
-  nodes.map(({ x, y }) => `${x} ${y}`);
+/** A store's candidates follow their rows, so they may swap places. The places stay. */
+function listCenters({ nodes }: StageScene, hasStore: boolean): readonly string[] {
+  const centers = nodes.map(({ x, y }) => `${x} ${y}`);
+  return hasStore ? centers.toSorted() : centers;
+}
 
 /** The bug banner and the log grid take space from the cluster, so scenes with and without them differ. */
 const describeCluster = ({ nodes, height, logs }: StageScene): string =>
@@ -46,20 +47,24 @@ it.each(await loadLessonCatalog())('$id keeps a large, steady picture', async ({
   const scenes = (await load()).scenes.map(playLessonScene);
   for (const screen of ['phone', 'laptop'] as const) {
     const centersByCluster = new Map<string, readonly string[]>();
-    for (const { scene, moments } of scenes) {
+    for (const { scene, moments, hasStore, nodeCount } of scenes) {
       const title = `${scene.title}, on a ${screen}`;
       const pictures = moments.map(({ draw }) => draw(screen));
       const [start, end] = [pictures[0]!, pictures.at(-1)!];
       expect(start.nodes.length, title).toBeGreaterThan(2);
-      expect.soft(pictures.flatMap(findProblems), title).toEqual([]);
+      if (hasStore) expect.soft(start.nodes, `${title}: no node is folded`).toHaveLength(nodeCount);
+      expect
+        .soft(
+          pictures.flatMap((one) => findProblems(one, hasStore)),
+          title,
+        )
+        .toEqual([]);
 
-      const [before, after] = [listCenters(start), listCenters(end)];
+      const [before, after] = [listCenters(start, hasStore), listCenters(end, hasStore)];
       const earlier = centersByCluster.get(describeCluster(start)) ?? before;
       expect.soft(before, `${title}: as in the previous scene`).toEqual(earlier);
       expect.soft(describeCluster(end), title).toBe(describeCluster(start));
-      if (scene.title === SCENE_THAT_REORDERS_NODES)
-        expect.soft(after.toSorted(), title).toEqual(before.toSorted());
-      else expect.soft(after, `${title}: at its end`).toEqual(before);
+      expect.soft(after, `${title}: at its end`).toEqual(before);
       centersByCluster.set(describeCluster(end), after);
     }
   }
