@@ -157,6 +157,7 @@ const highlightTexts = { point: '{{say}}' };
 /** Reasons for the current Auto playback speed. */
 const speedReasonTexts = {
   paceElection: 'slowed for an election',
+  scenarioBegins: 'The scenario begins.',
   paceMessage: 'slowed for a message',
   paceHeld: 'events on hold',
 };

@@ -9,6 +9,8 @@ import { hasRounds } from '../../../narration/rounds/rounds';
 import type { Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
 import { pageStore } from '../stores/globalUiStore';
+import { notifyLoadFailed } from '../stores/noticeStore';
+import type { ScheduledPlayback } from './scheduledPlayback';
 import { createShortCaptionGuard } from './shortCaptionGuard';
 
 /** How long a caption stays after the wait, so that no other flashes up before the next step. */
@@ -18,6 +20,8 @@ const LINGER_MS = 5000;
 const MIN_STEP_MS = 2500;
 
 export interface MainStepPauses {
+  /** Call first. On the way to a scenario's highlight, its schedule replaces the other methods. */
+  readonly followSchedule: ScheduledPlayback;
   /** Call on each frame in which playback does not wait. Removes a caption that is out of date. */
   expire(elapsedMs: number): void;
   /** If playback has passed a main step since event `from`, or cut a caption short, goes back and returns true. */
@@ -27,6 +31,7 @@ export interface MainStepPauses {
 export function createMainStepPauses(
   session: Session,
   { player, lesson }: RunStores,
+  advanceTo: Session['advanceTo'],
 ): MainStepPauses {
   let remainingMs = 0;
   const guard = createShortCaptionGuard(session, player);
@@ -41,7 +46,21 @@ export function createMainStepPauses(
       !pageStore.getState().present
     );
   };
+  let scheduled: ScheduledPlayback | undefined;
+  let loading: Promise<void> | undefined;
   return {
+    followSchedule(elapsedMs) {
+      const { point, program } = session.scenario;
+      // A highlight with steps pauses at each, and a program may be too slow to run twice.
+      if (point === undefined || point.steps || program || !isEnabled()) return false;
+      loading ??= import('./scheduledPlayback').then(({ createScheduledPlayback }) => {
+        scheduled = createScheduledPlayback(session, player, advanceTo);
+      }, notifyLoadFailed);
+      if (!scheduled?.(elapsedMs)) return false;
+      remainingMs = 0;
+      guard.observe(elapsedMs, false);
+      return true;
+    },
     expire(elapsedMs) {
       const { mainStep, tick } = player.getState();
       guard.observe(elapsedMs, mainStep === null && isEnabled());

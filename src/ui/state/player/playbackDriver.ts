@@ -80,11 +80,11 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   const animation = createStepAnimation(session, stores.player, onSettled);
   const loop = createLoopController({ session, stores });
   const waitForReading = createReadingPauseTimer(session, stores.player);
-  // Compared clusters share one clock, so none of them may hold up the others.
-  const mainSteps = paceAt === undefined ? createMainStepPauses(session, stores) : null;
   /** Stops at the end of the loop or at the first breakpoint hit. */
   const advanceTo = (us: Micros, eventsMax: number): boolean =>
     (stores.time.getState().gate ?? session).advanceTo(loop.clamp(us), eventsMax);
+  // Compared clusters share one clock, so none of them may hold up the others.
+  const mainSteps = paceAt === undefined ? createMainStepPauses(session, stores, advanceTo) : null;
 
   const continueSeek = (): boolean => {
     if (goalUs === null) return false;
@@ -140,6 +140,11 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   const advancePlayback = ({ elapsedMs, wallMs }: FrameTiming): boolean => {
     const { playing, pace } = stores.player.getState();
     if (waitForReading(wallMs)) return true;
+    const { event } = session.playhead;
+    if (!loop.canWrapAround() && mainSteps?.followSchedule(elapsedMs)) {
+      if (stores.player.getState().playing) pauseAtHighlight(event);
+      return true;
+    }
     mainSteps?.expire(elapsedMs);
     if (!playing) return false;
     if (loop.update(elapsedMs) === 'rests') return true;

@@ -1,0 +1,65 @@
+/** Plays a run frame by frame with the page's playback driver, and records its captions. */
+import type { TranslatablePhrase } from '../../../../engine/protocol';
+import { getCurrentCaption } from '../../../../narration/captions/currentCaption';
+import type { Session } from '../../../../session/types';
+import { createFrameLoop } from '../../../lib/frameLoop';
+import { createRunStores } from '../../stores/createRunStores';
+import { createPlaybackDriver } from '../playbackDriver';
+
+const FRAME_MS = 50;
+const READABLE_MS = 2200;
+const noop = (): void => undefined;
+
+export function playOnFakeClock(session: Session) {
+  const stores = createRunStores();
+  let paint: (wallMs: number) => void = noop;
+  let wallMs = 0;
+  const frames = createFrameLoop({
+    request: (callback) => {
+      paint = callback;
+      return 1;
+    },
+    cancel: noop,
+    hidden: () => false,
+    onVisibility: () => noop,
+  });
+  createPlaybackDriver({ session, stores, frames, onSettled: noop });
+  stores.player.setState({ playing: true });
+  frames.invalidate();
+  const getCaption = () => {
+    const { pace, mainStep } = stores.player.getState();
+    return getCurrentCaption(session, true, pace, mainStep)!;
+  };
+  /** The captions that the page shows, which it updates on ticks. */
+  const shown: { readonly key: string; readonly fromMs: number }[] = [];
+  /** The same, with an entry for every change of a value. */
+  const sentences: { readonly phrase: TranslatablePhrase; readonly fromMs: number }[] = [];
+  let lastTick = -1;
+  const recordCaption = (phrase: TranslatablePhrase): void => {
+    const { key } = phrase;
+    const { tick } = stores.player.getState();
+    if (tick !== lastTick && key !== shown.at(-1)?.key) shown.push({ key, fromMs: wallMs });
+    if (tick !== lastTick && JSON.stringify(phrase) !== JSON.stringify(sentences.at(-1)?.phrase))
+      sentences.push({ phrase, fromMs: wallMs });
+    lastTick = tick;
+  };
+  const listFlashes = () =>
+    shown.filter(({ fromMs }, at) => (shown[at + 1]?.fromMs ?? Infinity) - fromMs < 1200);
+  /** Returns the rules whose captions were shown long enough to read, in order. */
+  const play = (seconds: number): string => {
+    const shownMs = new Map<string, number>();
+    for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
+      paint((wallMs += FRAME_MS));
+      const { phrase, us } = getCaption();
+      recordCaption(phrase);
+      const id = `${phrase.key}.${us}`;
+      shownMs.set(id, (shownMs.get(id) ?? 0) + FRAME_MS);
+    }
+    return [...shownMs]
+      .filter(([id, ms]) => id.startsWith('say.') && ms >= READABLE_MS)
+      .map(([id]) => id.split('.')[1])
+      .join(' ');
+  };
+  return { session, player: stores.player, play, getCaption, shown, listFlashes, sentences };
+}
+
