@@ -17,6 +17,8 @@ export const screenReaderTexts = {
   'stage.twin.noMessage': 'No messages are in flight.',
   'stage.twin.records': 'Records, watches and countdowns',
   'stage.twin.watches': 'watches {{node}}',
+  'stage.twin.supervises': 'supervises the other workers',
+  'stage.twin.leading': 'leading',
   'stage.twin.timeLeft': '{{time}} left',
   'stage.twin.links': 'Network links',
   'stage.twin.whole': 'All links are up.',

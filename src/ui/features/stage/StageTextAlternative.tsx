@@ -95,8 +95,8 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
       </ul>
       {records.length > 0 && (
         <ul aria-label={t('stage.twin.records')}>
-          {records.map((line) => (
-            <li key={line}>{line}</li>
+          {records.map((line, at) => (
+            <li key={at}>{line}</li>
           ))}
         </ul>
       )}
