@@ -202,9 +202,9 @@ export type NodeRingMark =
       readonly word: string;
     };
 
-/** A counter, a vote, a watch, or a discarded (`swallowed`) or rejected (`refused`) number in a label. */
+/** A counter, a vote, a watch, or a discarded (`swallowed`) number in a label. */
 export interface LabelChipMark {
-  readonly what: 'count' | 'swallowed' | 'refused' | 'backs' | 'watch';
+  readonly what: 'count' | 'swallowed' | 'backs' | 'watch';
   readonly text: string;
   /** Replaces a text that does not fit. */
   readonly short?: string;
@@ -213,7 +213,7 @@ export interface LabelChipMark {
 
 /** The main value that a node holds, such as its wave or its fencing token. */
 export interface NodeValueMark {
-  readonly what: 'token' | 'door';
+  readonly what: 'token';
   readonly text: string;
   /** The algorithm's text key for the number's legend entry, or an empty string. */
   readonly word: string;
@@ -256,7 +256,7 @@ export interface NodeLabelMark {
   /** A remark that is shown only if there is room, such as "was the leader". */
   readonly note: string;
   readonly countdown: (CountdownMark & { readonly title: string; readonly note: string }) | null;
-  /** What the node believes. It replaces every other part except the vote count. */
+  /** What the node believes. It replaces every other part except the vote count and the counters. */
   readonly statement: {
     readonly title: string;
     readonly isAlarm: boolean;

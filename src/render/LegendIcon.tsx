@@ -163,7 +163,6 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   window: () => renderRing('node-ring--window', 0.6),
   arc: () => renderRing('node-ring--arc', 0.6),
   token: (text) => renderText(text || '7'),
-  door: () => renderText('7'),
   sight: () => (
     <g>
       <path className="sight" d="M-13 0H13" />

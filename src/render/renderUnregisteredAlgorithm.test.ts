@@ -190,9 +190,9 @@ describe('toy service algorithm', () => {
     expect(waits.plate?.text).toBe('abcdefg');
     expect(waits.label?.chips).toEqual([{ what: 'swallowed', text: 'discarded 3', alarm: false }]);
     const bank = getNode(scene, TOY_BANK_ID);
-    expect(bank.plate).toMatchObject({ what: 'door', text: '40' });
+    expect(bank.plate).toMatchObject({ what: 'token', text: '40' });
     expect(bank.label?.chips).toEqual([
-      { what: 'refused', text: 'rejected 1', alarm: true },
+      { what: 'count', text: 'rejected 1', alarm: true },
       { what: 'count', text: 'charged 1', alarm: false },
     ]);
     expect(getNode(scene, 'n1').label?.cells).toEqual({
@@ -218,7 +218,7 @@ describe('toy service algorithm', () => {
     expect(getTextsByClass(svg, 'cell-term').slice(0, 3)).toEqual(['40', '50', '']);
     expect(findVisibleByClass(svg, 'sight')[0]?.attributes.get('d')).toMatch(/^M.*Q/);
     expect(buildStageLegend(scene).legend).toEqual(
-      expect.arrayContaining(['token', 'door', 'sight', 'tie']),
+      expect.arrayContaining(['token', 'sight', 'tie']),
     );
   });
 

@@ -277,12 +277,9 @@ export class ReferenceSimulation {
       this.kernel.view,
       node.id,
     );
-    // A node shows only one number. In order of preference, it is the highest fencing token that a
-    // resource has seen, or the node's own token.
-    const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
     const held = decorations.find((one) => one.kind === 'token');
     const token = held === undefined || held.isName === true ? null : held.value;
-    return String(door ?? token ?? '');
+    return String(token ?? '');
   }
 
   private votesOf(node: NodeView): string {

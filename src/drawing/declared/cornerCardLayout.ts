@@ -10,10 +10,10 @@ import { formatRecordText, measureText, sliceBox, stackTexts } from '../records/
 import type { RecordCardMark } from '../records/types';
 import type { DeclaredLayout } from './types';
 
-const CORNER_WIDTH = 208;
+const CORNER_WIDTH = 196;
 const CORNER_ROWS = 2;
 const HEADING_HEIGHT = 32;
-const ROW_HEIGHT = 40;
+const ROW_HEIGHT = 44;
 const [MIN_STRIP_WIDTH, MAX_STRIP_WIDTH] = [280, 360];
 /** In a lower view, the cluster needs all the space. */
 const MIN_VIEW_HEIGHT = 300;

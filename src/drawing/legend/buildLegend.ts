@@ -129,7 +129,7 @@ function collectLabelPart(
   if (what === 'tally' && isShort) collector.add(ring?.kind === 'voters' ? 'tally' : 'agreed');
   if (what !== 'value' || plate === null) return;
   collector.add(plate.what, plate.word, !isShort && plate.name !== '');
-  if (plate.what === 'token') collector.initials.token ??= plate.text;
+  collector.initials.token ??= plate.text;
 }
 
 /** Lists the symbols drawn in one frame of the cluster view, in legend order. */
@@ -224,7 +224,6 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'crashed',
   'held',
   'token',
-  'door',
   'keeps',
   'holds',
   'tick',

@@ -21,7 +21,6 @@ export type LegendKey =
   | 'window'
   | 'arc'
   | 'token'
-  | 'door'
   | 'sight'
   | 'watch'
   | 'watchSilent'

@@ -130,29 +130,31 @@ function createBarPart(bar: CountdownMark, box: Box, fontPx: number): LabelPart 
   return { what: 'bar', text: '', w, isAlarm: false, isShort: false, bar, fontPx };
 }
 
-/** Returns the lines of what a node believes. In a low box, the note is left out first, and then the bar. */
+/** Returns the lines of what a node believes. In a low box, the note is left out first. */
 function fitStatement(
   { id, radius }: NodeDrawingData,
-  { box, tally }: NodeLabelMark,
+  { box, tally, chips }: NodeLabelMark,
   { title, isAlarm, note, bar }: NonNullable<NodeLabelMark['statement']>,
   basePx: number,
 ): Lines {
-  const fit = (what: LabelPart['what'], text: string, width = box.w): readonly LabelPart[] => {
+  const fit = (what: LabelPart['what'], text: string): readonly LabelPart[] => {
     const isBold = isHeading({ what });
     const maxPx = isBold && basePx === ROOMY_FONT_PX ? ROOMY_TITLE_PX : basePx;
-    const fontPx = fitFontPx(text, maxPx, isBold, width);
+    const fontPx = fitFontPx(text, maxPx, isBold, box.w);
     const w = estimateTextWidth(text, fontPx, isBold);
     const part = { what, text, w, fontPx, isAlarm: isAlarm && what === 'title', isShort: false };
-    return w > 0 && (w <= width || what === 'name') ? [part] : [];
+    return w > 0 && (w <= box.w || what === 'name') ? [part] : [];
   };
-  const name = getNodeIdFontPx(id, radius) === 0 ? fit('name', id, box.w / 2) : [];
-  const first = [...name, ...fit('title', title, box.w - getLineWidth(name) - PART_GAP)];
-  const second = tally ? fit('tally', formatVoteTally(tally, false)) : fit('note', note);
-  const third = bar ? [createBarPart(bar, box, basePx)] : [];
-  const kept = (tally ? [first, second, third] : [first, third, second])
+  const name = fit('name', getNodeIdFontPx(id, radius) === 0 ? id : '');
+  const heading = fit('title', title);
+  const votes = fit('tally', tally ? formatVoteTally(tally, false) : '');
+  const counter = fit('chip', chips.find(({ what }) => what === 'count')?.text ?? '');
+  const remark = fit('note', note);
+  const time = bar ? [createBarPart(bar, box, basePx)] : [];
+  const kept = [name, heading, votes, time, counter, remark]
     .filter((line) => line.length > 0)
     .slice(0, Math.max(1, box.h / LABEL_LINE_HEIGHT));
-  return [first, second, third].filter((line) => kept.includes(line));
+  return [name, heading, votes, counter, remark, time].filter((line) => kept.includes(line));
 }
 
 /**
@@ -165,11 +167,12 @@ function fitLines(node: NodeDrawingData, label: NodeLabelMark, fontPx: number): 
   const order = node.glyph === 'crown' ? LEADER_PRIORITIES : PRIORITIES;
   const rows = Math.floor(box.h / LABEL_LINE_HEIGHT);
   if (countdown === null || rows < 2) return fitParts(parts, box, order);
-  const createLine = (what: LabelPart['what'], text: string, w: number): Lines =>
-    w > 0 && w <= box.w ? [[{ what, text, w, isAlarm: false, isShort: false }]] : [];
+  const createLine = (what: LabelPart['what'], text: string, w: number, px = fontPx): Lines =>
+    w > 0 && w <= box.w ? [[{ what, text, w, fontPx: px, isAlarm: false, isShort: false }]] : [];
   const { title, note } = countdown;
+  const titlePx = isRoomy(box) ? fitFontPx(title, ROOMY_TITLE_PX, true, box.w) : fontPx;
   const bar = [
-    ...createLine('countdown', title, estimateTextWidth(title, fontPx, true)),
+    ...createLine('countdown', title, estimateTextWidth(title, titlePx, true), titlePx),
     [createBarPart(countdown, box, fontPx)],
   ];
   const isNeeded = parts

@@ -3,26 +3,18 @@ import type { NodeDecoration } from '../../engine/protocol';
 import { findNodeDecoration } from './timerAndVoteRingMarks';
 import type { LabelChipMark, NodeValueMark } from '../types';
 
-/**
- * Returns a node's main value. The first available one is used: a resource's fencing number, or the
- * node's token. `getName` takes the key of the legend text.
- */
+/** Returns a node's token. `getName` takes the key of the legend text. */
 export function buildNodeValueMark(
   decorations: readonly NodeDecoration[],
   getName: (key: string) => string,
 ): NodeValueMark | null {
-  const create = (
-    what: NodeValueMark['what'],
-    value: number | string,
-    word = '',
-  ): NodeValueMark => ({ what, text: String(value), word, name: getName(word) });
-  const door = findNodeDecoration(decorations, 'door');
-  if (door && door.number !== null) return create('door', door.number, door.label);
   const token = findNodeDecoration(decorations, 'token');
-  return token && !token.isName ? create('token', token.value, token.label) : null;
+  if (token === undefined || token.isName) return null;
+  const { value, label: word = '' } = token;
+  return { what: 'token', text: String(value), word, name: getName(word) };
 }
 
-/** Lists a node's counters, vote, watch and rejected numbers, in the algorithm's order. */
+/** Lists a node's counters, vote, watch and discarded numbers, in the algorithm's order. */
 export function buildNodeLabelChips(
   decorations: readonly NodeDecoration[],
   translate: (key: string) => string,
@@ -39,8 +31,6 @@ export function buildNodeLabelChips(
     }
     if (one.kind === 'token' && one.swallowed !== undefined)
       return [{ what: 'swallowed', text: `discarded ${one.swallowed}`, alarm: false }];
-    if (one.kind === 'door' && one.refused !== undefined)
-      return [{ what: 'refused', text: `rejected ${one.refused}`, alarm: true }];
     return [];
   });
 }

@@ -95,6 +95,20 @@ it.each([390, 240])('shows every text of a store in %i px', (width) => {
   expect(bar!.valueAt!.y < bar!.track.y).toBe(width === 240);
 });
 
+it('wraps a long value, and leaves out a note that does not fit', () => {
+  const lock: RecordCardRow = {
+    id: '',
+    name: 'Lock',
+    note: LONG,
+    owner: 'n3',
+    status: 'leading',
+    value: 'held by session 3',
+  };
+  expect(draw({ ...STORE, rows: [lock] }, 240, 60).rows.map(read)).toEqual([
+    'Lock|n3|held by|session 3',
+  ]);
+});
+
 it('shows an alarm, and why a store is unavailable', () => {
   const card = draw(LEDGER, 314, 54);
   expect([card, ...card.rows].map(read)).toEqual([

@@ -14,6 +14,7 @@ export const BANNER_HEIGHT = 32;
 const HEADING_HEIGHT = 40;
 const CORNER_RADIUS = 14;
 const WARNING_WIDTH = 25;
+const MIN_NAME_WIDTH = 88;
 const MAX_FONT_PX = 22;
 
 interface CardPlacement {
@@ -45,8 +46,8 @@ function layOutColumns(
   const ownerWidth = measure(world.candidates, fontPx) + fontPx + CELL_GAP;
   if (!columns) return { name, owner: name, value: name + limit(ownerWidth, 0, 0.5), end };
   if (columns.hasBars) {
-    const owner = name + limit(measure([format(title)], 16), 0.32, 0.38);
-    return { name, owner, value: owner + limit(ownerWidth, 0.22, 0.3), end };
+    const owner = name + limit(Math.max(MIN_NAME_WIDTH, measure([format(title)], 16)), 0.33, 0.39);
+    return { name, owner, value: owner + limit(ownerWidth + CELL_GAP / 2, 0.22, 0.3), end };
   }
   const valueWidth = Math.max(
     measure([columns.value, ...rows.map((row) => row.valueNote)].map(format), 14),

@@ -5,7 +5,7 @@ import { MIN_FONT_PX, estimateTextWidth } from '../fontMetrics';
 import { buildCountdownMark, layOutCountdown } from '../nodes/countdownBars';
 import type { Box, CountdownLayout } from '../types';
 import { buildBoxPath, buildRowCrownPath } from './recordShapes';
-import { measureText, sliceBox, stackTexts } from './recordTexts';
+import { measureText, sliceBox, stackTexts, wrapText } from './recordTexts';
 import type { StyledText } from './recordTexts';
 import type { RecordContent, RecordRowMark } from './types';
 
@@ -22,8 +22,9 @@ export interface RowStyle {
 
 export const CELL_GAP = 6;
 const NOTE_PX = 14;
+const MIN_HEIGHT_FOR_NOTE = 38;
 const MAX_VALUE_PX = 18;
-const MIN_BAR_BESIDE_VALUE = 52;
+const MIN_WIDTH_FOR_ONE_LINE = 112;
 /** The height of a line of text with a bar below it. */
 const STACK_HEIGHT = 32;
 
@@ -44,7 +45,11 @@ function buildOwnerCell(row: RecordCardRow, box: Box, { fontPx, format }: RowSty
   const texts = stackTexts({ ...box, w: box.w - crownSpace }, name);
   const end = box.x + measureText(texts[0]) + crownSpace;
   const center = { x: end - fontPx / 2, y: box.y + box.h / 2 };
-  const warning: StyledText = { ...styleNote(format(row.warning), true), tone: 'alarm' };
+  const warning: StyledText = {
+    ...styleNote(format(row.warning), true),
+    tone: 'alarm',
+    isOptional: true,
+  };
   return {
     shapes: hasCrown
       ? [{ role: `${crown}-crown`, path: buildRowCrownPath(center, fontPx, crown === 'stale') }]
@@ -64,7 +69,7 @@ function layOutBar(box: Box, longestValue: string, fontPx: number, hasNote: bool
   const isStacked =
     canStack &&
     !hasNote &&
-    (beside.valueAt === null || beside.track.w < MIN_BAR_BESIDE_VALUE) &&
+    (beside.valueAt === null || box.w < MIN_WIDTH_FOR_ONE_LINE) &&
     estimateTextWidth(longestValue, fontPx, true) <= box.w;
   if (!isStacked) return { layout: beside, noteBox: above };
   const layout: CountdownLayout = {
@@ -96,7 +101,7 @@ function buildValueCell(
   const value: StyledText = { text, fontPx, isBold: hasRunOut, tone: hasRunOut ? 'alarm' : 'ink' };
   const { track, valueAt } = layOutBar(box, text, fontPx, false).layout;
   if (!hasRunOut || valueAt === null || note.text !== '')
-    return { shapes: [], texts: stackTexts(box, value, note), bar: null };
+    return { shapes: [], texts: stackTexts(box, ...wrapText(value, box), note), bar: null };
   return {
     shapes: [{ role: 'empty-bar', path: buildBoxPath(track, track.h / 2) }],
     texts: text === '' ? [] : [{ ...value, ...valueAt }],
@@ -116,7 +121,10 @@ export function buildRecordRowMark(
   const nameTexts = stackTexts(
     { x: columns.name, y: box.y + 1, w: columns.owner - CELL_GAP - columns.name, h: box.h - 2 },
     { ...name, isBold: name.isBold || (hasBars && status === 'waiting') },
-    styleNote(format(row.note), name.isBold),
+    {
+      ...styleNote(box.h < MIN_HEIGHT_FOR_NOTE ? '' : format(row.note), name.isBold),
+      isOptional: true,
+    },
   );
   const value = buildValueCell(run, row, sliceBox(box, columns.value, columns.end), style);
   // A short value at the right end leaves its space to the owner.

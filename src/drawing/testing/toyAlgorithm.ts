@@ -179,7 +179,8 @@ function getDecorations(
   if (TOY_CLIENT_IDS.includes(node)) return getClientDecorations(s, node);
   if (node === TOY_BANK_ID) {
     return [
-      { kind: 'door', number: s.door, ...(s.refused !== null && { refused: s.refused }) },
+      { kind: 'token', value: s.door ?? 0 },
+      { kind: 'count', word: 'word.rejected', value: s.refused ?? 0, alarm: s.refused !== null },
       { kind: 'count', word: 'word.charged', value: s.charges, alarm: s.charges > 1 },
     ];
   }

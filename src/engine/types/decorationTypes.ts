@@ -117,13 +117,6 @@ export type NodeDecoration =
   | { readonly kind: 'sight'; readonly to: NodeId; readonly label?: string }
   /** A line to the node that this node is connected to, such as a client's replica. */
   | { readonly kind: 'tie'; readonly to: NodeId; readonly label?: string }
-  /** A fencing check: the highest token seen (null if none yet) and the last token rejected. */
-  | {
-      readonly kind: 'door';
-      readonly number: number | string | null;
-      readonly refused?: number | string;
-      readonly label?: string;
-    }
   /**
    * Shows which candidate this node has voted for or made a promise to. Drawn while the node knows
    * of no leader.

@@ -27,7 +27,6 @@ export const legendTexts = {
   'legend.window': 'waiting for replies',
   'legend.arc': 'time left',
   'legend.token': 'node ID or token',
-  'legend.door': 'highest token accepted',
   'legend.sight': 'watches',
   'legend.watch': 'watches',
   'legend.watchSilent': 'watched node cannot answer',
