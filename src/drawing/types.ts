@@ -256,7 +256,7 @@ export interface NodeLabelMark {
   /** A remark that is shown only if there is room, such as "was the leader". */
   readonly note: string;
   readonly countdown: (CountdownMark & { readonly title: string; readonly note: string }) | null;
-  /** What the node believes. It replaces every other part except the vote count and the counters. */
+  /** What the node believes. It replaces every other part except the vote count. */
   readonly statement: {
     readonly title: string;
     readonly isAlarm: boolean;

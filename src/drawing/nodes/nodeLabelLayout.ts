@@ -133,7 +133,7 @@ function createBarPart(bar: CountdownMark, box: Box, fontPx: number): LabelPart 
 /** Returns the lines of what a node believes. In a low box, the note is left out first. */
 function fitStatement(
   { id, radius }: NodeDrawingData,
-  { box, tally, chips }: NodeLabelMark,
+  { box, tally }: NodeLabelMark,
   { title, isAlarm, note, bar }: NonNullable<NodeLabelMark['statement']>,
   basePx: number,
 ): Lines {
@@ -148,13 +148,12 @@ function fitStatement(
   const name = fit('name', getNodeIdFontPx(id, radius) === 0 ? id : '');
   const heading = fit('title', title);
   const votes = fit('tally', tally ? formatVoteTally(tally, false) : '');
-  const counter = fit('chip', chips.find(({ what }) => what === 'count')?.text ?? '');
   const remark = fit('note', note);
   const time = bar ? [createBarPart(bar, box, basePx)] : [];
-  const kept = [name, heading, votes, time, counter, remark]
+  const kept = [name, heading, votes, time, remark]
     .filter((line) => line.length > 0)
     .slice(0, Math.max(1, box.h / LABEL_LINE_HEIGHT));
-  return [name, heading, votes, counter, remark, time].filter((line) => kept.includes(line));
+  return [name, heading, votes, remark, time].filter((line) => kept.includes(line));
 }
 
 /**

@@ -121,7 +121,7 @@ async function startRun({ scenario, lengthMs }: Case, { seed, nodes, ppm, faults
   });
   for (const node of ids.filter((id) => id.endsWith('1')))
     commands.push({ atMs: 0, do: 'clock', node, ppm });
-  commands.sort((a, b) => a.atMs! - b.atMs!);
+  commands.sort((a, b) => Number(a.atMs) - Number(b.atMs));
   const run = await createTestSession({ ...scenario, nodes, seed, commands });
   run.seekUs((lengthMs + 1000) * 1000);
   return run;
