@@ -44,6 +44,7 @@ export class FigurePainter {
   private readonly lines: SvgElementPool<{ root: CachedSvgElement; parts: CachedSvgElement[] }>;
   private readonly tags: SvgElementPool<{ root: CachedSvgElement }>;
   private readonly texts: TextMarkPainter;
+  private painted: FigureMarks | undefined;
 
   constructor(make: SvgElementFactory, parent: CachedSvgElement) {
     const [lines, tags] = [appendSvgChild(make, parent, 'g'), appendSvgChild(make, parent, 'g')];
@@ -58,7 +59,10 @@ export class FigurePainter {
     this.texts = new TextMarkPainter(make, parent);
   }
 
-  paint({ lines = [], tags = [], texts = [] }: Partial<FigureMarks> = {}): void {
+  paint(figures: FigureMarks | undefined): void {
+    if (figures === this.painted) return;
+    this.painted = figures;
+    const { lines = [], tags = [], texts = [] } = figures ?? {};
     const pools = [this.lines, this.tags, this.texts];
     for (const pool of pools) pool.begin();
     for (const line of lines) {

@@ -15,6 +15,7 @@ function createCard(make: SvgElementFactory, layer: CachedSvgElement) {
     shapes: new SvgElementPool(() => ({ root: appendSvgChild(make, under, 'path') })),
     texts: new TextMarkPainter(make, root),
     bars: new CountdownBarPainter(make, root),
+    paintedTexts: null as object | null,
   };
 }
 
@@ -47,15 +48,22 @@ export class RecordCardPainter {
   }
 
   private paintCard(card: StageScene['cards'][number]): void {
-    const { root, shapes, texts, bars } = this.cards.next();
+    const elements = this.cards.next();
+    const { root, shapes, texts, bars } = elements;
+    bars.begin();
+    for (const { bar } of card.rows) if (bar) bars.add(bar.mark, bar);
+    bars.end();
+    // A card keeps its list of texts while only its bars change.
+    if (elements.paintedTexts === card.texts) return;
+    elements.paintedTexts = card.texts;
     root.set('class', card.isUnavailable ? 'records is-unavailable' : 'records');
-    for (const pool of [shapes, texts, bars]) pool.begin();
+    for (const pool of [shapes, texts]) pool.begin();
     for (const part of [card, ...card.rows]) {
       for (const { role, path } of part.shapes)
         shapes.next().root.set('class', `record-${role}`).set('d', path);
       for (const text of part.texts) texts.add(text);
     }
-    for (const { bar } of card.rows) if (bar) bars.add(bar.mark, bar);
-    for (const pool of [shapes, texts, bars]) pool.end();
+
+    for (const pool of [shapes, texts]) pool.end();
   }
 }

@@ -4,11 +4,11 @@ import type { RunView } from '../../../session/types';
 import { trimSegment } from '../../geometry';
 import type { NodeLayout } from '../../layout/nodeLayout';
 import { buildPanelMark } from '../../records/panelMarks';
-import { buildRecordCardMark } from '../../records/recordCardMarks';
 import type { Box, NodeDrawingData, Point, StageScene, StageViewOptions } from '../../types';
 import { areApart, buildTear } from '../figures';
 import type { ServerRow } from './serverRow';
 import { drawServerRow, isBetweenServers, layOutServerRow } from './serverRow';
+import { buildStoreCard } from './storeCard';
 import { getConnection, getLaneStyle } from './storeLanes';
 
 const PADDING = 7;
@@ -123,7 +123,7 @@ export function addSmallStore(
     panels: [...scene.panels, buildPanelMark(store, { box, textBox: row.textBox }, view.words)],
     cards: [
       ...scene.cards,
-      buildRecordCardMark(run, card, { box: cardBox, rows, headingHeight: 0 }, view.words),
+      buildStoreCard(run, card, { box: cardBox, rows, headingHeight: 0 }, view.words),
     ],
     figures: {
       lines: [...servers.lines, ...lanes, ...lines],

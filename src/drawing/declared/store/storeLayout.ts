@@ -3,14 +3,15 @@ import type { StorePanel } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
 import { buildPanelMark } from '../../records/panelMarks';
-import { buildRecordCardMark } from '../../records/recordCardMarks';
 import { formatRecordText } from '../../records/recordTexts';
 import type { Box, StageScene, StageViewOptions, TextMark } from '../../types';
 import { mergeFoldedMessages } from '../figures';
+import { createMemo } from '../frameMemo';
 import type { LayoutFrame } from '../types';
 import { getCompactStoreFrame } from './compactStoreLayout';
 import { drawServerRow, isBetweenServers } from './serverRow';
 import { hideIdleRings } from './smallStore';
+import { buildStoreCard, getStore } from './storeCard';
 import type { StoreArrangement } from './storeGeometry';
 import { arrangeStore, isSingleRecord, measureStore } from './storeGeometry';
 import { LaneMarks } from './storeLanes';
@@ -28,7 +29,8 @@ function buildRuleTexts(texts: readonly string[], { x, y, w }: Box): readonly Te
   });
 }
 
-function drawStore(
+/** Draws the marks that stay the same between two events. */
+function drawPaperAndLines(
   run: RunView,
   view: StageViewOptions,
   store: StorePanel,
@@ -36,7 +38,7 @@ function drawStore(
   layout: StoreArrangement,
   scene: StageScene,
 ): Partial<StageScene> {
-  const { paper, cardBox, headingHeight, rowHeight, ruleBox, folded } = layout;
+  const { paper, ruleBox, folded } = layout;
   const { words } = view;
   const servers = drawServerRow(run, view, store, layout.servers, scene.nodes);
   const lanes = new LaneMarks(run, view, store, slots, layout);
@@ -57,22 +59,8 @@ function drawStore(
     rule[0] &&
     titleWidth + estimateTextWidth(rule[0], MIN_FONT_PX) <= textBox.w;
   const panel = isRuleOnPaper ? { ...store, details: rule.slice(0, 1) } : store;
-  const rows = isSingleRecord(store) ? store.card.rows : slots.flatMap(({ row }) => row ?? []);
-  const hidden = store.card.rows.length - rows.length;
   return {
-    nodes: hideIdleRings(store, scene.nodes),
-    messages: mergeFoldedMessages(scene.messages, folded).map((mark) =>
-      mark.form === 'tick' || isBetweenServers(store, mark) ? { ...mark, isOnLine: true } : mark,
-    ),
     panels: [buildPanelMark(panel, { box: paper, textBox }, words)],
-    cards: [
-      buildRecordCardMark(
-        run,
-        store.card,
-        { box: cardBox, rows, folded: hidden, headingHeight, rowHeight },
-        words,
-      ),
-    ],
     figures: {
       lines: [...servers.lines, ...lanes.lines, ...lanes.arrows],
       tags: [...servers.tags, ...lanes.tags],
@@ -83,19 +71,61 @@ function drawStore(
   };
 }
 
-export function storeLayout(run: RunView, view: StageViewOptions): LayoutFrame | null {
+const linesMemo = createMemo<Partial<StageScene>>();
+const frameMemo = createMemo<LayoutFrame>();
+
+function createFrame(run: RunView, view: StageViewOptions, store: StorePanel): LayoutFrame {
   const { world } = run;
-  const store = run.algorithm.presentation.store?.(world);
-  if (store === undefined) return null;
   if (view.isBare || view.width < MIN_SIZE.width || view.height < MIN_SIZE.height)
     return getCompactStoreFrame(run, view, store);
   const all = listSlots(world, store, isSingleRecord(store) ? [] : store.card.rows);
   const { places, foldedPlaces, shownServers } = measureStore(world, view, store);
   const slots = foldSlots(world, view, store, all, all.length > places ? foldedPlaces : places);
+  const rows = isSingleRecord(store) ? store.card.rows : slots.flatMap(({ row }) => row ?? []);
+  const folded = store.card.rows.length - rows.length;
   const frame: LayoutFrame<StoreArrangement> = {
     key: [...shownServers, ...slots.map(({ row, node }) => node ?? (row ? '-' : '+'))].join(' '),
     arrange: () => arrangeStore(world, view, store, slots),
-    draw: (layout, scene) => drawStore(run, view, store, slots, layout, scene),
+    draw: (layout, scene, positions) => {
+      const { cardBox: box, headingHeight, rowHeight } = layout;
+      return {
+        ...linesMemo(run, [frame, positions], () =>
+          drawPaperAndLines(run, view, store, slots, layout, scene),
+        ),
+        nodes: hideIdleRings(store, scene.nodes),
+        messages: mergeFoldedMessages(scene.messages, layout.folded).map((mark) =>
+          mark.form === 'tick' || isBetweenServers(store, mark)
+            ? { ...mark, isOnLine: true }
+            : mark,
+        ),
+        cards: [
+          buildStoreCard(
+            run,
+            store.card,
+            { box, rows, folded, headingHeight, rowHeight },
+            view.words,
+          ),
+        ],
+      };
+    },
   };
   return frame;
+}
+
+export function storeLayout(run: RunView, view: StageViewOptions): LayoutFrame | null {
+  const store = getStore(run);
+  if (store === undefined) return null;
+  const { width, height, isBare, chooseLayout, selected, gathered, pickedLink, words } = view;
+  const inputs = [
+    store,
+    width,
+    height,
+    isBare,
+    chooseLayout,
+    selected,
+    gathered,
+    pickedLink,
+    words,
+  ];
+  return frameMemo(run, inputs, () => createFrame(run, view, store));
 }
