@@ -5,7 +5,15 @@
  */
 import { layOutCountdown } from '../drawing/nodes/countdownBars';
 import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../drawing/nodes/nodeLabelLayout';
-import type { Box, NodeLogEntriesMark, NodeDrawingData, StageScene } from '../drawing/types';
+import type {
+  Box,
+  NodeLogEntriesMark,
+  CountdownLayout,
+  CountdownMark,
+  NodeDrawingData,
+  NodeLabelMark,
+  StageScene,
+} from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { CountdownBarPainter } from './countdownBarPainter';
@@ -17,6 +25,7 @@ interface LabelElements {
   readonly cells: LogCellPainter;
   readonly bars: CountdownBarPainter;
   key: string;
+  bar: (CountdownLayout & { readonly mark: CountdownMark }) | null;
 }
 
 export class NodeLabelPainter {
@@ -50,6 +59,7 @@ export class NodeLabelPainter {
       cells: new LogCellPainter(this.make, root),
       bars: new CountdownBarPainter(this.make, root),
       key: '',
+      bar: null,
     };
     this.parts.set(id, created);
     return created;
@@ -60,16 +70,27 @@ export class NodeLabelPainter {
     const parts = this.getElements(node.id);
     parts.root.show(label !== null);
     if (label === null) return;
-    const key = JSON.stringify([label, node.plate, node.radius]);
-    if (key === parts.key) return;
+    const { statement } = label;
+    const bar = statement?.bar;
+    // A running bar does not move the texts.
+    const still = bar ? { ...label, statement: { ...statement, bar: bar.longestValue } } : label;
+    const key = JSON.stringify([still, node.plate, node.radius]);
+    if (key !== parts.key) this.paintTexts(parts, node, label);
     parts.key = key;
+    parts.bars.begin();
+    if (parts.bar) parts.bars.add(bar ?? parts.bar.mark, parts.bar);
+    parts.bars.end();
+  }
+
+  private paintTexts(parts: LabelElements, node: NodeDrawingData, label: NodeLabelMark): void {
+    parts.bar = null;
     parts.texts.begin();
     parts.cells.begin();
-    parts.bars.begin();
     for (const box of getNodeLabelBoxes(node)) {
       const cells = box.what === 'cells' ? label.cells : null;
       if (cells !== null) paintCells(parts, cells, box);
-      if (box.bar) parts.bars.add(box.bar, layOutCountdown(box.bar.longestValue, box, box.fontPx));
+      if (box.bar)
+        parts.bar = { mark: box.bar, ...layOutCountdown(box.bar.longestValue, box, box.fontPx) };
       if (box.text === '') continue;
       const x = box.x + (cells ? cells.terms.length * LOG_CELL_SIZE + 2 : 0);
       parts.texts
@@ -79,7 +100,6 @@ export class NodeLabelPainter {
     }
     parts.texts.end();
     parts.cells.end();
-    parts.bars.end();
   }
 }
 

@@ -6,6 +6,7 @@ import { BANNER_HEIGHT, buildRecordCardMark } from '../../records/recordCardMark
 import type { NodeDrawingData, StageScene } from '../../types';
 import { foldServers } from '../store/serverRow';
 import { addSmallStore, arrangeSmallStore } from '../store/smallStore';
+import { getStore } from '../store/storeCard';
 import type { DeclaredLayout } from '../types';
 import { amendLabel } from './amendLabel';
 import { arrangeCluster } from './arrangeCluster';
@@ -30,7 +31,7 @@ export const panelLayout: DeclaredLayout = (run, view) => {
   if (card === undefined) return null;
   const { world } = run;
   const { words } = view;
-  const declared = run.algorithm.presentation.store?.(world);
+  const declared = getStore(run);
   // Where the store's own servers are the candidates, they form the disc.
   const store = declared?.nodes.some((id) => world.node(id).candidate) ? undefined : declared;
   const crowd = Math.max(0, world.candidates.length - 5) * HEIGHT_PER_CANDIDATE;

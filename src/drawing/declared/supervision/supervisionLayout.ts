@@ -14,6 +14,7 @@ import { createFixedPlan, getFoldRank, listUnfolded, mergeFoldedMessages } from 
 import { foldServers } from '../store/serverRow';
 import type { SmallStoreArrangement } from '../store/smallStore';
 import { addSmallStore, arrangeSmallStore } from '../store/smallStore';
+import { getStore } from '../store/storeCard';
 import type { DeclaredLayout } from '../types';
 import { placeLabelBelow, placeSupervisorLabel, placeWorkerLabel } from './columnGeometry';
 import { findMessageArc } from './messageArcs';
@@ -124,7 +125,7 @@ function arrange(
 
 /** Returns null if the store's servers are drawn without it: as the workers, or in a view that is too low. */
 function fitStore({ world, algorithm }: RunView, view: StageViewOptions, bounds: Box) {
-  const store = algorithm.presentation.store?.(world);
+  const store = getStore(run);
   if (!store || store.nodes.some((id) => world.node(id).candidate)) return null;
   const small = arrangeSmallStore(
     store,
