@@ -10,46 +10,26 @@ import type { PaperMark, PartitionTintMark, Point } from './types';
  */
 const TINT_MARGIN_PX = 1;
 
-/**
- * Returns the side of a network partition that holds a majority of the coordination service's
- * servers. Returns null if there is no service or no such side.
- */
-function findServiceMajorityGroup(
-  { places }: NodeLayoutTopology,
-  { groupOf }: NodeLayout,
-): number | null {
-  const service = [...places].flatMap(([id, place]) => (place === 'service' ? [id] : []));
-  const groups = service.map((id) => groupOf.get(id));
-  const most = groups.find((one) => 2 * groups.filter((g) => g === one).length > service.length);
-  return most ?? null;
-}
-
-/**
- * Builds the background colors that distinguish the sides of a network partition. If one side holds
- * a majority of the service's servers, only the other sides are colored.
- */
+/** Builds the background colors that distinguish the sides of a network partition. */
 export function buildGroupTints(
-  topology: NodeLayoutTopology,
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
 ): readonly PartitionTintMark[] {
   // In a topology, the cut edges already show the partition.
   if (!plan.tinted || plan.graph) return [];
-  const served = findServiceMajorityGroup(topology, plan);
   // The colored background ends just before the node labels begin.
   const radius = plan.clearance + (plan.detail === 'dots' ? 0 : TINT_MARGIN_PX);
   return [...positions].flatMap(([id, { x, y }]) => {
     const group = plan.groupOf.get(id);
-    if (group === undefined || group === served) return [];
+    if (group === undefined) return [];
     const own = plan.radii?.get(id);
-    return [{ group, apart: served !== null, x, y, radius: own === undefined ? radius : own + 5 }];
+    return [{ group, x, y, radius: own === undefined ? radius : own + 5 }];
   });
 }
 
-/** Returns the disc of a full mesh, or the sheet under a grid or under a service's servers. */
+/** Returns the disc of a full mesh, or the sheet under a grid. */
 export function buildPaperMark(topology: NodeLayoutTopology, plan: NodeLayout): PaperMark | null {
-  const { layout, places, main, ids } = topology;
-  const members = layout === 'tiers' ? ids.filter((id) => places.get(id) === 'service') : main;
+  const members = topology.main;
   if (hasEdges(topology) || members.length < 2) return null;
   const { x, y, radius: ry, wide } = plan.table;
   const rx = ry * wide;

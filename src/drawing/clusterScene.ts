@@ -4,7 +4,6 @@
  */
 import type { NodeId, NodeView } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistoryIndex';
-import { listServers } from '../measure/clusterStatus';
 import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/collections/getOwnProperty';
 import { chooseBareLayout, chooseNodeLayout, getClusterTopology } from './layout/chooseNodeLayout';
@@ -113,9 +112,7 @@ export function getLayoutKey(topology: NodeLayoutTopology, view: StageViewOption
     const given = getOwnProperty(view.positions, id);
     if (given !== undefined) positions += `${id}@${given.join(',')}`;
   }
-  let places = '';
-  for (const [id, place] of topology.places) places += `${id}:${place} `;
-  return `${topology.layout} ${topology.isChain} ${topology.hasCountdowns};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}${view.present === true ? 'p' : ''}${view.chooseLayout ? 's' : ''}${view.isBare ? 'b' : ''};${positions}`;
+  return `${topology.layout} ${topology.isChain} ${topology.hasCountdowns};${topology.ids.join(' ')};${topology.main.join(' ')};${groups};${view.width}x${view.height}${view.present === true ? 'p' : ''}${view.chooseLayout ? 's' : ''}${view.isBare ? 'b' : ''};${positions}`;
 }
 
 function getCachedLayout(
@@ -203,13 +200,9 @@ function getLabelPlacements(
 function createIdleLinkFilter({
   layout,
   main,
-  places,
 }: NodeLayoutTopology): (a: NodeId, b: NodeId) => boolean {
-  if (layout === 'tiers') {
-    return (a, b) => places.get(a) === 'service' && places.get(b) === 'service';
-  }
-  if (layout === 'circle') return (a, b) => !places.has(a) && !places.has(b);
   const index = new Map(main.map((id, at) => [id, at]));
+  if (layout === 'circle') return (a, b) => index.has(a) && index.has(b);
   return (a, b) => {
     const apart = Math.abs((index.get(a) ?? 0) - (index.get(b) ?? 0));
     return index.has(a) && index.has(b) && (apart === 1 || apart === main.length - 1);
@@ -236,16 +229,9 @@ function getLinkMarks(
     last.key === key;
   if (isSame) return last.marks;
   const idle = createIdleLinkFilter(topology);
-  const { algorithm, world } = run;
-  // True if the candidates are clients of a coordination service and no workload is running. Such
-  // clients never message each other.
-  const areClients = algorithm.workload === undefined && listServers(run).length > 0;
-  const strangers = (a: NodeId, b: NodeId): boolean =>
-    areClients && world.node(a).candidate && world.node(b).candidate;
-  const marks = buildNetworkLinkMarks(world, plan, positions, {
+  const marks = buildNetworkLinkMarks(run.world, plan, positions, {
     idle,
     isRing: topology.layout === 'ring',
-    strangers,
     networkRules,
     picked,
   });
@@ -383,7 +369,7 @@ export function buildClusterScene(
       width: plan.partitionGap.width * (view.glide?.progress ?? 1),
     },
     partitionBorder: drawsNetwork ? [] : getPartitionBorder(plan),
-    grounds: buildGroupTints(topology, plan, positions),
+    grounds: buildGroupTints(plan, positions),
     links: drawsNetwork ? [] : getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
     ring:
       topology.layout === 'ring' && !drawsNetwork

@@ -126,8 +126,6 @@ export interface PartitionGapMark {
  */
 export interface PartitionTintMark {
   readonly group: number;
-  /** True if the node cannot reach a majority of the coordination service's servers. */
-  readonly apart: boolean;
   readonly x: number;
   readonly y: number;
   readonly radius: number;

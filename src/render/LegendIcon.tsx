@@ -222,7 +222,6 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   partition: () => <path className="stage-gap-edge" d="M-6 -8L-2 -3L-6 2L-2 8M2 -8L6 -3L2 2L6 8" />,
   oneWay: () => <path className="stage-link stage-link--open" d="M-9 0H9M4 -5L9 0L4 5" />,
   ground: () => <circle className="stage-ground stage-ground--0" r={8} />,
-  apart: () => <circle className="stage-ground stage-ground--apart" r={8} />,
   crashed: () => renderStatusSymbol('crashed'),
   paused: () => renderStatusSymbol('paused'),
   held: () => renderStatusSymbol('held'),

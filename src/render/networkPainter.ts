@@ -167,12 +167,7 @@ export class NetworkPainter {
     for (const ground of scene.grounds) {
       this.tints
         .next()
-        .root.set(
-          'class',
-          ground.apart
-            ? 'stage-ground stage-ground--apart'
-            : `stage-ground stage-ground--${ground.group % 6}`,
-        )
+        .root.set('class', `stage-ground stage-ground--${ground.group % 6}`)
         .set('cx', ground.x)
         .set('cy', ground.y)
         .set('r', ground.radius);

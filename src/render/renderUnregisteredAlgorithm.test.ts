@@ -71,32 +71,18 @@ function getTextsByClass(svg: FakeSvgElement, name: string): readonly string[] {
 }
 
 describe('toy service algorithm', () => {
-  it('places the service above its clients, with the bank at the side', () => {
-    const scene = buildSceneAt(10_000);
-    const low = Math.max(...TOY_STORE_NODE_IDS.map((id) => getNode(scene, id).y));
-    const high = Math.min(...TOY_CLIENT_IDS.map((id) => getNode(scene, id).y));
-    expect(high - low).toBeGreaterThan(100);
-    const bank = getNode(scene, TOY_BANK_ID);
-    for (const node of scene.nodes)
-      if (node.id !== TOY_BANK_ID) expect(node.x).toBeLessThan(bank.x - 60);
-    const [a, b, c] = TOY_STORE_NODE_IDS.map((id) => getNode(scene, id));
-    expect(a!.x).toBeLessThan(b!.x);
-    expect(b!.x).toBeLessThan(c!.x);
-    // The middle server is drawn out of line, so that it does not cover the link between the other
-    // two.
-    expect(a!.y - b!.y).toBeGreaterThan(20);
-    expect(a!.y).toBeCloseTo(c!.y, 6);
-  });
+  it.each([920, 390])(
+    'puts all nodes on the disc at a width of %i, because it declares no store',
+    (width) => {
+      const { nodes, table } = buildSceneAt(10_000, { width });
+      for (const { x, y, radius } of nodes) {
+        expect(Math.hypot(x - table.x, y - table.y)).toBeCloseTo(table.radius);
+        expect(radius).toBeGreaterThanOrEqual(9);
+      }
+    },
+  );
 
-  it('places the bank at the top on a phone and keeps nodes large enough', () => {
-    const scene = buildSceneAt(10_000, { width: 390, height: 390 });
-    const bank = getNode(scene, TOY_BANK_ID);
-    for (const node of scene.nodes)
-      if (node.id !== TOY_BANK_ID) expect(node.y).toBeGreaterThan(bank.y);
-    for (const node of scene.nodes) expect(node.radius).toBeGreaterThanOrEqual(9);
-  });
-
-  it('distinguishes node kinds by glyph and label, and draws links only between replicas', () => {
+  it('distinguishes node kinds by glyph and label', () => {
     const scene = buildSceneAt(10_000);
     expect(scene.nodes.map((node) => node.kind)).toEqual([
       'store',
@@ -110,7 +96,6 @@ describe('toy service algorithm', () => {
       expect.arrayContaining(['kind.store', 'kind.client', 'kind.bank', 'tie']),
     );
     expect(buildStageLegend(scene).legendWords['kind.bank']).toBe('kind.bank');
-    expect(scene.links.map(({ a, b }) => `${a}${b}`)).toEqual(['n1n2', 'n1n3', 'n2n3']);
     expect(['n1', 'n4'].map((id) => getNode(scene, id).label?.title)).toEqual(['Store', '']);
   });
 

@@ -122,7 +122,7 @@ export function buildPresentation(definition: LayeredDefinition): Presentation {
     variables: listStateVariables,
     decorations: () => [],
     sentences: buildCaptionFunctions(rules, getCaptionValues),
-    layout: Object.keys(nodeKinds).length > 1 ? 'tiers' : 'circle',
+    layout: 'circle',
     ...about,
     ...inferred?.hooks,
     ...hooks,

@@ -20,9 +20,6 @@ const MIN_NODE_RADIUS = 20.5;
 /** Step size when searching for the best circle radius, in px. */
 const RADIUS_STEP = 6;
 const MIN_CIRCLE_RADIUS = 48;
-/** If a row has less than this width per node (px), its nodes are staggered over two rows. */
-const MIN_TIER_SPACING = 64;
-const STAGGER_HEIGHT = 76;
 
 export function chooseLessonNodeLayout(
   topology: NodeLayoutTopology,
@@ -72,12 +69,7 @@ function enlargeNodes(topology: NodeLayoutTopology, stage: StageLayoutOptions): 
     const usual = computeNodeLayout(topology, stage, label, true);
     if (usual.detail === 'dots') return null;
     const enlarged = { ...usual, nodeRadius: MIN_NODE_RADIUS, clearance };
-    const isCrowdedTier =
-      topology.layout === 'tiers' && width < topology.main.length * MIN_TIER_SPACING;
-    const plans = isCrowdedTier
-      ? [staggerTier(enlarged, topology, stage)]
-      : listCircleSizes(enlarged, topology, stage);
-    for (const plan of plans) {
+    for (const plan of listCircleSizes(enlarged, topology, stage)) {
       if (doNodesTouch(plan)) continue;
       const places = placeNodeLabels(plan, ids, width, height);
       const conflicts = countNodeLabelConflicts(plan, places, ids, width, height);
@@ -94,16 +86,12 @@ function listCircleSizes(
   topology: NodeLayoutTopology,
   stage: StageLayoutOptions,
 ): readonly NodeLayout[] {
-  const { main, places } = topology;
-  const { table, clearance } = plan;
+  const { main } = topology;
+  const { table } = plan;
   if (table.radius === 0 || main.length < 2) return [plan];
   const { x, y } = table;
   const { width, height } = stage;
-  const toOtherNodes = [...plan.positions]
-    .filter(([id]) => places.has(id))
-    .map(([, at]) => Math.hypot(at.x - x, at.y - y) - clearance);
-  const largest =
-    Math.min(x, y, width - x, height - y, ...toOtherNodes) - plan.nodeRadius * CROWN_REACH;
+  const largest = Math.min(x, y, width - x, height - y) - plan.nodeRadius * CROWN_REACH;
   const plans: NodeLayout[] = [];
   for (let radius = largest; radius >= MIN_CIRCLE_RADIUS; radius -= RADIUS_STEP) {
     const positions = new Map(plan.positions);
@@ -115,26 +103,6 @@ function listCircleSizes(
     plans.push({ ...plan, radius, positions, table: { x, y, radius, wide: 1 } });
   }
   return plans;
-}
-
-/** Staggers the main row of nodes into a zigzag, keeping their left-to-right order. */
-function staggerTier(
-  plan: NodeLayout,
-  { main }: NodeLayoutTopology,
-  stage: StageLayoutOptions,
-): NodeLayout {
-  const positions = new Map(plan.positions);
-  const outward = new Map(plan.outward);
-  const inset = plan.clearance + 2 * RADIUS_STEP;
-  const spacing = (stage.width - 2 * inset) / (main.length - 1);
-  const bottom = stage.height - inset - plan.label.h;
-  main.forEach((id, index) => {
-    if (Object.hasOwn(stage.positions, id)) return;
-    const isRaised = index % 2 === 0;
-    positions.set(id, { x: inset + index * spacing, y: bottom - (isRaised ? STAGGER_HEIGHT : 0) });
-    outward.set(id, { x: 0, y: isRaised ? -1 : 1 });
-  });
-  return { ...plan, positions, outward };
 }
 
 function doNodesTouch({ positions, nodeRadius }: NodeLayout): boolean {

@@ -2,7 +2,6 @@
  * Chooses the node layout with the largest labels that do not overlap. Both the width and the
  * height of the drawing area limit the choice.
  */
-import type { Presentation, NodeKindPlacement, NodeId } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import type { NodeLabelSize } from '../nodes/labelSizes';
 import {
@@ -14,7 +13,6 @@ import {
 import { countNodeLabelConflicts, placeNodeLabels } from '../nodes/nodeLabelPlacement';
 import { computeNodeLayout } from './nodeLayout';
 import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
-import type { Point } from '../types';
 
 /**
  * Minimum radius of the circle of nodes, as a fraction of the drawing area's shorter side. A
@@ -27,39 +25,20 @@ const MIN_PRESENTED_RADIUS_RATIO = 0.3;
 /** If nodes would shrink below this radius (px), smaller labels are used instead. */
 const MIN_COMFORTABLE_NODE_RADIUS = 13;
 
-/** Nodes in different tiers that are closer than this (px) cannot be clicked separately. */
-const MIN_TIER_DISTANCE = 24;
-
 /** In a large cluster, label placement is tested for only every nth node. */
 const LABEL_SAMPLE_INTERVAL = 8;
 
-function getKindRegion(face: Presentation, kind: string): NodeKindPlacement {
-  return face.kinds?.[kind]?.place ?? 'main';
-}
-
-/**
- * Collects the inputs for node layout: the nodes, their sides of any partition, and the screen
- * region that each node belongs in.
- */
+/** Collects the inputs for node layout: the nodes, their order and their sides of any partition. */
 export function getClusterTopology(run: RunView): NodeLayoutTopology {
   const { world } = run;
   const { presentation } = run.algorithm;
-  const places = new Map<NodeId, NodeKindPlacement>();
-  if (presentation.kinds !== undefined) {
-    for (const id of world.ids) {
-      const place = getKindRegion(presentation, world.node(id).kind);
-      if (place !== 'main') places.set(id, place);
-    }
-  }
-  const main = world.ids.filter((id) => !places.has(id));
   const order =
     presentation.layout === 'ring'
       ? presentation.ring?.order?.(world)
       : presentation.chain?.(world);
   return {
     ids: world.ids,
-    main: order === undefined ? main : order.filter((id) => main.includes(id)),
-    places,
+    main: order === undefined ? world.ids : [...new Set([...order, ...world.ids])],
     groups: world.groups,
     layout: presentation.layout,
     isChain: presentation.chain !== undefined,
@@ -79,23 +58,13 @@ function getCandidateLayouts(
   const { width } = stage;
   const hasFullLabels = getLabelDetailLevelForNodeCount(topology.ids.length) === 'words';
   const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
-  if (topology.layout === 'tiers' || topology.layOut) return [plan(true)];
+  if (topology.layOut) return [plan(true)];
   if (label.form === 'short' && hasFullLabels) return [plan(true)];
   if (width < NARROW_STAGE_WIDTH_PX) return [plan(false), plan(true)];
   if (!hasFullLabels) return [plan(true)];
   const wide = plan(true);
   const tall = plan(false);
   return tall.radius > wide.radius ? [tall, wide] : [wide, tall];
-}
-
-/** Large labels on a low stage push the tiers into each other. */
-function countTierCollisions({ main, places }: NodeLayoutTopology, plan: NodeLayout): number {
-  const locate = (ids: readonly NodeId[]): Point[] =>
-    ids.flatMap((id) => plan.positions.get(id) ?? []);
-  const others = locate([...places.keys()]);
-  return locate(main).filter(({ x, y }) =>
-    others.some((other) => Math.hypot(other.x - x, other.y - y) < MIN_TIER_DISTANCE),
-  ).length;
 }
 
 /** Leaves no room for labels. */
@@ -136,9 +105,7 @@ export function chooseNodeLayout(
   )) {
     for (const plan of getCandidateLayouts(topology, stage, label)) {
       const places = placeNodeLabels(plan, sampledIds, width, stage.height);
-      const conflicts =
-        countNodeLabelConflicts(plan, places, sampledIds, width, stage.height) +
-        countTierCollisions(topology, plan);
+      const conflicts = countNodeLabelConflicts(plan, places, sampledIds, width, stage.height);
       const tight = plan.table.radius > 0 && plan.table.radius < minRadius;
       const isSmall = plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS;
       const isGrid = plan.table.radius === 0 && topology.layout === 'circle' && !topology.layOut;

@@ -1,18 +1,13 @@
 /**
- * Computes node positions on a circle, in rows or in a grid. Workload nodes, such as customers and
- * the bank, go at the sides. The layout is a pure function of its inputs, and animation is applied
- * afterward.
+ * Computes node positions on a circle, in a grid or in a graph. The layout is a pure function of its
+ * inputs, and animation is applied afterward.
  */
-import type { Presentation, NodeKindPlacement, NodeId, Topology } from '../../engine/protocol';
+import type { Presentation, NodeId, Topology } from '../../engine/protocol';
 import { getOwnProperty } from '../../lib/collections/getOwnProperty';
 import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import type { GraphLayoutFunction } from '../../lib/graphs/topologyTypes';
 import type { NodeLabelSize } from '../nodes/labelSizes';
-import {
-  MIN_NODES_FOR_COMPACT_LAYOUT,
-  NARROW_STAGE_WIDTH_PX,
-  getLabelDetailLevelForNodeCount,
-} from '../nodes/labelSizes';
+import { MIN_NODES_FOR_COMPACT_LAYOUT, getLabelDetailLevelForNodeCount } from '../nodes/labelSizes';
 import { getPointOnEllipse } from '../geometry';
 import {
   arePartitionGroupsContiguous,
@@ -22,14 +17,7 @@ import {
   computePartitionedNodeAngles,
 } from './circleLayout';
 import type { CircleLayout } from './circleLayout';
-import {
-  layoutGraph,
-  layoutNodeGrid,
-  layoutCompactNodeRow,
-  layoutNodeColumn,
-  layoutCurvedNodeRow,
-} from './rowLayout';
-import type { RowLayout } from './rowLayout';
+import { layoutGraph, layoutNodeGrid } from './rowLayout';
 import { getNodeRadiusWithRing } from './nodeSizes';
 import type {
   Box,
@@ -44,51 +32,13 @@ import type {
 const MIN_NODES_FOR_GRID = 16;
 /** Neighbors closer than this (px) on the circle are too small for their IDs. */
 const MIN_CIRCLE_SPACING = 33.5;
-/**
- * Fraction of the stage width taken by a side column of workload nodes, such as customers or the
- * bank.
- */
-const SIDE_WIDTH_RATIO = 0.17;
-const MIN_SIDE_WIDTH = 130;
-const MAX_SIDE_WIDTH = 190;
-/**
- * Fraction of the width given to a side column of nodes when the drawing area is both narrow and
- * short.
- */
-const SHORT_STAGE_SIDE_RATIO = 0.24;
-/**
- * Above this width-to-height ratio, a narrow stage has more space at its sides than above and
- * below.
- */
-const SHORT_STAGE_ASPECT_RATIO = 1.4;
-const EDGE_ROW_HEIGHT_RATIO = 0.2;
-/**
- * Fraction of the height given to a row of workload nodes, such as customers, when it is the only
- * such row.
- */
-const SINGLE_EDGE_ROW_HEIGHT_RATIO = 0.27;
-/**
- * A row with at most this many nodes has its labels beside the nodes, so it needs only
- * `COMPACT_ROW_HEIGHT` px.
- */
-const MAX_NODES_IN_COMPACT_ROW = 2;
-const COMPACT_ROW_HEIGHT = 58;
-/** Space between the resource column and the right edge of a wide stage. */
-const RESOURCE_MARGIN_PX = 40;
-/**
- * A coordination service's servers and clients are drawn in two rows. Each row takes this fraction
- * of the height.
- */
-const TIER_HEIGHT_RATIO = 0.42;
 
 /** The nodes to lay out, with their partition groups and the algorithm's layout preferences. */
 export interface NodeLayoutTopology {
   /** All node IDs, in list order. */
   readonly ids: readonly NodeId[];
-  /** The nodes in the central area of the layout, in ring or queue order. */
+  /** The nodes of the disc or the ring, in order. A declared layout may place others around them. */
   readonly main: readonly NodeId[];
-  /** The screen region of each node that is outside the central area. */
-  readonly places: ReadonlyMap<NodeId, NodeKindPlacement>;
   readonly groups: readonly (readonly NodeId[])[];
   readonly layout: Presentation['layout'];
   /** True if the nodes form a chain, whose ends leave a gap on top of the circle. */
@@ -171,77 +121,6 @@ export type StageLayoutOptions = Pick<
   readonly reserved?: NodeLayout['reserved'];
 };
 
-interface Regions {
-  readonly main: Box;
-  readonly service: Box | null;
-  readonly callers: Box | null;
-  readonly resource: Box | null;
-  /**
-   * True if workload nodes (callers and resources) are in columns at the sides, rather than in rows
-   * above and below.
-   */
-  readonly aside: boolean;
-}
-
-function getNodesInRegion(
-  topology: NodeLayoutTopology,
-  place: NodeKindPlacement,
-): readonly NodeId[] {
-  return topology.ids.filter((id) => topology.places.get(id) === place);
-}
-
-/**
- * Divides the drawing area into regions for workload nodes, a coordination service's servers, and
- * its clients.
- */
-function computeRegions(topology: NodeLayoutTopology, width: number, height: number): Regions {
-  let main: Box = { x: 0, y: 0, w: width, h: height };
-  let callers: Box | null = null;
-  let resource: Box | null = null;
-  const hasCallers = getNodesInRegion(topology, 'callers').length > 0;
-  const hasResources = getNodesInRegion(topology, 'resource').length > 0;
-  const isNarrow = width < NARROW_STAGE_WIDTH_PX;
-  const aside = !isNarrow || width > height * SHORT_STAGE_ASPECT_RATIO;
-  if (aside) {
-    const w = isNarrow
-      ? width * SHORT_STAGE_SIDE_RATIO
-      : Math.max(MIN_SIDE_WIDTH, Math.min(MAX_SIDE_WIDTH, width * SIDE_WIDTH_RATIO));
-    if (hasCallers) {
-      callers = { ...main, w };
-      main = { ...main, x: main.x + w, w: main.w - w };
-    }
-    if (hasResources) {
-      main = { ...main, w: main.w - w - (isNarrow ? 0 : RESOURCE_MARGIN_PX) };
-      resource = { ...main, x: main.x + main.w, w };
-    }
-  } else {
-    const share = hasCallers && hasResources ? EDGE_ROW_HEIGHT_RATIO : SINGLE_EDGE_ROW_HEIGHT_RATIO;
-    const getRowHeight = (place: NodeKindPlacement): number =>
-      Math.min(
-        height * share,
-        getNodesInRegion(topology, place).length <= MAX_NODES_IN_COMPACT_ROW
-          ? COMPACT_ROW_HEIGHT
-          : Infinity,
-      );
-    if (hasCallers) {
-      const h = getRowHeight('callers');
-      callers = { ...main, y: main.y + main.h - h, h };
-      main = { ...main, h: main.h - h };
-    }
-    if (hasResources) {
-      const h = getRowHeight('resource');
-      resource = { ...main, h };
-      main = { ...main, y: main.y + h, h: main.h - h };
-    }
-  }
-  if (getNodesInRegion(topology, 'service').length === 0)
-    return { main, service: null, callers, resource, aside };
-  const tierHeight = main.h * TIER_HEIGHT_RATIO;
-  const service = { ...main, h: tierHeight };
-  const below = { ...main, y: main.y + main.h - tierHeight, h: tierHeight };
-  return { main: below, service, callers, resource, aside };
-}
-
 interface CircularLayout extends CircleLayout {
   readonly center: Point;
 }
@@ -263,51 +142,13 @@ function computeCircularLayout(
   beside: boolean,
   present: boolean,
 ): CircularLayout | null {
-  if (topology.layout === 'tiers' || topology.layOut) return null;
+  if (topology.layOut) return null;
   const count = topology.main.length;
   const canStretch = present || count >= MIN_NODES_FOR_COMPACT_LAYOUT;
   const circle = fitNodeCircleInBox(box, count, detail, beside, label, canStretch);
   const isCrowded = count >= MIN_NODES_FOR_GRID && circle.spacing < MIN_CIRCLE_SPACING;
   if (isCrowded && !hasEdges(topology)) return null;
   return { ...circle, center: { x: box.x + box.w / 2, y: box.y + box.h / 2 + circle.drop } };
-}
-
-/** Lays out the nodes that go in rows, columns or a grid instead of on the circle. */
-function computeRowLayouts(
-  topology: NodeLayoutTopology,
-  regions: Regions,
-  round: CircularLayout | null,
-  detail: LabelDetailLevel,
-  label: NodeLabelSize,
-): readonly RowLayout[] {
-  const { graph, layOut } = topology;
-  if (graph && layOut) return [layoutGraph(graph, layOut, regions.main, detail, label)];
-  const rows: RowLayout[] = [];
-  const { main, service, callers, resource, aside } = regions;
-  if (service !== null)
-    rows.push(
-      layoutCurvedNodeRow(getNodesInRegion(topology, 'service'), service, true, detail, label),
-    );
-  for (const [place, box] of [
-    ['callers', callers],
-    ['resource', resource],
-  ] as const) {
-    if (box === null) continue;
-    const ids = getNodesInRegion(topology, place);
-    if (aside) rows.push(layoutNodeColumn(ids, box, detail, label));
-    else if (ids.length <= MAX_NODES_IN_COMPACT_ROW)
-      rows.push(layoutCompactNodeRow(ids, box, detail));
-    else rows.push(layoutCurvedNodeRow(ids, box, place === 'resource', detail, label));
-  }
-  if (round === null && topology.main.length > 0) {
-    const tiers = topology.layout === 'tiers';
-    rows.push(
-      tiers
-        ? layoutCurvedNodeRow(topology.main, main, false, detail, label)
-        : layoutNodeGrid(topology.main, main, detail, label),
-    );
-  }
-  return rows;
 }
 
 interface PositionMaps {
@@ -350,18 +191,22 @@ export function computeNodeLayout(
 ): NodeLayout {
   const detail = getLabelDetailLevelForNodeCount(topology.ids.length);
   const width = Math.max(1, stage.width);
-  const regions = computeRegions(topology, width, stage.height);
+  const box = { x: 0, y: 0, w: width, h: stage.height };
   const round = computeCircularLayout(
     topology,
-    regions.main,
+    box,
     detail,
     label,
     beside,
     stage.present === true && stage.reserved === undefined,
   );
-  const rows = computeRowLayouts(topology, regions, round, detail, label);
-  const sizes = rows.map((one) => one.nodeRadius);
-  const nodeRadius = Math.min(round?.nodeRadius ?? Infinity, ...sizes);
+  const { graph, layOut } = topology;
+  const placed =
+    round ??
+    (graph && layOut
+      ? layoutGraph(graph, layOut, box, detail, label)
+      : layoutNodeGrid(topology.main, box, detail, label));
+  const { nodeRadius } = placed;
 
   const indexOf = new Map(topology.main.map((id, index) => [id, index]));
   const groupOf = new Map<NodeId, number>();
@@ -381,14 +226,12 @@ export function computeNodeLayout(
 
   const positions = new Map<NodeId, Point>(topology.ids.map((id) => [id, { x: 0, y: 0 }]));
   const outward = new Map<NodeId, Point>();
-  if (round !== null)
-    placeOnCircle(topology, round, partitioned?.angles ?? null, { positions, outward });
-  for (const row of rows) {
-    for (const { id, x, y, out } of row.positions) {
+  if ('positions' in placed) {
+    for (const { id, x, y, out } of placed.positions) {
       positions.set(id, { x, y });
       outward.set(id, out);
     }
-  }
+  } else placeOnCircle(topology, placed, partitioned?.angles ?? null, { positions, outward });
   applyManualPositions(positions, topology.ids, stage);
 
   const center = round?.center ?? { x: width / 2, y: stage.height / 2 };
@@ -417,8 +260,7 @@ export function computeNodeLayout(
             nodeRadius,
             wide,
           ),
-    tinted:
-      sides.length > 1 && (!showsGap || [...topology.places.keys()].some((id) => groupOf.has(id))),
+    tinted: sides.length > 1 && !showsGap,
     hasRimArrows: topology.isChain === true,
     reserved: stage.reserved,
     graph: topology.graph,

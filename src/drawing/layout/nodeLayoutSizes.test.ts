@@ -24,31 +24,11 @@ const STAGES = [
   ['half a phone', 390, 240],
 ] as const;
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13, 15, 16, 19, 25, 33, 50];
-const LAYOUTS = ['circle', 'ring', 'tiers'] as const;
+const LAYOUTS = ['circle', 'ring'] as const;
 
-const KINDS: NonNullable<Presentation['kinds']> = {
-  store: { glyph: 'store', word: 'store', place: 'service' },
-  client: { glyph: 'client', word: 'client', place: 'main' },
-};
-
-/**
- * Wraps a run so that it uses the given node layout. In the `tiers` layout, a third of the nodes
- * act as servers.
- */
 function withLayout(run: RunView, layout: Presentation['layout']): RunView {
-  const replicas = Math.min(5, Math.ceil(run.world.ids.length / 3));
-  const kinds = layout === 'tiers' ? KINDS : {};
   return overrideProperties(run, {
-    algorithm: (real) => ({ ...real, presentation: { ...real.presentation, layout, kinds } }),
-    world: (world) =>
-      overrideProperties(world, {
-        node: () => (id) => {
-          const node = world.node(id);
-          return overrideProperties(node, {
-            kind: () => (node.index < replicas ? 'store' : 'client'),
-          });
-        },
-      }),
+    algorithm: (real) => ({ ...real, presentation: { ...real.presentation, layout } }),
   });
 }
 
@@ -105,7 +85,7 @@ describe.each(STAGES)('%s stage', (_, width, height) => {
       expect(listNamedNodes(scene)).toEqual(expect.arrayContaining(['n1', `n${nodes}`]));
       // Messages need space, so the circle must span about half of the stage's shorter side or
       // more.
-      if (layout !== 'tiers' && nodes > 1 && scene.table.radius > 0) {
+      if (nodes > 1 && scene.table.radius > 0) {
         expect(scene.table.radius * 2).toBeGreaterThan(Math.min(width, height) * 0.45);
       }
     });

@@ -141,7 +141,7 @@ export function buildStageLegend(scene: StageScene): StageLegendContent {
   for (const { legend } of scene.figures?.tags ?? []) if (legend) collector.add(legend);
   if (scene.partitionGap !== null || (scene.figures && scene.partitionBorder.length > 0))
     collector.add('partition');
-  for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
+  if (scene.grounds.length > 0) collector.add('ground');
   for (const link of scene.links) {
     if (link.state === 'oneWay') collector.add('oneWay');
     else if (link.state === 'cut' && !link.crossesPartition) collector.add('cut');
@@ -197,7 +197,6 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'bar',
   'asking',
   'electing',
-  'apart',
   'paused',
   'refusal',
   'countdown',

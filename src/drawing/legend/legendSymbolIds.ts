@@ -54,7 +54,6 @@ export type LegendKey =
   | 'oneWay'
   | 'cut'
   | 'ground'
-  | 'apart'
   | 'crashed'
   | 'paused'
   | 'writing'

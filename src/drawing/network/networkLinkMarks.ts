@@ -26,8 +26,6 @@ export interface NetworkLinkMarkOptions {
   readonly idle: (a: NodeId, b: NodeId) => boolean;
   /** True if the links between such pairs are the edges of a ring. */
   readonly isRing: boolean;
-  /** True for node pairs that never communicate. */
-  readonly strangers: (a: NodeId, b: NodeId) => boolean;
   readonly networkRules: NetworkSettingsState;
   readonly picked: StageViewOptions['pickedLink'];
 }
@@ -37,12 +35,10 @@ export function buildNetworkLinkMarks(
   world: WorldView,
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  { idle, isRing, strangers, networkRules, picked }: NetworkLinkMarkOptions,
+  { idle, isRing, networkRules, picked }: NetworkLinkMarkOptions,
 ): readonly NetworkLinkMark[] {
   const ids = world.ids;
   const marks: NetworkLinkMark[] = [];
-  const isCutOff = (id: NodeId): boolean =>
-    ids.every((to) => to === id || !(world.linked(id, to) || world.linked(to, id)));
   let cutCount = 0;
   for (let i = 0; i < ids.length; i++) {
     for (let j = i + 1; j < ids.length; j++) {
@@ -56,9 +52,6 @@ export function buildNetworkLinkMarks(
       const isEdge = plan.graph !== undefined || (isRing && idle(a, b));
       if (isUp && !isPicked && !isEdge && (plan.detail !== 'words' || !idle(a, b))) continue;
       const apart = areInDifferentPartitions(plan, a, b);
-      // Skip links between nodes that never communicate, if the drawing already shows that they are
-      // partitioned or isolated.
-      if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
       if (!isUp && !isEdge && plan.detail !== 'words' && (apart || ++cutCount > MAX_CUT_LINKS))
         continue;
       const state = isUp ? 'whole' : isForwardUp === isBackwardUp ? 'cut' : 'oneWay';

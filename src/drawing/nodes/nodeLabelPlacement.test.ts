@@ -12,12 +12,9 @@ import type { NodeLayoutTopology } from '../layout/nodeLayout';
 
 const STAGE = { width: 920, height: 524, positions: {} };
 
-function createTopology(count: number, layout: NodeLayoutTopology['layout']): NodeLayoutTopology {
+function createTopology(count: number): NodeLayoutTopology {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-  const places = new Map(ids.map((id) => [id, 'service' as const]));
-  return layout === 'tiers'
-    ? { ids, main: [], places, groups: [ids], layout }
-    : { ids, main: ids, places: new Map(), groups: [ids], layout };
+  return { ids, main: ids, groups: [ids], layout: 'circle' };
 }
 
 /** Returns the nodes whose label is closer to another node than to themselves. */
@@ -38,14 +35,8 @@ function findMisplacedLabels(
   });
 }
 
-describe.each([
-  [16, 'circle'],
-  [20, 'circle'],
-  [25, 'circle'],
-  [16, 'tiers'],
-  [25, 'tiers'],
-] as const)('%i nodes in the %s layout', (count, layout) => {
-  const topology = createTopology(count, layout);
+describe.each([16, 20, 25])('%i nodes on a circle', (count) => {
+  const topology = createTopology(count);
 
   it.each([1, 2, 3, 5])(
     'keeps every label closest to its own node when %i neighbors have full labels',

@@ -245,7 +245,7 @@ export const toyPresentation: Presentation = {
   variables: () => [],
   decorations: getDecorations,
   about: { assumes: [], differs: [] },
-  layout: 'tiers',
+  layout: 'circle',
   texts: { en: {} },
 };
 

@@ -53,9 +53,8 @@ export interface MessageStyle {
 export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank';
 
 /**
- * Where a kind of node is drawn. `main` is the central ring, circle or lower row, and `service` is
- * the upper row. `callers` (nodes that send requests to the leader) are on one side, or below on a
- * phone. `resource` (nodes that the leader acts on) is the other side, or above on a phone.
+ * The part that a kind of node plays. `service` is for the servers of a coordination service, `callers`
+ * send requests to the leader, and the leader acts on a `resource`.
  */
 export type NodeKindPlacement = 'main' | 'service' | 'callers' | 'resource';
 
@@ -366,10 +365,10 @@ export interface Presentation {
   readonly deviations?: readonly DeviationFromSource[];
   /**
    * How nodes are arranged. `ring` links each node to its next running neighbor. `circle` is for
-   * nodes that all talk to each other, and may become a grid above 25 nodes. `tiers` puts service
-   * nodes above the others.
+   * nodes that all talk to each other, and may become a grid above 25 nodes. A `store`, or a workload's
+   * `panels` or `supervision`, brings its own layout.
    */
-  readonly layout: 'ring' | 'circle' | 'tiers';
+  readonly layout: 'ring' | 'circle';
   /** Orders a `circle` clockwise from a gap on top, without lines to the leader. */
   readonly chain?: (world: WorldView) => readonly NodeId[];
   /** The translation keys of two short lines in the middle of the disc that state the main rule. */

@@ -66,7 +66,6 @@ export const legendTexts = {
   'legend.oneWay': 'one-way link',
   'legend.cut': 'link down',
   'legend.ground': 'side of the partition (one shade per side)',
-  'legend.apart': 'isolated',
   'legend.crashed': 'crashed',
   'legend.paused': 'paused',
   'legend.writing': 'writing to disk',

@@ -167,7 +167,7 @@ function describeLeaderlessCluster(
     if (run.algorithm.program !== undefined) return createNarrationPhrase('stateLeaderless');
     // Clients of a coordination service open a session or read its state long before they request
     // leadership, so avoid saying that nothing has started.
-    if (run.algorithm.presentation.layout === 'tiers') return createNarrationPhrase('stateVacant');
+    if (run.algorithm.presentation.store) return createNarrationPhrase('stateVacant');
     // Messages of an earlier election can still be in flight.
     const isFirst = !history.hasAttempt(0, events);
     return createNarrationPhrase(isFirst ? 'stateNobody' : 'stateNobodyAgain');

@@ -28,10 +28,8 @@ const listVoters = (run: ChubbyTestRun, id: string) =>
 
 describe('no clients', () => {
   it('selects the disc, and adding clients brings the lock service back', () => {
-    expect([voting.presentation.layout, algorithm.presentation.layout]).toEqual([
-      'circle',
-      'tiers',
-    ]);
+    expect(voting.presentation.store).toBeUndefined();
+    expect(algorithm.presentation.store).toBeDefined();
     expect(selectAlgorithmVariant(voting, params)).toBe(voting);
     expect(selectAlgorithmVariant(voting, {})).toBe(algorithm);
     expect(JSON.stringify(voting.rules)).not.toMatch(/session|client|lock/);

@@ -25,7 +25,7 @@ const MAX_NAMED_PAIRS = 10;
 function layOutCandidates(cast: NodeLayoutTopology, box: Box, view: StageViewOptions): NodeLayout {
   const hasLabelsAbove =
     !view.isBare && box.h > 440 && cast.main.length <= MAX_NODES_FOR_FULL_LABELS;
-  const own = { ...cast, ids: cast.main, places: new Map() };
+  const own = { ...cast, ids: cast.main };
   const stage = { width: box.w, height: box.h, positions: view.positions };
   const label = { form: 'small', w: 0, h: hasLabelsAbove ? LARGE_LABEL.h : 0 } as const;
   const compute = (groups: typeof cast.groups): NodeLayout =>
@@ -92,7 +92,7 @@ export function arrangeCluster(
   const usual = getClusterTopology(run);
   const cast: NodeLayoutTopology = {
     ...usual,
-    ...(usual.layout === 'tiers' && { layout: 'circle', main: candidates }),
+    main: usual.main.filter((id) => candidates.includes(id)),
   };
   const disc = layOutCandidates(cast, { ...area, x, w }, view);
 
