@@ -206,7 +206,7 @@ export const toyPresentation: Presentation = {
   kinds: {
     store: { glyph: 'store', word: 'kind.store', place: 'service', badge: () => null },
     client: { glyph: 'client', word: 'kind.client', place: 'main' },
-    bank: { glyph: 'bank', word: 'kind.bank', place: 'resource', badge: () => null },
+    bank: { glyph: 'bank', word: 'kind.bank', place: 'main', badge: () => null },
   },
   messages: {
     ASK: (m) => ({

@@ -52,11 +52,8 @@ export interface MessageStyle {
  */
 export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank';
 
-/**
- * The part that a kind of node plays. `service` is for the servers of a coordination service, `callers`
- * send requests to the leader, and the leader acts on a `resource`.
- */
-export type NodeKindPlacement = 'main' | 'service' | 'callers' | 'resource';
+/** `service` is for the servers of a coordination service. */
+export type NodeKindPlacement = 'main' | 'service';
 
 /**
  * The appearance of one kind of node. Kinds without a style are drawn as servers in the `main`

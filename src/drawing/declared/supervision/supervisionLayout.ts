@@ -124,7 +124,8 @@ function arrange(
 }
 
 /** Returns null if the store's servers are drawn without it: as the workers, or in a view that is too low. */
-function fitStore({ world, algorithm }: RunView, view: StageViewOptions, bounds: Box) {
+function fitStore(run: RunView, view: StageViewOptions, bounds: Box) {
+  const { world } = run;
   const store = getStore(run);
   if (!store || store.nodes.some((id) => world.node(id).candidate)) return null;
   const small = arrangeSmallStore(

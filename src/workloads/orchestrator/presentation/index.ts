@@ -32,7 +32,6 @@ export const presentation: WorkloadPresentationOptions = {
     api: {
       label: 'API server',
       glyph: 'store',
-      place: 'resource',
       variables: ({ checks, serves }: ApiServerState) =>
         listVariables({ checks, serves }, { prefix: 'orchestrator.' }),
     },

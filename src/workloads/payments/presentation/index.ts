@@ -97,14 +97,12 @@ export const presentation: WorkloadPresentationOptions = {
     customer: {
       label: 'customer',
       glyph: 'person',
-      place: 'callers',
       variables: getCustomerVariables,
     },
-    bank: { label: 'bank', glyph: 'bank', place: 'resource', variables: getBankVariables },
+    bank: { label: 'bank', glyph: 'bank', variables: getBankVariables },
     database: {
       label: 'database',
       glyph: 'store',
-      place: 'resource',
       variables: getDatabaseVariables,
     },
   },

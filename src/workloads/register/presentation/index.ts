@@ -59,7 +59,7 @@ function getUserVariables({ stable: { made, op }, open, failed, vainUs }: UserSt
 export const presentation: WorkloadPresentationOptions = {
   roles: { opUser: { label: 'user' } },
   kinds: {
-    user: { label: 'user', glyph: 'person', place: 'callers', variables: getUserVariables },
+    user: { label: 'user', glyph: 'person', variables: getUserVariables },
   },
   messages: {
     Write: showValue({ initial: 'W' }),
