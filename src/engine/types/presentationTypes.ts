@@ -56,8 +56,7 @@ export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank';
 export type NodeKindPlacement = 'main' | 'service';
 
 /**
- * The appearance of one kind of node. Kinds without a style are drawn as servers in the `main`
- * area.
+ * The appearance of one kind of node. Kinds without a style are drawn as servers.
  */
 export interface NodeKindStyle {
   readonly glyph: NodeKindGlyph;

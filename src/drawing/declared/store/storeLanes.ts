@@ -101,13 +101,18 @@ export class LaneMarks {
     line: FigureLineMark,
   ): boolean {
     const { run, store } = this;
-    const server = connected ?? store.leader ?? (store.nodes[0] as NodeId);
+    const server =
+      connected ??
+      store.leader ??
+      store.nodes.find((id) => run.world.node(id).up) ??
+      (store.nodes[0] as NodeId);
     const [start, end] = line.points as [Point, Point];
     const link = buildLink(run, this.view, ids[0] as NodeId, server, start, end);
     const tornCount = ids.filter((id) => areApart(run.world, id, server)).length;
     this.links.push({ ...link, carries: ids });
     // A link that is cut by itself has its own picture.
-    if (link.state === 'whole' || link.crossesPartition) this.lines.push(line);
+    if (link.state === 'whole' || link.crossesPartition)
+      this.lines.push(run.world.node(server).up ? line : { ...line, isDashed: true });
     if (tornCount > 0) this.tears.push(buildTear(start, end, 0.5, 26));
     if (tornCount > 0 && tornCount < ids.length)
       this.tags.push(buildTag(`×${tornCount}`, getPointBetween(start, end, 0.75), MIN_FONT_PX));

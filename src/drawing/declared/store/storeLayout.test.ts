@@ -70,6 +70,12 @@ it('names a cut link that has no lane', async () => {
   expect(listTags(scene)).toEqual(['Cut: n1–n2']);
 });
 
+it('dashes the lanes to a crashed server', async () => {
+  const { scene } = await open(500, { commands: [{ atMs: 499, do: 'crash', node: 's1' }] });
+  const lanes = scene.figures!.lines.filter(({ eye }) => !eye);
+  expect(lanes.map(({ isDashed }) => isDashed)).toEqual([true, true, true, true, true]);
+});
+
 describe('folding', () => {
   it('keeps the leader, the next in line, and selected and faulty nodes', async () => {
     const { run, draw, scene } = await open(500, { nodes: 25 });
