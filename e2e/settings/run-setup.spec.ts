@@ -33,11 +33,11 @@ test(
     await expectBullyFailover(conclave, 5);
     await expect(view.legend).toContainText('leader');
     await chooseAlgorithm(page, 'etcd');
-    await expect(view.legend).toContainText('lease time left');
+    await expect(view.legend).toContainText('Raft leader');
     await chooseAlgorithm(page, 'Raft');
     await expect(view.legend).toContainText('election timeout');
     const texts = await legendTexts.evaluate((all) => [...all]);
-    expect(texts).toContain('lease time left');
+    expect(texts).toContain('Raft leader');
     expect(texts.filter((text) => /^[a-z]+\.\w+/.test(text))).toEqual([]);
   },
 );
