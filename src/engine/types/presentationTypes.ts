@@ -341,7 +341,7 @@ export interface Presentation {
   /**
    * The variables that get their own column in the Overview panel's node table. The heading is the
    * text with the key `column.<name>`, or else the variable name. A node with none of these
-   * variables shows its first two simple values.
+   * variables shows its first two simple values, unless it is a candidate of a `store`.
    */
   readonly keyVariables?: readonly string[];
   /** The variables in the CLI's text summary of a run. Defaults to `keyVariables`. */

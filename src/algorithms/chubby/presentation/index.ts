@@ -172,7 +172,8 @@ export const presentation: PresentationOptions = {
   badge: (s: ReplicaState) => ({ word: 'badge.epoch', value: s.stable.database.epoch }),
   getCaptionValues,
   variables: getReplicaVariables,
-  keyVariables: ['generation', 'session', 'sequencer'],
+  keyVariables: ['sequencer'],
+  summaryVariables: ['generation', 'session', 'sequencer'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'client'
       ? getClientDecorations(state as ClientState, world, node)

@@ -82,8 +82,6 @@ export const texts: Texts = {
     '{{node, Node}} learns from {{from, node}} that the lock is not available yet.',
   'quiet.word.VOTE.yes': '{{node, Node}} no longer needs the vote from {{from, node}}.',
 
-  'column.generation': 'Lock generation',
-  'column.session': 'Session',
   'column.sequencer': 'Sequencer',
   'var.promisedBallot':
     'The highest ballot in which this replica has voted. It must survive a crash.',

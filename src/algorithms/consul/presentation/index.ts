@@ -141,7 +141,7 @@ export const presentation: PresentationOptions = {
   heldBy: findLockBlocker,
   mainSteps: ['SE4', 'LK5', 'LD1', 'LK1'],
   variables: getClientVariables,
-  keyVariables: ['session', 'holder', 'lockIndex'],
+  keyVariables: ['holder'],
   summaryVariables: ['session', 'holder', 'raft.currentTerm', 'raft.votedFor'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'

@@ -56,9 +56,7 @@ export const texts: Texts = {
   'why.released': 'it gave up the lock or its session',
   'why.destroyed': 'its session was destroyed',
 
-  'column.session': 'Session',
   'column.holder': 'Lock holder',
-  'column.lockIndex': 'LockIndex',
   'var.ready':
     'Whether this server is the Raft leader and has applied all entries committed in earlier terms.',
   'var.index': 'A counter that increases with every change to the database.',

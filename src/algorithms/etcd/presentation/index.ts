@@ -183,7 +183,7 @@ export const presentation: PresentationOptions = {
   explainNoLeader: describePausedSuccessor,
   underLeader: describeDroppedCandidate,
   variables: getClientVariables,
-  keyVariables: ['lease', 'rev', 'revision'],
+  keyVariables: ['revision'],
   summaryVariables: ['lease', 'rev', 'raft.currentTerm', 'raft.votedFor'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'

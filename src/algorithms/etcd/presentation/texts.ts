@@ -61,8 +61,6 @@ export const texts: Texts = {
   'action.close': 'Close its session',
   'action.campaign': 'Campaign again',
 
-  'column.lease': 'Lease',
-  'column.rev': 'Key revision',
   'column.revision': 'Revision',
   'var.lease': 'The ID of this candidate’s lease, if it has a session.',
   'var.leaseEnd':

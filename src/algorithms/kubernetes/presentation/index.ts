@@ -99,7 +99,8 @@ export const presentation: PresentationOptions = {
   heldBy: findHeldLease,
   mainSteps: ['TR6', 'LE1'],
   variables: getCandidateVariables,
-  keyVariables: ['observedVersion', 'holder', 'resourceVersion'],
+  keyVariables: ['resourceVersion'],
+  summaryVariables: ['observedVersion', 'holder', 'resourceVersion'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? []

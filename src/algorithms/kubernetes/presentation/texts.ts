@@ -51,8 +51,6 @@ export const texts: Texts = {
   'why.deadline': 'it could not renew in time',
   'why.released': 'it released the lease',
 
-  'column.observedVersion': 'Observed version',
-  'column.holder': 'Holder',
   'column.resourceVersion': 'Version',
   'var.identity': 'This process’s identity, generated randomly at startup.',
   'var.leading': 'Whether this process believes it is the leader.',

@@ -51,8 +51,6 @@ export const texts: Texts = {
   'why.gap': 'a packet was lost',
   'why.ensemble': 'its role in the ensemble changed',
 
-  'column.node': 'Znode',
-  'column.watching': 'Watching',
   'var.role': 'This server’s role in the ensemble.',
   'var.zxid': 'The number of transactions this server has applied.',
   'var.nodes': 'The election znodes and their owners, in queue order.',

@@ -118,6 +118,7 @@ export const voting: SpecialCaseDefinition = {
     badge: () => null,
     variables: getVariables,
     keyVariables: ['promisedTo'],
+    summaryVariables: ['promisedTo'],
     decorations: getVotingDecorations,
     hasCountdowns: true,
     card: leaseCard,

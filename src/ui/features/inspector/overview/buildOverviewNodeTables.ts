@@ -57,8 +57,8 @@ function buildTable(
     values: variables(node.state),
   }));
   const badgeKey = states.find((state) => state.badge !== null)?.badge?.word ?? null;
-  const names = chooseVariables(presentation, states[0]?.values ?? []);
   const hasLeader = nodes.some((node) => node.candidate);
+  const names = chooseVariables(presentation, states[0]?.values ?? [], hasLeader);
   const rows = states.map(({ node, badge: own, values }) => ({
     node,
     cells: [
@@ -76,9 +76,14 @@ function buildTable(
   return { kind, badgeKey, variables: names, hasLeader, rows };
 }
 
-function chooseVariables({ keyVariables = [] }: Presentation, all: Variables): readonly string[] {
+function chooseVariables(
+  { keyVariables = [], store }: Presentation,
+  all: Variables,
+  isCandidate: boolean,
+): readonly string[] {
   const declared = keyVariables.filter((name) => all.some((one) => one.name === name));
-  if (declared.length > 0) return declared;
+  // A store's card already shows what its candidates hold.
+  if (declared.length > 0 || (isCandidate && store !== undefined)) return declared;
   return all
     .filter(
       ({ name, value }) =>
