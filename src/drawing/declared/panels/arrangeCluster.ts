@@ -18,6 +18,7 @@ import { TAP_RADIUS, layOutSideColumn } from './sideColumn';
 
 /** Room for the lines and messages between the disc and the panels, as a share of the free width. */
 const LANE_SHARE = 0.06;
+const MIN_WIDTH_FOR_SIDE_LABELS = 310;
 /** With more pairs of a caller and a candidate, the names of requests would crowd out all others. */
 const MAX_NAMED_PAIRS = 10;
 
@@ -56,6 +57,11 @@ function layOutCandidates(cast: NodeLayoutTopology, box: Box, view: StageViewOpt
   };
 }
 
+export function getAreaBelow(store: SmallStoreArrangement | undefined, free: Box): Box {
+  const top = store ? store.box.y + store.box.h : 0;
+  return { ...free, y: top, h: free.h - top };
+}
+
 interface Surroundings {
   readonly panels: readonly SidePanel[];
   readonly boxes: PanelBoxes;
@@ -73,8 +79,7 @@ export function arrangeCluster(
   const { ids, candidates } = run.world;
   const { papers, free, isBeside } = boxes;
   const isBare = view.isBare === true;
-  const top = store ? store.box.y + store.box.h : 0;
-  const area = { ...free, y: top, h: free.h - top };
+  const area = getAreaBelow(store, free);
   const resources = panels.flatMap(({ nodes }) => nodes);
   const callers = ids.filter(
     (id) => !candidates.includes(id) && !resources.includes(id) && !servers.includes(id),
@@ -83,11 +88,16 @@ export function arrangeCluster(
     ...(store ? [] : servers),
     ...panels.slice(papers.length).flatMap(({ nodes }) => nodes),
   ];
-  const isTight = isBare || (!isBeside && candidates.length > MAX_NODES_FOR_FULL_LABELS);
-  const left = layOutSideColumn(callers, area, 'left', isTight);
-  const right = layOutSideColumn(loose, area, 'right', isTight);
+  const isTight =
+    isBare ||
+    area.w < MIN_WIDTH_FOR_SIDE_LABELS ||
+    (!isBeside && candidates.length > MAX_NODES_FOR_FULL_LABELS);
+  const left = layOutSideColumn(isBeside ? [...callers, ...loose] : callers, area, 'left', isTight);
+  const right = layOutSideColumn(isBeside ? [] : loose, area, 'right', isTight);
   const x =
-    isBeside && callers.length === 1 && candidates.length < 5 ? left.width * 0.6 : left.width;
+    isBeside && area.h > 300 && callers.length === 1 && candidates.length < 5
+      ? left.width * 0.6
+      : left.width;
   const w = area.w - x - right.width - (isBeside ? LANE_SHARE * area.w : 0);
   const usual = getClusterTopology(run);
   const cast: NodeLayoutTopology = {
@@ -118,6 +128,10 @@ export function arrangeCluster(
     ...disc,
     positions,
     radii,
+    // A label that does not fit above its node goes to the side that has no lines to the card.
+    outward: new Map(
+      [...disc.outward].map(([id, out]) => [id, { ...out, x: out.x - (isBeside ? 0.1 : 0) }]),
+    ),
     ...(store && { route: store.route }),
     ...(namesRequests && { namedEnds: new Set([...callers, ...resources]) }),
   };

@@ -88,7 +88,7 @@ export function placeCandidateLabels(
     );
   const sizes = h > 300 ? SIZES : SIZES.slice(1);
   for (const id of focused) if (!place(id, sizes.slice(0, -2))) place(id, sizes, true);
-  if (plan.detail === 'words')
+  if (plan.detail !== 'dots')
     for (const id of ids.filter((one) => !focused.includes(one)))
       place(id, ids.length <= MAX_NODES_WITH_LARGE_LABELS ? sizes : SIZES.slice(-1));
   const rest = ids.filter((id) => places.get(id) === null);

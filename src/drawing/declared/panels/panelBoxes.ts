@@ -13,6 +13,9 @@ const MAX_ROW_HEIGHT = 64;
 const WIDTH_SHARE = 0.42;
 const MIN_WIDTH = 270;
 const MAX_WIDTH = 400;
+const MIN_WIDTH_BESIDE = 470;
+/** Without room for a card, one line below the cluster sums it up. */
+const SUMMARY_HEIGHT = 18;
 /** Above the card, the cluster gets this height before the card gets more rows. */
 const USUAL_CLUSTER_HEIGHT = 185;
 const MIN_CLUSTER_HEIGHT = 120;
@@ -71,15 +74,20 @@ function layOutCard({ x, y, w, h }: Box, size: Size): PanelBoxes['card'] {
 
 function placeBeside(panels: readonly SidePanel[], whole: Box): PanelBoxes | null {
   const size = whole.h >= 420 ? LARGE : SMALL;
+  const margins = (size === LARGE ? 3 : 1) * MARGIN;
   const step = size.header + 1.5 * size.padding;
   const below = (panels.length - 1) * step;
-  const w = Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, whole.w * WIDTH_SHARE));
+  const w = Math.max(
+    Math.min(MIN_WIDTH, 0.54 * whole.w),
+    Math.min(MAX_WIDTH, whole.w * WIDTH_SHARE),
+  );
   const h = Math.min(
-    whole.h - 3 * MARGIN - below,
+    whole.h - margins - below,
     getHeightWithoutRows(size) + MAX_ROWS * MAX_ROW_HEIGHT,
   );
-  if (countRows(h, size) < MIN_ROWS) return null;
-  const first = { x: whole.w - w - MARGIN, y: (whole.h - MARGIN - h - below) / 2, w, h };
+  if (countRows(h, size) < MIN_ROWS)
+    return below > 0 ? placeBeside(panels.slice(0, -1), whole) : null;
+  const first = { x: whole.w - w - MARGIN, y: (whole.h - margins / 3 - h - below) / 2, w, h };
   const getBox = (index: number): Box =>
     index === 0 ? first : { ...first, y: first.y + h + index * step - size.header, h: size.header };
   return {
@@ -118,8 +126,15 @@ export function layOutPanels(
   extraHeight: number,
 ): PanelBoxes {
   const whole = { x: 0, y: 0, w: width, h: height };
-  const none = { papers: [], card: null, nodeRadius: 0, isBeside: false, free: whole };
+  const none = {
+    papers: [],
+    card: null,
+    nodeRadius: 0,
+    isBeside: false,
+    free: { ...whole, h: height - SUMMARY_HEIGHT },
+  };
   if (isBare || !panels[0]) return none;
-  const isWide = width >= NARROW_STAGE_WIDTH_PX && width > height;
+  const isWide =
+    width >= MIN_WIDTH_BESIDE && width > (width < NARROW_STAGE_WIDTH_PX ? 1.4 : 1) * height;
   return (isWide ? placeBeside(panels, whole) : placeBelow(panels[0], whole, extraHeight)) ?? none;
 }

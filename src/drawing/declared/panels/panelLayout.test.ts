@@ -54,10 +54,29 @@ it.each([3, 12, 25])('joins the duplicates to their senders among %i nodes', asy
   );
 });
 
+it.each([
+  [653, 253],
+  [482, 253],
+  [780, 206],
+  [300, 200],
+])('reports the duplicate in %i × %i px', async (width, height) => {
+  const { cards, figures } = draw(await openPreset(scenarios, 'twice'), 1250, { width, height });
+  expect((width > 300 ? cards[0] : figures)?.texts.map(({ text }) => text)).toContain(
+    'Charged twice',
+  );
+});
+
+it('ends the border around an isolated bank before the ledger', async () => {
+  const commands = [{ atMs: 100, do: 'partition', groups: [['b1'], ['rest']] }];
+  const { partitionBorder, cards } = draw(await openPreset(scenarios, 'twice', { commands }), 150);
+  expect(partitionBorder).not.toEqual([]);
+  for (const { x } of partitionBorder.flat()) expect(x).toBeLessThan(cards[0]!.box.x);
+});
+
 it('names the order that goes to the leader, and its lookup', async () => {
   const run = await openPreset(scenarios, 'twice');
   const listNames = (ms: number) => draw(run, ms).messages.flatMap(({ text }) => text || []);
-  expect([205, 215].map(listNames)).toEqual([['Order(1)'], ['Lookup(1)']]);
+  expect([205, 215, 2805].map(listNames)).toEqual([['Order(1)'], ['Lookup(1)'], ['Order(12)']]);
 });
 
 it.each(['raft', 'ring', 'successor-watch', 'zookeeper', 'etcd', 'chubby'])(

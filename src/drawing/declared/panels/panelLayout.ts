@@ -1,17 +1,21 @@
 /** The layout of a workload that declares `panels`: callers, the cluster, and then the panels. */
-import type { HistoryRow } from '../../../engine/protocol';
+import type { HistoryRow, SidePanel } from '../../../engine/protocol';
 import { listSidePanels } from '../../../session/sidePanels';
+import type { FigureMarks } from '../../figureTypes';
 import { buildPanelMark } from '../../records/panelMarks';
 import { BANNER_HEIGHT, buildRecordCardMark } from '../../records/recordCardMarks';
-import type { NodeDrawingData, StageScene } from '../../types';
+import { formatRecordText, stackTexts } from '../../records/recordTexts';
+import type { Box, NodeDrawingData, StageScene, StageViewOptions } from '../../types';
+import { createMemo, oncePerEvent } from '../frameMemo';
 import { foldServers } from '../store/serverRow';
 import { addSmallStore, arrangeSmallStore } from '../store/smallStore';
 import { getStore } from '../store/storeCard';
 import type { DeclaredLayout } from '../types';
 import { amendLabel } from './amendLabel';
-import { arrangeCluster } from './arrangeCluster';
+import { arrangeCluster, getAreaBelow } from './arrangeCluster';
 import { listFocusedNodes } from './candidateLabels';
 import { MARGIN, layOutPanels } from './panelBoxes';
+import { keepCutsOffPanels } from './panelCuts';
 import { drawRowTies } from './rowTies';
 
 const STORE_HEIGHT = 100;
@@ -20,13 +24,37 @@ const MIN_HEIGHT_BELOW_STORE = 140;
 /** What each candidate beyond the fifth adds to the height of the disc. */
 const HEIGHT_PER_CANDIDATE = 8;
 
+const getPanels = oncePerEvent(listSidePanels);
+const getContent = oncePerEvent((run) => JSON.stringify(getPanels(run)));
+const paperMemo = createMemo<Pick<StageScene, 'panels' | 'cards'>>();
+const figureMemo = createMemo<FigureMarks>();
+
 function selectRows(rows: readonly HistoryRow[], count: number): readonly HistoryRow[] {
   const kept = rows.toSorted((a, b) => Number(!!a.tie) - Number(!!b.tie)).slice(-count);
   return rows.filter((row) => kept.includes(row));
 }
 
+function drawSummary(
+  { card, details }: SidePanel,
+  free: Box,
+  { height, words }: StageViewOptions,
+): FigureMarks {
+  const text = formatRecordText(card?.alarm ?? details[0], words);
+  const texts = stackTexts(
+    { ...free, y: free.h, h: height - free.h },
+    {
+      text,
+      fontPx: 14,
+      align: 'middle',
+      isBold: !!card?.alarm,
+      tone: card?.alarm ? 'alarm' : 'muted',
+    },
+  );
+  return { lines: [], tags: [], texts };
+}
+
 export const panelLayout: DeclaredLayout = (run, view) => {
-  const panels = listSidePanels(run);
+  const panels = getPanels(run);
   const card = panels[0]?.card;
   if (card === undefined) return null;
   const { world } = run;
@@ -50,15 +78,11 @@ export const panelLayout: DeclaredLayout = (run, view) => {
     rows.flatMap(({ tie, owner }) => (tie ? owner : [])),
   );
 
-  const drawCard = (cluster: Pick<StageScene, 'nodes' | 'table'>): Partial<StageScene> => {
-    if (boxes.card === null) return {};
+  const drawCards = (): StageScene['cards'] => {
+    if (boxes.card === null) return [];
     const { box, headingHeight } = boxes.card;
     const rowHeight = (box.h - headingHeight - (card.alarm ? BANNER_HEIGHT : 0)) / boxes.card.rows;
-    const mark = buildRecordCardMark(run, card, { box, headingHeight, rowHeight, rows }, words);
-    return {
-      cards: [mark],
-      ...(boxes.isBeside && { figures: drawRowTies(rows, mark, cluster, words) }),
-    };
+    return [buildRecordCardMark(run, card, { box, headingHeight, rowHeight, rows }, words)];
   };
 
   return {
@@ -71,7 +95,7 @@ export const panelLayout: DeclaredLayout = (run, view) => {
         store: small,
         focused,
       }),
-    draw: (_, usual) => {
+    draw: (arrangement, usual, at) => {
       const onPaper = new Map(boxes.papers.flatMap(({ positions }) => positions));
       const nodes = usual.nodes.map((node): NodeDrawingData => ({
         ...node,
@@ -79,12 +103,32 @@ export const panelLayout: DeclaredLayout = (run, view) => {
         // The panel's title replaces the icon.
         kind: onPaper.has(node.id) ? 'store' : node.kind,
       }));
+      const papers = paperMemo(arrangement, [getContent(run), words], () => ({
+        panels: boxes.papers.map((paper, index) => buildPanelMark(panels[index]!, paper, words)),
+        cards: drawCards(),
+      }));
+      const [mark] = papers.cards;
+      const figures = figureMemo(
+        arrangement,
+        [papers, at, ...nodes.map(({ glyph }) => glyph)],
+        () =>
+          mark
+            ? drawRowTies(
+                boxes.isBeside ? rows : [],
+                mark,
+                { nodes, table: usual.table },
+                getAreaBelow(small, boxes.free),
+                words,
+              )
+            : drawSummary(panels[0]!, boxes.free, view),
+      );
       const scene: StageScene = {
         ...usual,
+        ...papers,
+        ...keepCutsOffPanels(world, usual, boxes.free),
         nodes,
-        panels: boxes.papers.map((paper, index) => buildPanelMark(panels[index]!, paper, words)),
+        figures,
         centerText: null,
-        ...drawCard({ nodes, table: usual.table }),
       };
       return store && small ? addSmallStore(run, view, store, small, scene) : scene;
     },

@@ -4,7 +4,6 @@ import type { FigureLineMark, FigureMarks } from '../../figureTypes';
 import { estimateTextWidth } from '../../fontMetrics';
 import { doBoxesOverlap, doesSegmentIntersectBox, trimSegment } from '../../geometry';
 import { CROWN_REACH } from '../../layout/nodeSizes';
-import { getNodeLabelBoxes } from '../../nodes/nodeLabelLayout';
 import { formatRecordText } from '../../records/recordTexts';
 import type { RecordCardMark } from '../../records/types';
 import type {
@@ -89,10 +88,14 @@ export function drawRowTies(
   rows: readonly HistoryRow[],
   card: RecordCardMark,
   { nodes, table }: Pick<StageScene, 'nodes' | 'table'>,
+  area: Box,
   words: StageViewOptions['words'],
 ): FigureMarks {
   if (!rows.some(({ tie }) => tie)) return { lines: [], tags: [], texts: [] };
-  const [bodies, labels] = [nodes.map(getNodeBox), nodes.flatMap(getNodeLabelBoxes)];
+  const [bodies, labels] = [
+    nodes.map(getNodeBox),
+    nodes.flatMap(({ label }) => (label && label.form !== 'small' ? label.box : [])),
+  ];
   const tied = rows.flatMap(({ tie, owner, status }, index) => {
     const [node, end] = [nodes.find(({ id }) => id === owner), card.rows[index]?.anchor];
     if (!tie || !node || !end) return [];
@@ -112,6 +115,8 @@ export function drawRowTies(
       : { tone: 'alarm', legend: 'caused', word: legend }),
   }));
   const isFree = (box: Box): boolean =>
+    box.y >= area.y &&
+    box.y + box.h <= area.y + area.h &&
     ![...bodies, ...labels].some((other) => doBoxesOverlap(other, box)) &&
     !lines.some(({ points }) => isCrossing(points, box));
   const texts = tied.flatMap(({ label, end, node }) =>

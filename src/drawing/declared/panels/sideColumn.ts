@@ -45,7 +45,13 @@ export function layOutSideColumn(
       ? Math.max(radius + 4, (isTall ? 0.22 : 0.45) * h)
       : (h - (rows - 1) * spacing) / 2);
   const lift = rows === 1 || lines < 1 ? 0 : (lines * LABEL_LINE_HEIGHT + LABEL_GAP) / 2;
-  const label = { dx: -cell / 2, dy: radius + LABEL_GAP, w: cell, h: lines * LABEL_LINE_HEIGHT };
+  const labelHeight = lines * LABEL_LINE_HEIGHT;
+  // The messages of a node that sits high go downward.
+  const dy =
+    rows === 1 && top - y > 3 * radius + LABEL_GAP && isTall
+      ? -radius - 2 * LABEL_GAP - labelHeight
+      : radius + LABEL_GAP;
+  const label = { dx: -cell / 2, dy, w: cell, h: labelHeight };
   return {
     width: columns * cell,
     radius,

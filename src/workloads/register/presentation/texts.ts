@@ -41,7 +41,7 @@ export const texts: Texts = {
   'register.panel.empty': 'No operations yet',
   'register.panel.read': '{{user}} reads',
   'register.panel.write': '{{user}} writes',
-  'register.panel.at': 'at {{ms, duration}}',
+  'register.panel.at': 'at {{ms, ms}}',
   'register.panel.stale': 'stale',
   'register.panel.timeout': 'timed out',
   'register.panel.tie': 'old value',
