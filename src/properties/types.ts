@@ -140,6 +140,8 @@ export interface Property {
   readonly kind: PropertyKind;
   /** True for a liveness property. A violation is then reported as `stalled` rather than `bug`. */
   readonly liveness?: boolean;
+  /** True if `judge` names the event that caused the violation, however far the run has been computed. */
+  readonly judgesPastEvents?: true;
   /** True for a time limit that relies on background timers. Like liveness, it is not checked under textbook timing. */
   readonly needsTimers?: boolean;
   /**

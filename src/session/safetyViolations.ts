@@ -11,19 +11,17 @@ export function findViolatedProperty(run: RunView): PropertyResult | undefined {
   const { algorithm, playhead } = run;
   const safety = getLoadedProperties(algorithm)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
-    .map(({ id }) => id)
     // A deliberate bug also trips internal checks, which are not announced.
-    .filter((id) => algorithm.bug === undefined || id === algorithm.bug.property);
+    .filter(({ id }) => algorithm.bug === undefined || id === algorithm.bug.property);
   // Skip results with `describesCurrentState`, because they describe the last simulated event,
   // which can be later than the playhead.
   return run
     .findings()
     .find(
       ({ id, breach, describesCurrentState }) =>
-        safety.includes(id) &&
+        safety.some((one) => one.id === id && (one.judgesPastEvents ?? !describesCurrentState)) &&
         breach !== null &&
         breach.isStall !== true &&
-        describesCurrentState !== true &&
         breach.event < playhead.event,
     );
 }

@@ -82,7 +82,12 @@ describe('payments without a leader', () => {
 
   it('labels the order as an order', async () => {
     const session = await createTestSession(createScenario(1));
-    expect(formatTickEntry(session, buildSceneAt(session, 205_000))).toBe('Order');
+    const { messages } = buildSceneAt(session, 205_000);
+    expect(messages.map(({ text, word }) => (text || word).replace('(1)', ''))).toEqual([
+      'Order',
+      'Order',
+      'Order',
+    ]);
   });
 
   it('shows three charges in the ledger before any receipt arrives', async () => {

@@ -200,12 +200,26 @@ class MessageMarkBuilder {
     return route === undefined ? null : { form: 'pill', route, text, along: null };
   }
 
-  private isTick({ story, flight }: VisibleMessage): boolean {
-    if (story) return false;
+  /** Names the routine messages of `namedEnds` wherever the name covers no other. Those for a leader come first. */
+  nameRequests(chosen: readonly VisibleMessage[], marks: MessageDrawingData[]): void {
     const { namedEnds } = this.paths.plan;
-    const isNamed = namedEnds?.has(flight.from) || namedEnds?.has(flight.to);
-    const route = isNamed && !flight.waiting && this.burst.runs.get(flight.sent)?.route;
-    return !route || getPillDetailLevel(route) !== 'words';
+    if (namedEnds === undefined) return;
+    const getRank = ({ flight: { to } }: VisibleMessage): number =>
+      Number(this.run.world.node(to).belief.leader !== to);
+    const requests = chosen.filter(
+      ({ story, flight }) =>
+        !story && !flight.waiting && (namedEnds.has(flight.from) || namedEnds.has(flight.to)),
+    );
+    for (const visible of requests.sort((a, b) => getRank(a) - getRank(b))) {
+      const placement = this.placeStandalonePill(visible, 'words');
+      if (placement === null) continue;
+      const pill = this.buildPlacedMark(visible, placement);
+      const covers = ({ form, x, y, w, h }: MessageDrawingData): boolean =>
+        form !== 'tick' &&
+        2 * Math.abs(x - pill.x) < w + pill.w &&
+        2 * Math.abs(y - pill.y) < h + pill.h;
+      if (!marks.some(covers)) marks[chosen.indexOf(visible)] = pill;
+    }
   }
 
   private getPlacement(visible: VisibleMessage): MessagePlacement {
@@ -215,7 +229,7 @@ class MessageMarkBuilder {
       const form = this.queues.detail === 'dots' ? 'dot' : 'pill';
       return { form, route: place.route, text: place.text, along: place.along };
     }
-    if (this.isTick(visible))
+    if (!visible.story)
       return { form: 'tick', route: this.getDotRoute(visible), text: '', along: null };
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
@@ -281,11 +295,18 @@ class MessageMarkBuilder {
   }
 
   buildMark(visible: VisibleMessage): MessageDrawingData {
-    const { flight, look } = visible;
-    const isBare = this.isTick(visible) || this.burst.detail === 'dots';
+    const isBare = !visible.story || this.burst.detail === 'dots';
     if (isBare && this.changes.length === 0 && this.queues.places.size === 0)
       return this.buildSimpleMark(visible);
-    const { form, text, along, ...planned } = this.getPlacement(visible);
+    return this.buildPlacedMark(visible, this.getPlacement(visible));
+  }
+
+  private buildPlacedMark(
+    visible: VisibleMessage,
+    placement: MessagePlacement,
+  ): MessageDrawingData {
+    const { flight, look } = visible;
+    const { form, text, along, ...planned } = placement;
     const path = this.paths.get(flight.from, flight.to);
     const joins = along === null && this.queued.size > 0;
     const queued = joins ? this.queued.get(`${flight.from}>${flight.to}`) : undefined;
@@ -390,7 +411,7 @@ export function buildInFlightMessageMarks(
     (visible) => visible.story && isWaiting(visible.flight, us),
   );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
-  const flying = (paths.plan.namedEnds ? chosen.length : counts.shown) - waiting.length;
+  const flying = counts.shown - waiting.length;
   // For consistency, moving messages never get longer labels than the messages that are already
   // waiting at a receiver.
   const burst = layoutInFlightMessages(
@@ -403,5 +424,7 @@ export function buildInFlightMessageMarks(
     cache,
   );
   const builder = new MessageMarkBuilder(run, view, paths, routes, burst, queues);
-  return { marks: chosen.map((visible) => builder.buildMark(visible)), counts };
+  const marks = chosen.map((visible) => builder.buildMark(visible));
+  builder.nameRequests(chosen, marks);
+  return { marks, counts };
 }

@@ -7,9 +7,7 @@
 import type { Micros, SentMessageRecord } from '../../engine/protocol';
 import { wasNotableWhenSent } from '../../narration/key-events/notableEvents';
 import { hasRounds } from '../../narration/rounds/rounds';
-import { getRunHistory } from '../../narration/runHistoryIndex';
 import type { InFlightMessage, RunView } from '../../session/types';
-import type { NodeLayout } from '../layout/nodeLayout';
 import type { RoutedMessage, MessageToLayOut, MessageRouteAssignment } from './messageCollisions';
 import { HELD_MESSAGE_DUE_US, doMessagePillsOverlap } from './messageCollisions';
 import { getSentMessageAppearance } from './messageAppearance';
@@ -73,28 +71,13 @@ function countSendsAtPlayhead(run: RunView): number {
   return event < run.trace.length ? run.trace.event(event).sends[0] : run.trace.sends;
 }
 
-/** Of a request that goes to all candidates, only the copy for a leader is named. */
-function isNamedRequest(
-  run: RunView,
-  { from, to, sentBy }: SentMessageRecord,
-  { namedEnds }: NodeLayout,
-): boolean {
-  if (!namedEnds?.has(from)) return namedEnds?.has(to) === true;
-  const [first, end] = run.trace.event(sentBy).sends;
-  return end - first === 1 || getRunHistory(run).node(to).belief.after(sentBy).leader === to;
-}
-
 /**
  * Returns the latest series of non-routine messages whose flights overlap in time, in send order.
  */
-function getBurstMessages(
-  run: RunView,
-  all: boolean,
-  plan: NodeLayout,
-): readonly MessageToLayOut[] {
+function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[] {
   const { trace, playhead } = run;
   const isDrawn = (one: SentMessageRecord): boolean =>
-    one.from !== one.to && (all || isNamedRequest(run, one, plan) || wasNotableWhenSent(run, one));
+    one.from !== one.to && (all || wasNotableWhenSent(run, one));
   const end = countSendsAtPlayhead(run);
   let [start, earliest] = [end, playhead.us];
   const longest = run.delayUs.max;
@@ -359,7 +342,7 @@ export function layoutInFlightMessages(
   cache: { burst: CachedInFlightMessageLayout | null },
 ): InFlightMessageLayout {
   if (maxDetail === 'dots') return DOTS_ONLY;
-  const members = getBurstMessages(run, all, routes.paths.plan).filter(
+  const members = getBurstMessages(run, all).filter(
     ({ from, to }) => !routes.paths.get(from, to).course?.isUnnamed,
   );
   const held = run.world.holding.includes('messages');

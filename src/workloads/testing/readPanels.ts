@@ -4,7 +4,7 @@ import { fillTemplate } from '../../lib/textFormats';
 import { loadProperties } from '../../properties/registry';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { createSession } from '../../session/createSession';
-import { listSidePanels } from '../../session/sidePanels';
+import { listSidePanels } from '../../measure/sidePanels';
 import type { Session } from '../../session/types';
 
 export async function openPreset(

@@ -73,10 +73,14 @@ it('ends the border around an isolated bank before the ledger', async () => {
   for (const { x } of partitionBorder.flat()) expect(x).toBeLessThan(cards[0]!.box.x);
 });
 
-it('names the order that goes to the leader, and its lookup', async () => {
-  const run = await openPreset(scenarios, 'twice');
-  const listNames = (ms: number) => draw(run, ms).messages.flatMap(({ text }) => text || []);
-  expect([205, 215, 2805].map(listNames)).toEqual([['Order(1)'], ['Lookup(1)'], ['Order(12)']]);
+it.each([
+  [205, 'Order(1)'],
+  [215, 'Lookup(1)'],
+  [1245, 'Charge(1)'],
+  [2805, 'Order(12)'],
+])('names a request at %i ms: %s', async (ms, name) => {
+  const { messages } = draw(await openPreset(scenarios, 'twice'), ms);
+  expect(messages.map(({ text }) => text)).toContain(name);
 });
 
 it.each(['raft', 'ring', 'successor-watch', 'zookeeper', 'etcd', 'chubby'])(

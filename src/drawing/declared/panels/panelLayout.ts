@@ -1,6 +1,7 @@
 /** The layout of a workload that declares `panels`: callers, the cluster, and then the panels. */
 import type { HistoryRow, SidePanel } from '../../../engine/protocol';
-import { listSidePanels } from '../../../session/sidePanels';
+import { listSidePanels } from '../../../measure/sidePanels';
+import type { RunView } from '../../../session/types';
 import type { FigureMarks } from '../../figureTypes';
 import { buildPanelMark } from '../../records/panelMarks';
 import { BANNER_HEIGHT, buildRecordCardMark } from '../../records/recordCardMarks';
@@ -53,12 +54,14 @@ function drawSummary(
   return { lines: [], tags: [], texts };
 }
 
-export const panelLayout: DeclaredLayout = (run, view) => {
-  const panels = getPanels(run);
-  const card = panels[0]?.card;
-  if (card === undefined) return null;
+/** Decides what fits: the panels, the store, the card's rows and the large labels. */
+function divideSpace(
+  run: RunView,
+  view: StageViewOptions,
+  panels: readonly SidePanel[],
+  allRows: readonly HistoryRow[],
+) {
   const { world } = run;
-  const { words } = view;
   const declared = getStore(run);
   // Where the store's own servers are the candidates, they form the disc.
   const store = declared?.nodes.some((id) => world.node(id).candidate) ? undefined : declared;
@@ -71,11 +74,26 @@ export const panelLayout: DeclaredLayout = (run, view) => {
     wanted && wanted.box.h + MIN_HEIGHT_BELOW_STORE + crowd / 2 <= boxes.free.h
       ? wanted
       : undefined;
-  const rows = selectRows(card.rows, boxes.card?.rows ?? card.rows.length);
+  const rows = selectRows(allRows, boxes.card?.rows ?? allRows.length);
   const focused = listFocusedNodes(
     run,
     view,
     rows.flatMap(({ tie, owner }) => (tie ? owner : [])),
+  );
+  return { store, boxes, servers, small, rows, focused };
+}
+
+const spaceMemo = createMemo<ReturnType<typeof divideSpace>>();
+
+export const panelLayout: DeclaredLayout = (run, view) => {
+  const panels = getPanels(run);
+  const card = panels[0]?.card;
+  if (card === undefined) return null;
+  const { world } = run;
+  const { words } = view;
+  const inputs = [panels, view.width, view.height, view.isBare, view.selected, ...view.gathered];
+  const { store, boxes, servers, small, rows, focused } = spaceMemo(run, inputs, () =>
+    divideSpace(run, view, panels, card.rows),
   );
 
   const drawCards = (): StageScene['cards'] => {

@@ -68,7 +68,7 @@ function listCourses(
     .map((bends) => [trimSegment(owner, bends[0] as Point, radius)[0], ...bends, end]);
 }
 
-/** Returns the label at a free place near the line's end, and on the owner's side if possible. */
+/** Returns the label at a free place near the line's end, or further along it. */
 function placeLabel(
   text: string,
   end: Point,
@@ -77,7 +77,7 @@ function placeLabel(
 ): readonly TextMark[] {
   const [w, h] = [estimateTextWidth(text, FONT_PX, true), FONT_PX + 8];
   const x = end.x - APPROACH - w;
-  const y = [16, 28, 40, 52, -16, 64, 76, -26]
+  const y = [16, -16, 28, -26, 40, 52, 64, 76]
     .map((offset) => end.y + (owner.y < end.y ? -offset : offset))
     .find((middle) => isFree({ x, y: middle - h / 2, w, h }));
   return y === undefined ? [] : [{ text, x, y, fontPx: FONT_PX, isBold: true, tone: 'alarm' }];

@@ -4,7 +4,7 @@ import { buildBeliefBar } from '../../../drawing/nodes/beliefLabels';
 import { buildCountdownMark, buildNodeCountdown } from '../../../drawing/nodes/countdownBars';
 import type { CountdownMark, StageViewOptions } from '../../../drawing/types';
 import type { NodeId, RecordCard, RecordCardRow, RecordText } from '../../../engine/protocol';
-import { listSidePanels } from '../../../session/sidePanels';
+import { listSidePanels } from '../../../measure/sidePanels';
 import type { RunView } from '../../../session/types';
 
 type Part = RecordText | false | null | undefined;

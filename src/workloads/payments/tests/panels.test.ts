@@ -1,6 +1,6 @@
 /** The ledger agrees with the bank, and shows why an invoice was charged twice. */
 import { expect, it } from 'vitest';
-import { listSidePanels } from '../../../session/sidePanels';
+import { listSidePanels } from '../../../measure/sidePanels';
 import { openPreset, readPanels } from '../../testing/readPanels';
 import { computeMetrics } from '../metrics';
 import { scenarios } from '../scenarios';

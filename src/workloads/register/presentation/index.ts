@@ -44,7 +44,11 @@ function getServerDecorations(
 
 function getUserDecorations({ failed }: UserState): readonly NodeDecoration[] {
   if (failed === 0) return [];
-  return [{ kind: 'count', word: 'register.count.failed', value: failed, alarm: true }];
+  const title = {
+    key: failed === 1 ? 'register.timeout' : 'register.timeouts',
+    values: { failed },
+  };
+  return [{ kind: 'belief', title, isAlarm: true }];
 }
 
 function getUserVariables({ stable: { made, op }, open, failed, vainUs }: UserState): Variables {

@@ -89,6 +89,7 @@ const linearizability = defineProperty({
     'The leader is elected by a majority. It either contacts a majority before each read, or holds a lease while all clocks run at the same rate.',
   source: 'Herlihy and Wing 1990; Gibbons and Korach 1997; Ongaro 2014, 6.4',
   rules: ['app:RL6', 'app:RL7'],
+  judgesPastEvents: true,
   memory: createMemory,
   holds(step, memory, facts) {
     memory.firstEvent.now ??= step.event.number;

@@ -1,6 +1,7 @@
 /** The register's panel marks exactly the reads that the checker and the metric call stale. */
 import { expect, it } from 'vitest';
-import { listSidePanels } from '../../../session/sidePanels';
+import { listSidePanels } from '../../../measure/sidePanels';
+import { findViolatedProperty } from '../../../session/safetyViolations';
 import { openPreset, readPanels } from '../../testing/readPanels';
 import { computeMetrics } from '../metrics';
 import { scenarios } from '../scenarios';
@@ -37,4 +38,12 @@ it('pins a stale read below the write that it missed', async () => {
       "waiting: u2 reads n2 30",
     ]
   `);
+});
+
+it('reports a safety violation from the first stale read on', async () => {
+  const run = await openPreset(scenarios, 'leader-reads');
+  run.seekUs(1_750_000);
+  expect(findViolatedProperty(run)?.id).toBe('REG1');
+  run.seekUs(1_740_000);
+  expect(findViolatedProperty(run)).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 /** Reads a workload's panels at the playhead. */
 import type { SidePanel } from '../engine/protocol';
-import { countChanges } from '../measure/statusHistory';
-import type { RunView } from './types';
+import { countChanges } from './statusHistory';
+import type { RunView } from '../session/types';
 
 export function listSidePanels(run: RunView): readonly SidePanel[] {
   const { panels } = run.algorithm.presentation;
