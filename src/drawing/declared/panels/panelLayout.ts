@@ -80,7 +80,8 @@ function divideSpace(
     view,
     rows.flatMap(({ tie, owner }) => (tie ? owner : [])),
   );
-  return { store, boxes, servers, small, rows, focused };
+  const onPaper = new Map(boxes.papers.flatMap(({ positions }) => positions));
+  return { store, boxes, servers, small, rows, focused, onPaper };
 }
 
 const spaceMemo = createMemo<ReturnType<typeof divideSpace>>();
@@ -92,7 +93,7 @@ export const panelLayout: DeclaredLayout = (run, view) => {
   const { world } = run;
   const { words } = view;
   const inputs = [panels, view.width, view.height, view.isBare, view.selected, ...view.gathered];
-  const { store, boxes, servers, small, rows, focused } = spaceMemo(run, inputs, () =>
+  const { store, boxes, servers, small, rows, focused, onPaper } = spaceMemo(run, inputs, () =>
     divideSpace(run, view, panels, card.rows),
   );
 
@@ -114,13 +115,12 @@ export const panelLayout: DeclaredLayout = (run, view) => {
         focused,
       }),
     draw: (arrangement, usual, at) => {
-      const onPaper = new Map(boxes.papers.flatMap(({ positions }) => positions));
-      const nodes = usual.nodes.map((node): NodeDrawingData => ({
-        ...node,
-        label: amendLabel(node, rows, words),
+      const nodes = usual.nodes.map((node): NodeDrawingData => {
+        const label = amendLabel(node, rows, words);
+        if (label !== node.label) return { ...node, label };
         // The panel's title replaces the icon.
-        kind: onPaper.has(node.id) ? 'store' : node.kind,
-      }));
+        return onPaper.has(node.id) ? { ...node, kind: 'store' } : node;
+      });
       const papers = paperMemo(arrangement, [getContent(run), words], () => ({
         panels: boxes.papers.map((paper, index) => buildPanelMark(panels[index]!, paper, words)),
         cards: drawCards(),
