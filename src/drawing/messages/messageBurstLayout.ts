@@ -122,6 +122,10 @@ class RouteSolver {
     private readonly waiting: readonly RoutedMessage[],
   ) {}
 
+  isOnLane({ from, to }: MessageToLayOut): boolean {
+    return !!this.routes.paths.get(from, to).course;
+  }
+
   /** Routes all messages that one event sent. Returns false if any did not fit. */
   add(members: readonly MessageToLayOut[]): boolean {
     const first = members[0] as MessageToLayOut;
@@ -297,7 +301,8 @@ class BurstPlanner {
   add(group: readonly MessageToLayOut[]): void {
     for (const { sent } of group) this.sends.push(sent);
     const { compact, words } = this;
-    this.hasSpaceForNames &&= words.add(group);
+    // A crowded lane is no reason to drop the names on the others.
+    this.hasSpaceForNames &&= words.add(group) || group.every((one) => words.isOnLane(one));
     compact.add(group);
     // If most messages would be dots anyway, draw all of them as dots. The margin keeps the first
     // two messages from deciding for all the others.

@@ -202,7 +202,10 @@ export class MessageRouteFinder {
       ...this.fitBesideEdge(path, w, h),
     ];
     const { plan } = this.paths;
-    if (plan.partitionGap === null || !areInDifferentPartitions(plan, path.from, path.to))
+    if (
+      (plan.partitionGap === null && !path.course) ||
+      !areInDifferentPartitions(plan, path.from, path.to)
+    )
       return candidates;
     // If the link is cut, the message must have room to stop on the sender's side of the cut.
     const stop = path.partitionLineAt * path.length;

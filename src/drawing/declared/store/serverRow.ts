@@ -30,6 +30,7 @@ const TITLE_WIDTH = 104;
 const TITLE_LINE_HEIGHT = 26;
 const FOLD_SPACING = 42;
 
+const MAX_DOT_SIZE = 15;
 const MAX_SPACING = 92;
 
 /** A server's radius, and the heights of the arcs above the servers and of the roles below them. */
@@ -117,10 +118,15 @@ export function layOutServerRow(
   };
 }
 
-export const isBetweenServers = (
+/** Between the servers, there is room for neither trails nor large hearts. */
+export function fitServerMessage(
   { nodes }: StorePanel,
-  { from, to }: MessageDrawingData,
-): boolean => nodes.includes(from) && nodes.includes(to);
+  mark: MessageDrawingData,
+): MessageDrawingData {
+  if (!nodes.includes(mark.from) || !nodes.includes(mark.to)) return mark;
+  const size = Math.min(MAX_DOT_SIZE, mark.w);
+  return { ...mark, isOnLine: true, ...(mark.form !== 'pill' && { w: size, h: size }) };
+}
 
 /** Names the role of the leading server or, while there is none, of those that campaign. */
 function buildRoleTexts(

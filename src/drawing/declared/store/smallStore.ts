@@ -7,7 +7,7 @@ import { buildPanelMark } from '../../records/panelMarks';
 import type { Box, NodeDrawingData, Point, StageScene, StageViewOptions } from '../../types';
 import { areApart, buildTear } from '../figures';
 import type { ServerRow } from './serverRow';
-import { drawServerRow, isBetweenServers, layOutServerRow } from './serverRow';
+import { drawServerRow, fitServerMessage, layOutServerRow } from './serverRow';
 import { buildStoreCard } from './storeCard';
 import { getConnection, getLaneStyle } from './storeLanes';
 
@@ -117,9 +117,7 @@ export function addSmallStore(
   return {
     ...scene,
     nodes: hideIdleRings(store, scene.nodes),
-    messages: scene.messages.map((mark) =>
-      isBetweenServers(store, mark) ? { ...mark, isOnLine: true } : mark,
-    ),
+    messages: scene.messages.map((mark) => fitServerMessage(store, mark)),
     panels: [...scene.panels, buildPanelMark(store, { box, textBox: row.textBox }, view.words)],
     cards: [
       ...scene.cards,

@@ -5,7 +5,7 @@ import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
 import { trimSegment } from '../../geometry';
 import type { NodeLayout } from '../../layout/nodeLayout';
 import { getNodeIdFontPx } from '../../layout/nodeSizes';
-import { NARROW_STAGE_WIDTH_PX } from '../../nodes/labelSizes';
+import { LABEL_LINE_HEIGHT, NARROW_STAGE_WIDTH_PX } from '../../nodes/labelSizes';
 import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
 import type { Box, Point, StageViewOptions } from '../../types';
 import { createFixedPlan } from '../figures';
@@ -18,6 +18,9 @@ const MAX_WIDTH = 900;
 const MAX_PAPER_WIDTH = 414;
 const MAX_ROW_HEIGHT = 96;
 const TOP_ROW_HEIGHT = 48;
+/** A row whose label is below its node. */
+const MAX_STACKED_HEIGHT = 120;
+const STACKED_LABEL_ROOM = 108;
 const MAX_RADIUS = 30;
 /** Large enough to tap. */
 const TOUCH_RADIUS = 20.5;
@@ -40,10 +43,12 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   const left = (width - w) / 2;
   // The bars of a single record are in the labels, so on a phone the paper makes way for them.
   const isOnTop = isNarrow && height >= 330 && isSingleRecord(store);
+  // Between a phone and a laptop, a label fits below its node, but not beside it.
+  const hasLabelsBelow = isNarrow && !isOnTop && width >= 440 && height >= 400;
   const paperWidth = isOnTop
     ? w
     : isNarrow
-      ? Math.min(320, w * 0.72)
+      ? Math.min(320, w * (hasLabelsBelow ? 0.58 : 0.72))
       : Math.min(MAX_PAPER_WIDTH, w * 0.52);
   const paper = { x: left + w - paperWidth, y: isRoomy ? 8 : 4, w: paperWidth };
   const size = isRoomy ? 'large' : height >= 330 ? 'medium' : 'small';
@@ -62,6 +67,7 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   // Once some rows are folded anyway, the others get more room.
   const foldedPlaces = Math.max(Math.min(places, 5), Math.floor(room / 50));
   return {
+    hasLabelsBelow,
     foldedPlaces,
     isNarrow,
     isOnTop,
@@ -111,9 +117,20 @@ export function arrangeStore(
   store: StorePanel,
   slots: readonly Slot[],
 ): StoreArrangement {
-  const { isNarrow, isOnTop, left, padding, headingHeight, aboveRows, room, ...sizes } =
-    measureStore(world, view, store);
-  const step = Math.min(MAX_ROW_HEIGHT, room / slots.length);
+  const {
+    hasLabelsBelow,
+    isNarrow,
+    isOnTop,
+    left,
+    padding,
+    headingHeight,
+    aboveRows,
+    room,
+    ...sizes
+  } = measureStore(world, view, store);
+  const step = hasLabelsBelow
+    ? Math.min(MAX_STACKED_HEIGHT, (room - LABEL_GAP) / slots.length)
+    : Math.min(MAX_ROW_HEIGHT, room / slots.length);
   const spare = (room - step * slots.length) / 2;
   const top = sizes.top + spare;
   const isSingle = isSingleRecord(store);
@@ -130,14 +147,27 @@ export function arrangeStore(
     h: headingHeight + rowsHeight,
   };
   const servers = sizes.layOutServers(paper.y);
-  const usualRadius = Math.min(isNarrow ? 23 : MAX_RADIUS, Math.max(14, 0.345 * step));
+  const usualRadius = Math.min(
+    isNarrow ? 23 : MAX_RADIUS,
+    Math.max(hasLabelsBelow ? 16 : 14, (hasLabelsBelow ? 0.2 : 0.345) * step),
+  );
   const radius =
     view.chooseLayout && step >= 46 ? Math.max(TOUCH_RADIUS, usualRadius) : usualRadius;
   const labelRoom = isOnTop
     ? paper.w / 2
     : isNarrow
-      ? FOLD_REACH
+      ? hasLabelsBelow
+        ? STACKED_LABEL_ROOM
+        : FOLD_REACH
       : Math.min(210, Math.max(156, (paper.x - left) * 0.5));
+  const below: NodeLabelPlacement = {
+    form: 'rows',
+    dx: -labelRoom,
+    dy: radius + 2,
+    w: labelRoom + radius,
+    h: Math.min(step - 2.8 * radius, step / 2 - radius + LABEL_GAP + 2),
+    align: 'end',
+  };
   const positions = new Map(servers.positions);
   const fixedLabels = new Map<NodeId, NodeLabelPlacement | null>(world.ids.map((id) => [id, null]));
   const folded = new Set(servers.folded);
@@ -145,6 +175,7 @@ export function arrangeStore(
   for (const id of world.ids.filter((one) => !servers.positions.has(one))) {
     const own = slots.findIndex(({ node }) => node === id);
     if (own < 0) folded.add(id);
+    else if (hasLabelsBelow && below.h >= LABEL_LINE_HEIGHT) fixedLabels.set(id, below);
     else fixedLabels.set(id, placeLabel(id, radius, labelRoom, Math.min(MAX_LABEL_HEIGHT, step)));
     const line = (own < 0 ? slots.indexOf(FOLD) : own) + 0.5;
     positions.set(id, { x: left + labelRoom, y: top + line * step });

@@ -76,6 +76,15 @@ it('dashes the lanes to a crashed server', async () => {
   expect(lanes.map(({ isDashed }) => isDashed)).toEqual([true, true, true, true, true]);
 });
 
+it('keeps pills off a tear', async () => {
+  const { draw } = await open(2, {
+    commands: [{ atMs: 1, do: 'partition', groups: [['s1'], ['rest']] }],
+  });
+  const { messages, partitionBorder } = draw({ width: 640 });
+  expect(messages).toHaveLength(5);
+  for (const { x, w } of messages) expect(x + w / 2).toBeLessThanOrEqual(partitionBorder[0]![0].x);
+});
+
 describe('folding', () => {
   it('keeps the leader, the next in line, and selected and faulty nodes', async () => {
     const { run, draw, scene } = await open(500, { nodes: 25 });
@@ -130,6 +139,7 @@ const VIEWS = [
   { width: 802, height: 506 },
   { width: 640, height: 300 },
   { width: 920, height: 200 },
+  { width: 460, height: 480 },
   { width: 390, height: 442 },
   { width: 390, height: 240 },
   { width: 300, height: 200, isBare: true },

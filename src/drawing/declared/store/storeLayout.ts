@@ -9,7 +9,7 @@ import { mergeFoldedMessages } from '../figures';
 import { createMemo } from '../frameMemo';
 import type { LayoutFrame } from '../types';
 import { getCompactStoreFrame } from './compactStoreLayout';
-import { drawServerRow, isBetweenServers } from './serverRow';
+import { drawServerRow, fitServerMessage } from './serverRow';
 import { hideIdleRings } from './smallStore';
 import { buildStoreCard, getStore } from './storeCard';
 import type { StoreArrangement } from './storeGeometry';
@@ -94,9 +94,7 @@ function createFrame(run: RunView, view: StageViewOptions, store: StorePanel): L
         ),
         nodes: hideIdleRings(store, scene.nodes),
         messages: mergeFoldedMessages(scene.messages, layout.folded).map((mark) =>
-          mark.form === 'tick' || isBetweenServers(store, mark)
-            ? { ...mark, isOnLine: true }
-            : mark,
+          fitServerMessage(store, mark.form === 'tick' ? { ...mark, isOnLine: true } : mark),
         ),
         cards: [
           buildStoreCard(

@@ -27,6 +27,7 @@ const MAX_NODE_RADIUS = 26;
 const NODE_RADIUS_RATIO = 0.33;
 /** Space around a node's center that the crop keeps, in node radii. It includes the crown. */
 const CROP_MARGIN = 1.8;
+const PANEL_MARGIN = 8;
 const MESSAGE_DOT_SIZE = 14;
 
 /**
@@ -39,19 +40,27 @@ function getEnlargedRadius(nodes: readonly NodeDrawingData[]): number {
   return Math.min(MAX_NODE_RADIUS, Math.min(...distances) * NODE_RADIUS_RATIO);
 }
 
-function getCrop(nodes: readonly NodeDrawingData[], circle: StageScene['table']): Box {
+function getCrop({ nodes, table: circle, panels }: StageScene): Box {
   const margin = Math.max(...nodes.map(({ radius }) => radius)) * CROP_MARGIN;
   const [xs, ys] = [nodes.map(({ x }) => x), nodes.map(({ y }) => y)];
   // With few nodes, the circle on which they are arranged extends beyond the nodes' bounding box.
   const reach = circle.radius - margin;
   if (reach > 0) ys.push(circle.y - reach, circle.y + reach);
+  const inset = margin - PANEL_MARGIN;
+  for (const { box } of panels) {
+    xs.push(box.x + inset, box.x + box.w - inset);
+    ys.push(box.y + inset, box.y + box.h - inset);
+  }
   const [x, y] = [Math.min(...xs) - margin, Math.min(...ys) - margin];
   return { x, y, w: Math.max(...xs) + margin - x, h: Math.max(...ys) + margin - y };
 }
 
 function simplifyScene(scene: StageScene): StageScene {
   // Larger nodes would cover the arrowheads.
-  const hasArrows = scene.ring.length > 0 || scene.ties.some(({ kind }) => kind === 'watch');
+  const hasArrows =
+    scene.panels.length > 0 ||
+    scene.ring.length > 0 ||
+    scene.ties.some(({ kind }) => kind === 'watch');
   const minRadius = hasArrows ? 0 : getEnlargedRadius(scene.nodes);
   const nodes = scene.nodes.map((node) => ({
     ...node,
@@ -87,7 +96,7 @@ export function drawThumbnail(run: RunView): SvgShape {
   const scene = simplifyScene(buildStageScene(run, VIEW));
   const svg = new SvgNode('svg');
   new StageSvgPainter(castToDomSvgElement(svg), createHeadlessSvgElement, () => '').paint(scene);
-  const { x, y, w, h } = getCrop(scene.nodes, scene.table);
+  const { x, y, w, h } = getCrop(scene);
   svg.setAttribute('viewBox', [x, y, w, h].map(Math.round).join(' '));
   return listVisibleShapes(svg)[0]!;
 }
