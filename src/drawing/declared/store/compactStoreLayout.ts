@@ -6,7 +6,7 @@ import { MIN_FONT_PX } from '../../fontMetrics';
 import { getNodeIdFontPx } from '../../layout/nodeSizes';
 import { buildTag, createFixedPlan, mergeFoldedMessages } from '../figures';
 import type { LayoutFrame } from '../types';
-import { foldServers } from './serverRow';
+import { foldServers, getCrownRoom } from './serverRow';
 import { addSmallStore, arrangeSmallStore } from './smallStore';
 import { foldSlots, listSlots } from './storeSlots';
 
@@ -31,7 +31,12 @@ export function getCompactStoreFrame(
   const spacing = w / shown.length;
   const radius = Math.min(20, 0.38 * spacing, view.height / 10);
   const servers = foldServers(world, view, store, w);
-  const small = arrangeSmallStore(store, { x, y: MARGIN, w }, radius, servers);
+  const small = arrangeSmallStore(
+    store,
+    { x, y: MARGIN + getCrownRoom(world, store), w },
+    radius,
+    servers,
+  );
   const y = Math.min(view.height - MARGIN - radius, small.box.h + MAX_LANE_LENGTH);
   const candidates = world.ids.filter((id) => !store.nodes.includes(id));
   const hidden = candidates.filter((id) => !shown.includes(id));

@@ -66,6 +66,10 @@ export function foldServers(
   return shown.length < nodes.length ? [...shown, null] : shown;
 }
 
+/** A single server can wear a crown that rises above its paper. */
+export const getCrownRoom = ({ candidates }: WorldView, { nodes }: StorePanel): number =>
+  nodes.length === 1 && nodes[0] === candidates[0] ? 7 : 0;
+
 /** The title goes beside the servers if it fits, unless it `needsLine`. */
 export function layOutServerRow(
   servers: readonly NodeId[],

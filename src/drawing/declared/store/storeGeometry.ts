@@ -10,7 +10,7 @@ import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
 import type { Box, Point, StageViewOptions } from '../../types';
 import { createFixedPlan } from '../figures';
 import type { ServerRow } from './serverRow';
-import { foldServers, layOutServerRow } from './serverRow';
+import { foldServers, getCrownRoom, layOutServerRow } from './serverRow';
 import type { Slot } from './storeSlots';
 import { FOLD } from './storeSlots';
 
@@ -20,7 +20,6 @@ const MAX_ROW_HEIGHT = 96;
 const TOP_ROW_HEIGHT = 48;
 /** A row whose label is below its node. */
 const MAX_STACKED_HEIGHT = 120;
-const STACKED_LABEL_ROOM = 108;
 const MAX_RADIUS = 30;
 /** Large enough to tap. */
 const TOUCH_RADIUS = 20.5;
@@ -34,6 +33,21 @@ const FOLD_REACH = 30;
 /** A card without countdowns is one record that all candidates compete for. Their lanes converge on it. */
 export const isSingleRecord = ({ card }: StorePanel): boolean => !card.columns?.hasBars;
 
+/** `labelRoom` is the space to the left of the candidates' centers. */
+function divideWidth({ width, height }: StageViewOptions, store: StorePanel, w: number) {
+  if (width >= NARROW_STAGE_WIDTH_PX) {
+    const paperWidth = Math.min(MAX_PAPER_WIDTH, w * 0.52);
+    const labelRoom = Math.min(210, Math.max(156, (w - paperWidth) / 2));
+    return { form: 'wide', paperWidth, labelRoom } as const;
+  }
+  // The bars of a single record are in the labels, so the paper makes way for them.
+  if (height >= 330 && isSingleRecord(store))
+    return { form: 'paperOnTop', paperWidth: w, labelRoom: w / 2 } as const;
+  if (width >= 440 && height >= 400)
+    return { form: 'labelsBelow', paperWidth: w * 0.58, labelRoom: 108 } as const;
+  return { form: 'noLabels', paperWidth: Math.min(320, w * 0.72), labelRoom: FOLD_REACH } as const;
+}
+
 /** The sizes that depend on the view, but not on the rows. */
 export function measureStore(world: WorldView, view: StageViewOptions, store: StorePanel) {
   const { width, height } = view;
@@ -41,16 +55,13 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   const isRoomy = !isNarrow && height >= 400;
   const w = Math.min(MAX_WIDTH, width - 12);
   const left = (width - w) / 2;
-  // The bars of a single record are in the labels, so on a phone the paper makes way for them.
-  const isOnTop = isNarrow && height >= 330 && isSingleRecord(store);
-  // Between a phone and a laptop, a label fits below its node, but not beside it.
-  const hasLabelsBelow = isNarrow && !isOnTop && width >= 440 && height >= 400;
-  const paperWidth = isOnTop
-    ? w
-    : isNarrow
-      ? Math.min(320, w * (hasLabelsBelow ? 0.58 : 0.72))
-      : Math.min(MAX_PAPER_WIDTH, w * 0.52);
-  const paper = { x: left + w - paperWidth, y: isRoomy ? 8 : 4, w: paperWidth };
+  const { form, paperWidth, labelRoom } = divideWidth(view, store, w);
+  const isOnTop = form === 'paperOnTop';
+  const paper = {
+    x: left + w - paperWidth,
+    y: isRoomy ? 8 : 4 + getCrownRoom(world, store),
+    w: paperWidth,
+  };
   const size = isRoomy ? 'large' : height >= 330 ? 'medium' : 'small';
   const shownServers = foldServers(world, view, store, paperWidth);
   const layOutServers = (y: number): ServerRow =>
@@ -67,10 +78,9 @@ export function measureStore(world: WorldView, view: StageViewOptions, store: St
   // Once some rows are folded anyway, the others get more room.
   const foldedPlaces = Math.max(Math.min(places, 5), Math.floor(room / 50));
   return {
-    hasLabelsBelow,
+    form,
+    labelRoom,
     foldedPlaces,
-    isNarrow,
-    isOnTop,
     shownServers,
     left,
     paper,
@@ -97,7 +107,7 @@ export interface StoreArrangement extends Arrangement {
   readonly getLane: (id: NodeId, at: Point) => readonly [Point, Point];
 }
 
-/** Without room for labels, only a name that does not fit into its node gets one, above the lane. */
+/** Without room for labels, only a name that does not fit into its node gets one, below the lane. */
 function placeLabel(
   id: NodeId,
   radius: number,
@@ -117,17 +127,14 @@ export function arrangeStore(
   store: StorePanel,
   slots: readonly Slot[],
 ): StoreArrangement {
-  const {
-    hasLabelsBelow,
-    isNarrow,
-    isOnTop,
-    left,
-    padding,
-    headingHeight,
-    aboveRows,
-    room,
-    ...sizes
-  } = measureStore(world, view, store);
+  const { form, labelRoom, left, padding, headingHeight, aboveRows, room, ...sizes } = measureStore(
+    world,
+    view,
+    store,
+  );
+  const isNarrow = form !== 'wide';
+  const isOnTop = form === 'paperOnTop';
+  const hasLabelsBelow = form === 'labelsBelow';
   const step = hasLabelsBelow
     ? Math.min(MAX_STACKED_HEIGHT, (room - LABEL_GAP) / slots.length)
     : Math.min(MAX_ROW_HEIGHT, room / slots.length);
@@ -153,13 +160,6 @@ export function arrangeStore(
   );
   const radius =
     view.chooseLayout && step >= 46 ? Math.max(TOUCH_RADIUS, usualRadius) : usualRadius;
-  const labelRoom = isOnTop
-    ? paper.w / 2
-    : isNarrow
-      ? hasLabelsBelow
-        ? STACKED_LABEL_ROOM
-        : FOLD_REACH
-      : Math.min(210, Math.max(156, (paper.x - left) * 0.5));
   const below: NodeLabelPlacement = {
     form: 'rows',
     dx: -labelRoom,
