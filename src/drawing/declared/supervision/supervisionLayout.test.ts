@@ -62,6 +62,7 @@ it('shows a failover: the new leader rises in its column and restarts the old on
   expect(find(after, 'n3').y).toBe(find(before, 'n1').y);
   expect(find(after, 'n3').y).toBeLessThan(find(after, 'n1').y);
   expect(readTexts(during)).toContain('nobody is watching the workers');
+  expect(readTexts(draw(run, 1110, { height: 206 })).join()).not.toContain('watching the workers');
   expect(readArrows(after)).toEqual(['a1 dashed', 'a2 ink', 'a3 ink', 'n1 alarm', 'n2 ink']);
   expect(readLabel(after, 'n1')).toEqual(['Restarting', '180 ms']);
   expect(readLabel(after, 'a1')).toEqual(['Down']);

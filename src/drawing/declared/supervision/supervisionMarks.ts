@@ -25,6 +25,8 @@ import { buildServerArrows, buildSupervisorArrows, fitUnwatchedText } from './su
 import type { ColumnSlots, Slot } from './supervisionSlots';
 
 const SERVER_LABEL_WIDTH = 140;
+/** Closer to the workers, their messages would cover a text in the supervisors' row. */
+const MIN_ROW_DISTANCE_FOR_TEXT = 96;
 
 export interface PlacedHierarchy {
   readonly geometry: ColumnGeometry;
@@ -121,7 +123,8 @@ function buildHeadings(
 
 function buildVacancyText({ columns, geometry }: PlacedHierarchy): readonly TextMark[] {
   if (columns.some(({ isSupervisor }) => isSupervisor)) return [];
-  const { firstX, columnWidth, supervisorY, paper } = geometry;
+  const { firstX, columnWidth, supervisorY, workerY, paper } = geometry;
+  if (workerY - supervisorY < MIN_ROW_DISTANCE_FOR_TEXT) return [];
   const x = firstX + ((columns.length - 1) * columnWidth) / 2;
   return fitUnwatchedText({ x, y: supervisorY }, paper.w - 16, 'nobody is watching the workers');
 }
