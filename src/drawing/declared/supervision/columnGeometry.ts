@@ -16,7 +16,8 @@ const MIN_SERVER_SPACING = 32;
 const MAX_SERVER_SPACING = 100;
 /** A narrower view has its headings above and below the columns, if it is high enough. */
 const MIN_WIDTH_FOR_SIDE_HEADINGS = 520;
-const MIN_HEIGHT_FOR_LINE_HEADINGS = 340;
+const MIN_HEIGHT_FOR_TOP_HEADING = 400;
+const MIN_HEIGHT_FOR_BOTTOM_HEADING = 340;
 const MIN_HEIGHT_FOR_TWO_LINES = 260;
 const HEADING_WIDTH = 146;
 const HEADING_LINE_HEIGHT = 28;
@@ -86,21 +87,27 @@ function divideWidth({ x, w }: Box, count: number, hasSideHeadings: boolean) {
 /** A bare view has no headings or labels. */
 export function layOutColumns(box: Box, count: number, isBare: boolean): ColumnGeometry {
   const hasSideHeadings = canHaveSideHeadings(box.w, isBare);
-  const hasLineHeadings = !isBare && !hasSideHeadings && box.h >= MIN_HEIGHT_FOR_LINE_HEADINGS;
   const widths = divideWidth(box, count, hasSideHeadings);
-  const inset = hasLineHeadings ? HEADING_LINE_HEIGHT : 0;
+  const getInset = (minHeight: number): number =>
+    !isBare && !hasSideHeadings && box.h >= minHeight ? HEADING_LINE_HEIGHT : 0;
+  const top = getInset(MIN_HEIGHT_FOR_TOP_HEADING);
+  const bottom = getInset(MIN_HEIGHT_FOR_BOTTOM_HEADING);
   const labelLines = isBare ? 0 : box.h < MIN_HEIGHT_FOR_TWO_LINES ? 1 : 2;
   const labelHeight = widths.hasSideLabels ? SIDE_LABEL.h : labelLines * LABEL_LINE_HEIGHT;
   const below = widths.hasSideLabels ? 0 : labelHeight;
-  const height = box.h - 2 * inset - labelHeight - below;
+  const height = box.h - top - bottom - labelHeight - below;
   const radius = clamp(Math.min(height / 12.5, 0.3 * widths.columnWidth), MIN_RADIUS, MAX_RADIUS);
   const free = Math.max(0, height - (CROWN_REACH + 5) * radius - 4);
-  const supervisorY = box.y + inset + CROWN_REACH * radius + 0.07 * free;
+  const supervisorY = box.y + top + CROWN_REACH * radius + 0.07 * free;
   const workerY = supervisorY + 2 * radius + (below ? 0.45 : 0.39) * free;
-  const serverY = box.y + inset + height + below - radius - 4;
+  const serverY = box.y + top + height + below - radius - 4;
   const gap = serverY - workerY - 2 * radius - below;
   const line = { x: box.x + 16, w: box.w - 32, h: HEADING_LINE_HEIGHT };
-  const lines = [{ ...line, y: box.y + 2 }, null, { ...line, y: box.y + box.h - line.h }];
+  const lines = [
+    top ? { ...line, y: box.y + 2 } : null,
+    null,
+    bottom ? { ...line, y: box.y + box.h - bottom } : null,
+  ];
   const sides = [supervisorY, workerY, serverY].map((y) => ({
     x: box.x + 20,
     y: y - 24,
@@ -110,7 +117,7 @@ export function layOutColumns(box: Box, count: number, isBare: boolean): ColumnG
   return {
     ...widths,
     paper: { ...box, h: workerY + radius + below + (below ? 0.18 : 0.26) * gap - box.y },
-    headings: hasSideHeadings ? sides : hasLineHeadings ? lines : [],
+    headings: hasSideHeadings ? sides : lines,
     radius,
     supervisorY,
     workerY,
@@ -141,7 +148,7 @@ export function placeSupervisorLabel(
   const gap = radius + 6;
   const isRight = rightRoom >= Math.min(leftRoom, gap + SIDE_LABEL.w);
   const w = clamp((isRight ? rightRoom : leftRoom) - gap, 0, SIDE_LABEL.w + 36);
-  const top = paper.y + (headings[1] === null ? HEADING_LINE_HEIGHT : 0);
+  const top = paper.y + (headings[0] && !headings[1] ? HEADING_LINE_HEIGHT : 0);
   const lift = 0.55 * radius;
   const h = clamp(supervisorY - lift - top, LABEL_LINE_HEIGHT, SIDE_LABEL.h);
   const side = isRight

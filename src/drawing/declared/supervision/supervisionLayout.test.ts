@@ -153,6 +153,23 @@ it('arcs messages over the workers in between', async () => {
   }
 });
 
+it('draws the same after playing and seeking as in a new session', { tags: ['full'] }, async () => {
+  const commands: Command[] = [
+    { atMs: 300, do: 'pause', node: 'n6', forMs: 150 },
+    { atMs: 600, do: 'cut', from: 'n2', to: 'a2' },
+    ...CRASHES,
+    { atMs: 1800, do: 'partition', groups: [['leader'], ['rest']] },
+  ];
+  const create = () => start({ nodes: 7, commands }, { wrong: 1 });
+  const [run, cache, view] = [await create(), createStageSceneCache(), createTestViewOptions()];
+  const times = Array.from({ length: 24 }, (_, step) => step * 101);
+  for (const ms of [...times, 1500, 700, 500, 350, 250, 100]) {
+    const fresh = await create();
+    for (const session of [run, fresh]) session.seekUs(ms * 1000);
+    expect(buildStageScene(run, view, cache), `${ms} ms`).toEqual(buildStageScene(fresh, view));
+  }
+});
+
 describe.each([
   'raft',
   'bully',
@@ -171,7 +188,7 @@ describe.each([
     [5, 4],
     [12, 20],
     [25, 4],
-  ])('fits %i workers and %i servers, in either direction of play', async (nodes, apis) => {
+  ])('fits %i workers and %i servers', async (nodes, apis) => {
     const commands: Command[] = [
       { atMs: 3000, do: 'crash', node: ['n1', 'a1'] },
       { atMs: 4000, do: 'partition', groups: [['leader', 'a2'], ['rest']] },
@@ -185,12 +202,11 @@ describe.each([
       { width: 240, height: 180, isBare: true },
     ];
     const views = sizes.map((size) => ({ size, cache: createStageSceneCache() }));
-    for (const ms of [2803, 3403, 4803, 3203]) {
+    for (const ms of [2803, 3403, 4803]) {
       for (const { size, cache } of views) {
         const scene = draw(run, ms, size, cache);
         expect(findLayoutProblems(scene, size.width), `${ms} ms, ${size.width} px`).toEqual([]);
         expect(scene.nodes.length + scene.folded.length).toBe(run.world.ids.length);
-        expect(scene).toEqual(draw(run, ms, size));
       }
     }
   });

@@ -3,14 +3,17 @@
  * servers, and rises within it while it supervises. A service's store goes on top.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
+import type { Supervision } from '../../../engine/types/supervisionTypes';
+import { getRunHistory } from '../../../narration/runHistoryIndex';
 import type { RunView } from '../../../session/types';
 import type { Arrangement } from '../../clusterScene';
 import { trimSegment } from '../../geometry';
 import type { NodeLayout } from '../../layout/nodeLayout';
 import { getNodeIdFontPx } from '../../layout/nodeSizes';
 import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
-import type { Box, StageViewOptions } from '../../types';
+import type { Box, Point, StageViewOptions } from '../../types';
 import { createFixedPlan, getFoldRank, listUnfolded, mergeFoldedMessages } from '../figures';
+import { createMemo, oncePerEvent } from '../frameMemo';
 import { foldServers } from '../store/serverRow';
 import type { SmallStoreArrangement } from '../store/smallStore';
 import { addSmallStore, arrangeSmallStore } from '../store/smallStore';
@@ -139,10 +142,23 @@ function fitStore(run: RunView, view: StageViewOptions, bounds: Box) {
     : { store, small };
 }
 
-export const supervisionLayout: DeclaredLayout = (run, view) => {
-  const { world } = run;
-  const supervision = run.algorithm.presentation.supervision?.(world);
+/** `summary` covers all that the columns and arrows depend on, besides the network. Most events leave it unchanged. */
+const readHierarchy = oncePerEvent((run) => {
+  const { world, algorithm } = run;
+  const supervision = algorithm.presentation.supervision?.(world);
   if (supervision === undefined) return null;
+  let summary = `${JSON.stringify(supervision.headings)} ${getStore(run)?.leader}`;
+  for (const { servers, isSupervisor } of supervision.columns)
+    summary += ` ${isSupervisor} ${servers.join()}`;
+  for (const id of world.ids) {
+    const { up, paused, belief } = world.node(id);
+    summary += ` ${up} ${paused} ${belief.leader === id}`;
+  }
+  return { supervision, summary };
+});
+
+function placeHierarchy(run: RunView, view: StageViewOptions, supervision: Supervision) {
+  const { world } = run;
   const bounds = getBounds(view);
   const { store, small } = fitStore(run, view, bounds) ?? {};
   const own = new Set(supervision.columns.flatMap(({ worker, servers }) => [worker, ...servers]));
@@ -151,27 +167,52 @@ export const supervisionLayout: DeclaredLayout = (run, view) => {
   const storeHeight = small ? small.box.h + 0.04 * bounds.h : 0;
   const guests = placeGuests(world, view, others, below(storeHeight));
   const box = below(storeHeight + (guests.length > 0 ? 3.25 * GUEST_RADIUS : 0));
-  const placed = { ...placeColumns(world, view, supervision.columns, box), guests };
+  const watcherOf = new Map(
+    supervision.columns.flatMap(({ worker, servers }) =>
+      servers.map((id) => [id, worker] as const),
+    ),
+  );
+  const placed = { ...placeColumns(world, view, supervision.columns, box), guests, watcherOf };
   const places = listSlots(placed).map(({ ids, y }) => `${ids.join()}@${y}`);
+  return { placed, small, key: [...places, ...(small?.row.folded ?? [])].join(' ') };
+}
+
+/** Follows the nodes while they glide, and to their manual positions. */
+function moveSlots(
+  placed: PlacedHierarchy,
+  positions: ReadonlyMap<NodeId, Point>,
+): PlacedHierarchy {
+  const move = (slot: Slot): Slot =>
+    slot.isFold ? slot : { ...slot, ...positions.get(slot.ids[0] as NodeId) };
+  const columns = placed.columns.map((column) => ({
+    ...column,
+    worker: move(column.worker),
+    servers: column.servers.map(move),
+  }));
+  return { ...placed, columns, guests: placed.guests.map(move) };
+}
+
+const placesMemo = createMemo<ReturnType<typeof placeHierarchy>>();
+const movedMemo = createMemo<PlacedHierarchy>();
+
+export const supervisionLayout: DeclaredLayout = (run, view) => {
+  const hierarchy = readHierarchy(run);
+  if (hierarchy === null) return null;
+  const { supervision, summary } = hierarchy;
+  const { width, height, isBare, selected, gathered } = view;
+  const cuts = getRunHistory(run).cuts.after(run.playhead.event);
+  const inputs = [run.revision, summary, cuts, width, height, isBare, selected, ...gathered];
+  const { placed, small, key } = placesMemo(run, inputs, () =>
+    placeHierarchy(run, view, supervision),
+  );
   return {
-    key: [...places, ...(small?.row.folded ?? [])].join(' '),
-    arrange: () => arrange(world, view, placed, small),
+    key,
+    arrange: () => arrange(run.world, view, placed, small),
     draw: ({ folded = new Set() }, usual, positions) => {
-      const move = (slot: Slot): Slot =>
-        slot.isFold ? slot : { ...slot, ...positions.get(slot.ids[0] as NodeId) };
-      const columns = placed.columns.map((column) => ({
-        ...column,
-        worker: move(column.worker),
-        servers: column.servers.map(move),
-      }));
+      const moved = movedMemo(placed, [positions], () => moveSlots(placed, positions));
       const messages = mergeFoldedMessages(usual.messages, folded);
-      const scene = drawHierarchy(
-        run,
-        view,
-        supervision,
-        { ...placed, columns },
-        { ...usual, messages },
-      );
+      const scene = drawHierarchy(run, view, supervision, moved, { ...usual, messages });
+      const store = getStore(run);
       return store && small ? addSmallStore(run, view, store, small, scene) : scene;
     },
   };

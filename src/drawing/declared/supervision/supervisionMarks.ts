@@ -6,6 +6,7 @@ import type { FigureLineMark, FigureTagMark } from '../../figureTypes';
 import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
 import { distance, trimSegment } from '../../geometry';
 import { getNodeRadiusWithRing } from '../../layout/nodeSizes';
+import { getCurrentNetworkSettings } from '../../network/currentNetworkSettings';
 import { buildCountdownMark } from '../../nodes/countdownBars';
 import { getNodeLabelBoxes } from '../../nodes/nodeLabelLayout';
 import { formatRecordText, measureText, sliceBox, stackTexts } from '../../records/recordTexts';
@@ -18,6 +19,7 @@ import type {
   TextMark,
 } from '../../types';
 import { areApart, buildLink, buildTag, buildTear, getPointBetween, isCut } from '../figures';
+import { createMemo } from '../frameMemo';
 import type { ColumnGeometry } from './columnGeometry';
 import { findMessagePorts } from './messageArcs';
 import type { WatchArrow } from './supervisionArrows';
@@ -33,6 +35,8 @@ export interface PlacedHierarchy {
   readonly columns: readonly ColumnSlots[];
   /** The algorithm's nodes that are neither workers nor drawn in a store. */
   readonly guests: readonly Slot[];
+  /** The worker of each server. */
+  readonly watcherOf: ReadonlyMap<NodeId, NodeId>;
 }
 
 export const listSlots = ({ columns, guests }: PlacedHierarchy): readonly Slot[] => [
@@ -44,7 +48,8 @@ export const listSlots = ({ columns, guests }: PlacedHierarchy): readonly Slot[]
 function amendLabel(
   run: RunView,
   { words }: StageViewOptions,
-  { outages, columns }: Supervision,
+  { outages }: Supervision,
+  { columns, watcherOf }: PlacedHierarchy,
   node: NodeDrawingData,
 ): NodeDrawingData {
   const { id, label } = node;
@@ -59,11 +64,14 @@ function amendLabel(
       note: label.note,
       bar,
     };
-    return { ...node, label: { ...label, statement } };
+    // A node that is down has no ring, which leaves more room for the bar.
+    const box = { ...label.box, x: label.box.x - (!node.up && label.align === 'start' ? 5 : 0) };
+    return { ...node, label: { ...label, box, statement } };
   }
-  const isServer = columns.some(({ servers }) => servers.includes(id));
+  const isServer = watcherOf.has(id);
   const supervisors = columns.filter(({ isSupervisor }) => isSupervisor);
-  const isObvious = supervisors.length === 1 && supervisors[0]?.worker === label.belief?.leader;
+  const isObvious =
+    supervisors.length === 1 && supervisors[0]?.worker.ids[0] === label.belief?.leader;
   return {
     ...node,
     label: {
@@ -212,35 +220,22 @@ function stackArrows(arrows: readonly WatchArrow[]): readonly FigureLineMark[] {
   ];
 }
 
-export function drawHierarchy(
+/** `stemTops` has the y coordinate at which each column's arrows start. */
+function drawPaperAndLines(
   run: RunView,
   view: StageViewOptions,
   supervision: Supervision,
   placed: PlacedHierarchy,
-  scene: StageScene,
-): StageScene {
+  nodes: readonly NodeDrawingData[],
+  stemTops: readonly number[],
+): Partial<StageScene> {
   const { world } = run;
-  const { geometry, columns } = placed;
-  const watcherOf = new Map(
-    supervision.columns.flatMap(({ worker, servers }) =>
-      servers.map((id) => [id, worker] as const),
-    ),
+  const { geometry, columns, watcherOf } = placed;
+  const forks = columns.map((column, index) =>
+    buildServerArrows(world, column, watcherOf, stemTops[index] as number, geometry),
   );
-  const nodes = widenServerLabels(
-    scene.nodes.map((node) => amendLabel(run, view, supervision, node)),
-    (id) => watcherOf.has(id),
-  );
-  const forks = columns.map((column) => {
-    const { ids, y, radius } = column.worker;
-    const node = geometry.hasSideLabels ? undefined : nodes.find(({ id }) => id === ids[0]);
-    const lastLine = node && getNodeLabelBoxes(node).at(-1);
-    const topY = Math.max(y + radius, lastLine ? lastLine.y + lastLine.h : 0);
-    return buildServerArrows(world, column, watcherOf, topY, geometry);
-  });
   const arrows = [...buildSupervisorArrows(world, columns), ...forks.flatMap((one) => one.arrows)];
   return {
-    ...scene,
-    nodes,
     ties: [],
     centerText: null,
     panels: [{ box: geometry.paper, texts: [] }],
@@ -258,4 +253,32 @@ export function drawHierarchy(
     links: buildLinks(run, view, nodes, arrows, geometry),
     partitionBorder: buildTears(world, placed, arrows),
   };
+}
+
+const linesMemo = createMemo<Partial<StageScene>>();
+
+/** The lines are kept with `placed`, so it must be a new object whenever a node stops, starts or moves. */
+export function drawHierarchy(
+  run: RunView,
+  view: StageViewOptions,
+  supervision: Supervision,
+  placed: PlacedHierarchy,
+  scene: StageScene,
+): StageScene {
+  const { geometry, columns, watcherOf } = placed;
+  const nodes = widenServerLabels(
+    scene.nodes.map((node) => amendLabel(run, view, supervision, placed, node)),
+    (id) => watcherOf.has(id),
+  );
+  const stemTops = columns.map(({ worker: { ids, y, radius }, isSupervisor }) => {
+    const node =
+      geometry.hasSideLabels || isSupervisor ? undefined : nodes.find(({ id }) => id === ids[0]);
+    const lastLine = node && getNodeLabelBoxes(node).at(-1);
+    return lastLine ? Math.max(y + radius, lastLine.y + lastLine.h) : y + radius;
+  });
+  const inputs = [view.pickedLink, view.words, getCurrentNetworkSettings(run), ...stemTops];
+  const lines = linesMemo(placed, inputs, () =>
+    drawPaperAndLines(run, view, supervision, placed, nodes, stemTops),
+  );
+  return { ...scene, ...lines, nodes };
 }

@@ -70,7 +70,7 @@ export function placeColumns(
   const serverPlaces = countServerPlaces(geometry);
   const most = Math.min(serverPlaces, Math.max(...all.map(({ servers }) => servers.length)));
   const spacing = getServerSpacing(geometry, most);
-  const serverRadius = Math.max(MIN_RADIUS, Math.min(0.92 * radius, 0.42 * spacing));
+  const serverRadius = Math.max(MIN_RADIUS, Math.min(radius, 0.42 * spacing));
   const workers = placeRow(
     all.map(({ worker }) => worker),
     shown.map(({ worker }) => worker),
