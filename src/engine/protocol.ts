@@ -22,3 +22,4 @@ export type * from './types/sidePanelTypes';
 export type * from './types/valueTypes';
 export type * from './types/workloadTypes';
 export type { CommandSkipReason } from './commands/skipReasons';
+export type * from './types/supervisionTypes';

@@ -8,7 +8,7 @@ import type { Box, CountdownMark, NodeDrawingData, NodeLabelMark } from '../type
 const FONT_PX = 14;
 const ROOMY_FONT_PX = 16;
 const ROOMY_TITLE_PX = 18;
-const MIN_ROOMY_WIDTH = 124;
+const MIN_ROOMY_WIDTH = 121;
 /** The width of a countdown bar with its value, in font sizes. */
 const BAR_LINE_WIDTH = 8.5;
 export const LOG_CELL_SIZE = 17;

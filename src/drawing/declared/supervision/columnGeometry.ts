@@ -21,7 +21,9 @@ const MIN_HEIGHT_FOR_BOTTOM_HEADING = 340;
 const MIN_HEIGHT_FOR_TWO_LINES = 260;
 const HEADING_WIDTH = 146;
 const HEADING_LINE_HEIGHT = 28;
-const SIDE_LABEL = { w: 124, h: 44 };
+const SIDE_LABEL = { w: 121, h: 44 };
+/** Leaves room for the halo around a node's ring. */
+export const LABEL_GAP = 7;
 
 export interface ColumnGeometry {
   /** The paper under the supervisors and the workers. */
@@ -69,7 +71,7 @@ function divideWidth({ x, w }: Box, count: number, hasSideHeadings: boolean) {
   const left = hasSideHeadings ? HEADING_WIDTH : 0;
   const clearance = Math.ceil(getNodeRadiusWithRing(MAX_RADIUS));
   // The distance from the first to the last worker, if the last one's label is beside it.
-  const span = w - left - 3 * clearance - SIDE_LABEL.w - 4;
+  const span = w - left - 3 * clearance - SIDE_LABEL.w - LABEL_GAP;
   const hasSideLabels = hasSideHeadings && span >= (count - 1) * (SIDE_LABEL.w + 2 * clearance);
   const columnWidth = Math.min(
     MAX_COLUMN_WIDTH,
@@ -135,7 +137,7 @@ export function placeWorkerLabel(geometry: ColumnGeometry): NodeLabelPlacement {
   const { radius, columnWidth, labelHeight: h, hasSideLabels } = geometry;
   const dx = getNodeRadiusWithRing(radius);
   return hasSideLabels
-    ? { form: 'rows', align: 'start', dx: dx + 3, dy: -h / 2, w: SIDE_LABEL.w, h }
+    ? { form: 'rows', align: 'start', dx: dx + LABEL_GAP, dy: -h / 2, w: SIDE_LABEL.w, h }
     : placeLabelBelow(dx, Math.max(MIN_COLUMN_WIDTH - 2, columnWidth - 16), h);
 }
 
@@ -145,7 +147,7 @@ export function placeSupervisorLabel(
   leftRoom: number,
   rightRoom: number,
 ): NodeLabelPlacement {
-  const gap = radius + 6;
+  const gap = getNodeRadiusWithRing(radius) + 2;
   const isRight = rightRoom >= Math.min(leftRoom, gap + SIDE_LABEL.w);
   const w = clamp((isRight ? rightRoom : leftRoom) - gap, 0, SIDE_LABEL.w + 36);
   const top = paper.y + (headings[0] && !headings[1] ? HEADING_LINE_HEIGHT : 0);

@@ -48,7 +48,9 @@ export function findMessageArc(
     }
     return gap;
   };
-  const { bow } = BOWS.slice(a.y === b.y ? Math.min(3, 1 + 2 * between.length) : 0)
+  const { bow } = BOWS.slice(
+    a.y === geometry.workerY && b.y === a.y ? Math.min(3, 1 + 2 * between.length) : 0,
+  )
     .map((up) => up * Math.sign(b.x - a.x))
     .map((left) => ({ bow: left, gap: measureGap(left) }))
     .reduce((best, one) => (one.gap > best.gap ? one : best));

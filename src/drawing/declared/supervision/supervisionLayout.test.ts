@@ -65,6 +65,7 @@ it('shows a failover: the new leader rises in its column and restarts the old on
   expect(readTexts(draw(run, 1110, { height: 206 })).join()).not.toContain('watching the workers');
   expect(readArrows(after)).toEqual(['a1 dashed', 'a2 ink', 'a3 ink', 'n1 alarm', 'n2 ink']);
   expect(readLabel(after, 'n1')).toEqual(['Restarting', '180 ms']);
+  expect(readLabel(after, 'n3')).toEqual(['term 3']);
   expect(readLabel(after, 'a1')).toEqual(['Down']);
   expect(readTexts(after).slice(-2)).toEqual(['2 of 3 in service', 'nobody is watching']);
 });

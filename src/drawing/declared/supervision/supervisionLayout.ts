@@ -2,8 +2,7 @@
  * The layout of a workload that declares a supervision hierarchy. Each worker keeps a column above its
  * servers, and rises within it while it supervises. A service's store goes on top.
  */
-import type { NodeId, WorldView } from '../../../engine/protocol';
-import type { Supervision } from '../../../engine/types/supervisionTypes';
+import type { NodeId, Supervision, WorldView } from '../../../engine/protocol';
 import { getRunHistory } from '../../../narration/runHistoryIndex';
 import type { RunView } from '../../../session/types';
 import type { Arrangement } from '../../clusterScene';

@@ -1,6 +1,5 @@
 /** Draws a supervision hierarchy: its paper, headings, labels, arrows, links and tears. */
-import type { NodeId, WorldView } from '../../../engine/protocol';
-import type { Supervision } from '../../../engine/types/supervisionTypes';
+import type { NodeId, Supervision, WorldView } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { FigureLineMark, FigureTagMark } from '../../figureTypes';
 import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
@@ -21,6 +20,7 @@ import type {
 import { areApart, buildLink, buildTag, buildTear, getPointBetween, isCut } from '../figures';
 import { createMemo } from '../frameMemo';
 import type { ColumnGeometry } from './columnGeometry';
+import { LABEL_GAP } from './columnGeometry';
 import { findMessagePorts } from './messageArcs';
 import type { WatchArrow } from './supervisionArrows';
 import { buildServerArrows, buildSupervisorArrows, fitUnwatchedText } from './supervisionArrows';
@@ -48,8 +48,8 @@ export const listSlots = ({ columns, guests }: PlacedHierarchy): readonly Slot[]
 function amendLabel(
   run: RunView,
   { words }: StageViewOptions,
-  { outages }: Supervision,
-  { columns, watcherOf }: PlacedHierarchy,
+  { outages, headings }: Supervision,
+  { columns, watcherOf, geometry }: PlacedHierarchy,
   node: NodeDrawingData,
 ): NodeDrawingData {
   const { id, label } = node;
@@ -65,21 +65,33 @@ function amendLabel(
       bar,
     };
     // A node that is down has no ring, which leaves more room for the bar.
-    const box = { ...label.box, x: label.box.x - (!node.up && label.align === 'start' ? 5 : 0) };
+    const box = {
+      ...label.box,
+      x: label.box.x - (!node.up && label.align === 'start' ? LABEL_GAP : 0),
+    };
     return { ...node, label: { ...label, box, statement } };
   }
   const isServer = watcherOf.has(id);
   const supervisors = columns.filter(({ isSupervisor }) => isSupervisor);
+  const heading =
+    node.seated && supervisors.length === 1 && geometry.headings[0]
+      ? words(headings[0].title.key)
+      : '';
+  const omitHeading = (title: string): string => (title === heading ? '' : title);
+  const stated = label.statement && {
+    ...label.statement,
+    title: omitHeading(label.statement.title),
+  };
   const isObvious =
     supervisors.length === 1 && supervisors[0]?.worker.ids[0] === label.belief?.leader;
   return {
     ...node,
     label: {
       ...label,
-      title: isServer && !node.paused ? '' : label.title,
+      title: isServer && !node.paused ? '' : omitHeading(label.title),
       belief: isObvious ? null : label.belief,
       // A statement would hide a warning, such as that the node is faulty.
-      statement: label.chips.some(({ alarm }) => alarm) ? null : label.statement,
+      statement: label.chips.some(({ alarm }) => alarm) ? null : stated,
     },
   };
 }

@@ -1,6 +1,5 @@
 /** Decides which workers and servers are drawn, which are folded, and where each goes. */
-import type { NodeId, WorldView } from '../../../engine/protocol';
-import type { SupervisionColumn } from '../../../engine/types/supervisionTypes';
+import type { NodeId, SupervisionColumn, WorldView } from '../../../engine/protocol';
 import type { Box, Point, StageViewOptions } from '../../types';
 import { getFoldRank, listUnfolded } from '../figures';
 import type { ColumnGeometry } from './columnGeometry';

@@ -1,10 +1,13 @@
 /** Declares who supervises whom, and which nodes are down, stopped or restarting. */
-import type { NodeId, NodeView, WithWorkloadParams, WorldView } from '../../../engine/protocol';
 import type {
+  NodeId,
   NodeOutage,
+  NodeView,
   Supervision,
   SupervisionHeading,
-} from '../../../engine/types/supervisionTypes';
+  WithWorkloadParams,
+  WorldView,
+} from '../../../engine/protocol';
 import type { ApiServerState, Params, WorkerState } from '../protocol/types';
 import { listAssignedApiServers } from '../protocol/worker';
 
