@@ -91,6 +91,12 @@ describe.each(STAGES)('%s stage', (_, width, height) => {
     });
   });
 
+  it('fills the view of a 1366 × 768 screen with the disc', async () => {
+    const view = createTestViewOptions({ width: 802, height: 506 });
+    const { table } = buildStageScene(await createTestSession({ nodes: 5 }), view);
+    expect(table.radius * 2).toBeGreaterThan(400);
+  });
+
   it('shows the IDs of all 25 nodes', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
