@@ -1,10 +1,8 @@
 /**
- * Fits the way to a scenario's highlight into about 20 seconds. It simulates a copy of the run,
- * chooses the captions that there is time to read, and hurries from each to the next.
+ * Fits the way to a scenario's highlight into about 20 seconds.
+ * It chooses the captions that there is time to read, and hurries from each to the next.
  */
 import type { Micros } from '../../engine/protocol';
-import { createSession } from '../../session/createSession';
-import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
 import type { Playhead, RunView } from '../../session/types';
 import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
 import { getKeyEvents } from '../key-events/keyEventList';
@@ -22,8 +20,6 @@ const MIN_CAPTION_MS = 2000;
 /** The picture stands still at least this long at a caption, which then stays while the run moves on. */
 const MIN_WAIT_MS = 1000;
 const MAX_OPENING_MS = 4000;
-const MAX_EVENTS = 10_000;
-const EVENTS_PER_BATCH = 50;
 
 /** The kinds of caption, most important first, each with the total time up to which it is chosen. */
 const LIMITS_MS = { fault: 24_000, outcome: 22_000, mainStep: 22_000, other: 15_000 };
@@ -118,18 +114,8 @@ function scheduleMoves(
   }));
 }
 
-const identifyCommands = ({ commands }: RunView): string =>
-  JSON.stringify(commands.map(({ command }) => command));
-
-/** Returns no moves if the usual speed is fast enough, or if the run has left its script. */
-export function scheduleScenario(original: RunView): readonly ScheduledMove[] {
-  const run = createSession(original.scenario, original.algorithm);
-  if (identifyCommands(run) !== identifyCommands(original)) return [];
-  let isOver = false;
-  while (!isOver && findHighlightEvent(run) < 0 && run.trace.length < MAX_EVENTS)
-    isOver = run.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_BATCH);
-  const highlight = findHighlightEvent(run);
-  if (highlight < 0) return [];
+/** The run must include the event `highlight`. Returns no moves if the usual speed is fast enough. */
+export function scheduleScenario(run: RunView, highlight: number): readonly ScheduledMove[] {
   const end = { event: highlight + 1, us: run.trace.timeUs(highlight) };
   const stops = listStops(run).filter(({ event }) => event < end.event);
   const waits = stops.filter((stop) => getImportance(run, stop) !== 'other');

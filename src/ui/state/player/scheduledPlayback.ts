@@ -3,15 +3,32 @@ import type { Micros } from '../../../engine/protocol';
 import { getPlaybackCaption } from '../../../narration/captions/playbackCaption';
 import type { ScheduledMove } from '../../../narration/pacing/scenarioSchedule';
 import { getCaptionMs, scheduleScenario } from '../../../narration/pacing/scenarioSchedule';
-import type { Session } from '../../../session/types';
+import { createSession } from '../../../session/createSession';
+import { findHighlightEvent } from '../../../session/goals/findHighlightEvent';
+import type { RunView, Session } from '../../../session/types';
 import type { PlayerStore } from '../stores/playerStore';
 import { roundSpeedForDisplay } from './playbackSpeed';
 
+const MAX_EVENTS = 10_000;
+const EVENTS_PER_BATCH = 50;
 const RECHECK_MS = 250;
-const MAX_EVENTS_AT_ONCE = 2000;
 
 /** Plays one frame. Returns false, and does nothing, where the run has no schedule. */
 export type ScheduledPlayback = (elapsedMs: number) => boolean;
+
+const identifyCommands = ({ commands }: RunView): string =>
+  JSON.stringify(commands.map(({ command }) => command));
+
+/** Simulates a copy, because the page's run must not be computed ahead. A run that has left its script gets no moves. */
+function rehearse(original: RunView): readonly ScheduledMove[] {
+  const run = createSession(original.scenario, original.algorithm);
+  if (identifyCommands(run) !== identifyCommands(original)) return [];
+  let isOver = false;
+  while (!isOver && findHighlightEvent(run) < 0 && run.trace.length < MAX_EVENTS)
+    isOver = run.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_BATCH);
+  const highlight = findHighlightEvent(run);
+  return highlight < 0 ? [] : scheduleScenario(run, highlight);
+}
 
 /** Returns the share of a move's duration after which it shows `us`. */
 function findShare({ getUs }: ScheduledMove, us: Micros): number {
@@ -48,7 +65,7 @@ export function createScheduledPlayback(
   return (elapsedMs) => {
     const { revision } = session;
     const { event, us } = session.playhead;
-    if (schedule?.revision !== revision) schedule = { revision, moves: scheduleScenario(session) };
+    if (schedule?.revision !== revision) schedule = { revision, moves: rehearse(session) };
     const move = schedule.moves.find(({ to }) => event < to.event);
     if (move === undefined) return false;
     const { from, to, waitMs, durationMs } = move;
@@ -63,7 +80,7 @@ export function createScheduledPlayback(
     const share = last.share + elapsedMs / durationMs;
     const targetUs = Math.max(us, move.getUs(share));
     // A key event is complete only once its whole instant has been simulated.
-    session.computeTo(targetUs, MAX_EVENTS_AT_ONCE);
+    session.computeTo(targetUs, MAX_EVENTS);
     if (share >= 1 || targetUs < to.us) advanceTo(targetUs, to.event - event);
     last = { move, share, us: session.playhead.us };
     unreadMs -= elapsedMs;

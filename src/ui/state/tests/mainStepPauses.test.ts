@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { getSkimmingTimeMs } from '../../../narration/pacing/captionReadingTime';
 import { getEntryById } from '../../../scenario/library/algorithmEntries';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
-import { editScenario } from './editScenario';
-import { playOnFakeClock } from './testing/playOnFakeClock';
+import { editScenario } from '../player/editScenario';
+import { playOnFakeClock } from '../testing/playOnFakeClock';
 
 const CRASH = { do: 'crash', node: 'leader' } as const;
 

@@ -2,12 +2,11 @@
 import { expect, it, vi } from 'vitest';
 import { enableScenarioHighlights } from '../../../narration/key-events/scenarioHighlight';
 import { getSkimmingTimeMs } from '../../../narration/pacing/captionReadingTime';
-import { scheduleScenario } from '../../../narration/pacing/scenarioSchedule';
 import { loadProperties } from '../../../properties/registry';
 import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import { createSession } from '../../../session/createSession';
 import { findHighlightEvent } from '../../../session/goals/findHighlightEvent';
-import { playOnFakeClock } from './testing/playOnFakeClock';
+import { playOnFakeClock } from '../testing/playOnFakeClock';
 
 enableScenarioHighlights(findHighlightEvent);
 
@@ -79,10 +78,10 @@ it('continues from where the user seeks', async () => {
 });
 
 it('leaves the schedule when the user acts', async () => {
-  const { session, play, getCaption } = await startScenario('raft/leader-crashes');
+  const { session, play, player, getCaption } = await startScenario('raft/leader-crashes');
   play(1);
   session.act({ do: 'crash', node: 'n1' });
   play(0.2);
-  expect(scheduleScenario(session)).toEqual([]);
+  expect(player.getState().mainStep).toBeNull();
   expect(getCaption().keyEvent?.kind).toBe('crash');
 });

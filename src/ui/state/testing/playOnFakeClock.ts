@@ -1,10 +1,10 @@
 /** Plays a run frame by frame with the page's playback driver, and records its captions. */
-import type { TranslatablePhrase } from '../../../../engine/protocol';
-import { getCurrentCaption } from '../../../../narration/captions/currentCaption';
-import type { Session } from '../../../../session/types';
-import { createFrameLoop } from '../../../lib/frameLoop';
-import { createRunStores } from '../../stores/createRunStores';
-import { createPlaybackDriver } from '../playbackDriver';
+import type { TranslatablePhrase } from '../../../engine/protocol';
+import { getCurrentCaption } from '../../../narration/captions/currentCaption';
+import type { Session } from '../../../session/types';
+import { createFrameLoop } from '../../lib/frameLoop';
+import { createRunStores } from '../stores/createRunStores';
+import { createPlaybackDriver } from '../player/playbackDriver';
 
 const FRAME_MS = 50;
 const READABLE_MS = 2200;
@@ -62,4 +62,3 @@ export function playOnFakeClock(session: Session) {
   };
   return { session, player: stores.player, play, getCaption, shown, listFlashes, sentences };
 }
-
