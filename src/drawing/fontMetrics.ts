@@ -37,7 +37,7 @@ function measureInFontUnits(text: string, bold: boolean): number {
   let width = 0;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
-    // The font's tabular digits all have the same width.
+    // Digits are tabular, and at most this wide in the page's font for digits too.
     width +=
       code >= 48 && code <= 57 ? DIGIT_WIDTH : (table[code - FIRST_CHAR_CODE] ?? FALLBACK_WIDTH);
   }

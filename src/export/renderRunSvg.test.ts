@@ -22,7 +22,7 @@ const DEFAULT_OPTIONS: ImageExportOptions = {
   wide: false,
 };
 /** Removes the embedded font data. */
-const stripFont = (svg: string): string => svg.replace(/base64,[^)]*/, '');
+const stripFont = (svg: string): string => svg.replace(/base64,[^)]*/g, '');
 const extractTexts = (svg: string): readonly string[] =>
   [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, texts = '']) => texts);
 
@@ -30,6 +30,7 @@ describe.each(EXPORTABLE_VIEWS)('an image of the %s', (subject) => {
   it('is a standalone SVG', async () => {
     const svg = renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject });
     expect(svg).toContain('font-family:&apos;Atkinson Hyperlegible Next&apos;');
+    expect(svg).toContain('text{font-family:Digits,');
     expect(svg).toContain('src:url(data:font/woff2;base64,');
     expect(stripFont(svg)).not.toMatch(/var\(|<script|class=|undefined|NaN|Infinity/);
     // The only URL is the SVG namespace.

@@ -32,6 +32,7 @@ import { initialPageTexts } from '../../../i18n/en/initialPage';
 import { stageTexts } from '../../../i18n/en/clusterView';
 import { initTranslations } from '../../../i18n/initTranslations';
 import '../startup/enableScenarioHighlights';
+import { addDigitFont } from '../startup/digitFont';
 import { EmbedPage, EmbedErrorPage } from './EmbedPage';
 import { createEmbeddedApp, getPlaybackEndUs } from './embeddedApp';
 import { bindEmbedShortcuts } from './embedShortcuts';
@@ -72,6 +73,7 @@ async function boot(): Promise<void> {
   initTranslations({ ...initialPageTexts, ...stageTexts, ...embedTexts }, narrationTexts);
   pageStore.setState({ isEmbedded: true });
   applyTheme();
+  addDigitFont();
   const root = document.getElementById('root');
   if (root === null) throw new Error('the frame has no #root');
   // A new URL means a different run, so start from scratch.
