@@ -44,7 +44,7 @@ export function layOutSideColumn(
     (rows === 1
       ? Math.max(radius + 4, (isTall ? 0.22 : 0.45) * h)
       : (h - (rows - 1) * spacing) / 2);
-  const lift = rows === 1 || lines < 1 ? 0 : (lines * LABEL_LINE_HEIGHT + LABEL_GAP) / 2;
+  const lift = rows === 1 || lines < 1 ? 0 : (lines * LABEL_LINE_HEIGHT) / 2;
   const labelHeight = lines * LABEL_LINE_HEIGHT;
   // The messages of a node that sits high go downward.
   const dy =

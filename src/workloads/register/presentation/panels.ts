@@ -30,7 +30,7 @@ function buildRow(entry: HistoryEntry, isPinned: boolean): HistoryRow {
     ...(server === null && { warning: phrase('timeout') }),
     ...(crown !== null && (isPinned || crown === 'stale') && { crown }),
     ...(isPinned && {
-      tie: { legend: 'register.mark.served', ...(isStale && { label: phrase('tie') }) },
+      tie: { legend: 'register.mark.served' },
     }),
   };
 }

@@ -45,7 +45,6 @@ export const texts: Texts = {
   'register.panel.at': 'at {{ms, ms}}',
   'register.panel.stale': 'stale',
   'register.panel.timeout': 'timed out',
-  'register.panel.tie': 'old value',
   'register.panel.alarm': 'Stale read',
   'register.panel.alarms': '{{staleReads}} stale reads',
 
