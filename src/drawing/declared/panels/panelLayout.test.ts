@@ -66,6 +66,13 @@ it.each([
   );
 });
 
+it('shows the pending charge below a long name', async () => {
+  const nodes = ['frankfurt-1', 'n2', 'n3'].map((id) => ({ id }));
+  const changes = { nodes, initial: { leader: 'frankfurt-1' }, commands: [] };
+  const scene = draw(await openPreset(scenarios, 'twice', changes), 240);
+  expect(readLabel(scene, 0)).toBe('frankfurt-1 will charge invoice 1');
+});
+
 it('ends the border around an isolated bank before the ledger', async () => {
   const commands = [{ atMs: 100, do: 'partition', groups: [['b1'], ['rest']] }];
   const { partitionBorder, cards } = draw(await openPreset(scenarios, 'twice', { commands }), 150);
