@@ -124,6 +124,9 @@ function checkNodeClaim(
     case 'paused':
       return actualUnless(claim.is === node.paused, node.paused ? 'it is' : 'it is not');
     case 'role':
+      if (claim.by === 'stage' && claim.is === node.beliefTitle) return null;
+      // A ledger gives this title to the sender of a stale charge.
+      if (claim.by === 'stage' && claim.is === 'Old leader' && !node.isEstablished) return null;
       return actualUnless(claim.is.toLowerCase() === node.roleWord.toLowerCase(), node.roleWord);
     case 'glyph':
       return actualUnless(claim.is === node.glyph.replace('electing', 'hand'), node.glyph);

@@ -82,6 +82,11 @@ function readTitle(node: string, title: string, glyph = 'plain'): readonly UiCla
   const by = 'stage';
   if (/^(Crashed|Down|Restarting)$/.test(title)) return [{ by, on: 'up', node, is: false }];
   if (title === 'Paused') return [{ by, on: 'paused', node, is: true }];
+  if (title === 'Paused leader')
+    return [
+      { by, on: 'paused', node, is: true },
+      { by, on: 'glyph', node, is: 'crown' },
+    ];
   if (/^(Stale leader|Thinks it leads)$/.test(title))
     return [
       { by, on: 'crown', node, among: ['claims'] },
@@ -89,8 +94,8 @@ function readTitle(node: string, title: string, glyph = 'plain'): readonly UiCla
     ];
   if (title === 'Elected' && glyph === 'crown')
     return [{ by, on: 'crown', node, among: ['elected'] }];
-  // The title of an ordinary node is its kind.
-  return title === '' || glyph === 'plain' ? [] : [{ by, on: 'role', node, is: title }];
+  // The title of an ordinary node is its kind, and one in lowercase is the start of a note.
+  return !/^[A-Z]/.test(title) || glyph === 'plain' ? [] : [{ by, on: 'role', node, is: title }];
 }
 
 function readLabel(

@@ -32,6 +32,8 @@ export interface ExpectedNodeState {
   readonly role: string;
   /** The role's label, or an empty string before the node's first step. */
   readonly roleWord: string;
+  /** The title of the node's declared belief, which replaces the role in its label. */
+  readonly beliefTitle: string;
   readonly glyph: string;
   readonly badge: string;
   readonly believes: string | null;
@@ -257,6 +259,7 @@ export class ReferenceSimulation {
       up: node.up,
       paused: node.up && node.paused,
       role: node.role,
+      beliefTitle: node.up ? this.beliefTitleOf(node) : '',
       roleWord: role === undefined ? '' : this.word(role.word),
       glyph: node.up ? (role?.glyph ?? 'plain') : 'crashed',
       badge: badge === null ? '' : `${this.word(badge.word)} ${badge.value}`,
@@ -265,10 +268,19 @@ export class ReferenceSimulation {
       isEstablished: view.leaderships.some((leadership) => leadership.node === node.id),
       inbox: node.inbox,
       timers: node.timers.length,
-      variables: new Map(listed.map(({ name, value }) => [name, value])),
+      variables: new Map(listed.map(({ name, value, shown = value }) => [name, shown])),
       number: node.up ? this.numberOf(node) : '',
       votes: node.up && !seated ? this.votesOf(node) : '',
     };
+  }
+
+  private beliefTitleOf({ id, state }: NodeView): string {
+    const decorations = this.algorithm.presentation.decorations(state, this.kernel.view, id);
+    const title = decorations.findLast((one) => one.kind === 'belief')?.title;
+    if (title === undefined) return '';
+    return this.word(title.key).replaceAll(/{{(\w+)}}/g, (_, name: string) =>
+      String(title.values?.[name]),
+    );
   }
 
   private numberOf(node: NodeView): string {
