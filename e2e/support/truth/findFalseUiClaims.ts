@@ -78,8 +78,13 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
       const least = same.filter(({ routine }) => !routine).length;
       return actualUnless(claim.count >= least && claim.count <= same.length, same.length);
     }
-    case 'messages':
-      return checkMessageLabels(claim.words, claim.some, expected.flights, claim.hearts);
+    case 'messages': {
+      const isFolded = (id: string): boolean => claim.drawn?.includes(id) === false;
+      const flights = expected.flights.map((one) =>
+        isFolded(one.from) || isFolded(one.to) ? { ...one, routine: true } : one,
+      );
+      return checkMessageLabels(claim.words, claim.some, flights, claim.hearts);
+    }
     case 'flight': {
       const same = expected.flights.filter((one) => hasLabel(one, claim.word));
       const isNear = same.some(({ from, to }) => claim.ways.includes(`${from}>${to}`));

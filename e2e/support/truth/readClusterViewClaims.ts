@@ -31,6 +31,12 @@ const clampToPaper = ({ x, y, w, h }: Paper, at: Point): Point => ({
   y: Math.max(y, Math.min(y + h, at.y)),
 });
 
+/** A lane runs straight to the paper, or to the row of a card with a single record. */
+const listLaneEnds = (paper: Paper, from: Point): readonly Point[] => [
+  clampToPaper(paper, from),
+  { x: paper.x, y: paper.y + 0.7 * paper.h },
+];
+
 export const isOnPaper = ({ x, y, w, h }: Paper, at: Point): boolean =>
   at.x >= x && at.x <= x + w && at.y >= y && at.y <= y + h;
 
@@ -128,7 +134,7 @@ function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   if (small.some(({ look }) => look.startsWith('dot'))) return [];
   const words = pills.map(({ text }) => text);
   return [
-    { by, on: 'messages', words, some, hearts },
+    { by, on: 'messages', words, some, hearts, drawn: snapshot.nodes.map(({ id }) => id) },
     ...pills.map((pill): UiClaim => ({
       by,
       on: 'flight',
@@ -160,7 +166,7 @@ export function findLinksNearPoint(
       (paper) =>
         isOnPaper(paper, to) &&
         !isOnPaper(paper, from) &&
-        isNearLine(at, from, clampToPaper(paper, from)),
+        listLaneEnds(paper, from).some((end) => isNearLine(at, from, end)),
     );
   const isNear = (...ends: string[]): boolean => {
     const [a, b] = ends.map((end) => nodes.find(({ id }) => id === end));

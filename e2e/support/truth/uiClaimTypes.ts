@@ -62,6 +62,8 @@ export type UiClaim = { readonly by: UiArea } & (
       readonly words: readonly string[];
       readonly some: boolean;
       readonly hearts?: number;
+      /** The nodes that are not folded. The messages of the others may be merged. */
+      readonly drawn?: readonly string[];
     }
   /** The number of messages with this label in flight from one node to another. */
   | {
