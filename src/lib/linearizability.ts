@@ -1,7 +1,7 @@
 /**
  * Checks a single register's history for linearizability (Herlihy and Wing 1990) and finds the
- * offending reads. Each value is written only once, so the zone test of Gibbons and Korach (1997)
- * decides it. Independent of the simulator.
+ * offending reads. If each value is written only once, the zone test of Gibbons and Korach (1997)
+ * decides it. Otherwise, a read belongs to the first write that fits. Independent of the simulator.
  */
 
 /**
@@ -47,9 +47,9 @@ export function findNonLinearizableReads(
   operations: readonly RegisterOperation[],
   initial: number,
 ): readonly number[] {
-  const zones = new Map<number, ValueZone>([[initial, INITIAL_ZONE]]);
+  const writes = [{ value: initial, zone: INITIAL_ZONE }];
   for (const { kind, value, from, to } of operations) {
-    if (kind === 'write') zones.set(value, { from, end: to ?? Infinity, begin: from });
+    if (kind === 'write') writes.push({ value, zone: { from, end: to ?? Infinity, begin: from } });
   }
   const reads = operations
     .map((operation, at) => ({ ...operation, at, end: operation.to ?? Infinity }))
@@ -57,20 +57,12 @@ export function findNonLinearizableReads(
     .sort((a, b) => a.end - b.end || a.at - b.at);
   const violations: number[] = [];
   for (const { at, value, from, end } of reads) {
-    const previous = zones.get(value);
-    // The value was never written, or its write had not started when the read returned.
-    if (previous === undefined || end < previous.from) {
-      violations.push(at);
-      continue;
-    }
-    const extended = extendZone(previous, from, end);
-    let isLinearizable = true;
-    for (const [other, zone] of zones) {
-      if (other === value || areZonesCompatible(extended, zone)) continue;
-      isLinearizable = false;
-      break;
-    }
-    if (isLinearizable) zones.set(value, extended);
+    const source = writes.find((write) => {
+      if (write.value !== value || end < write.zone.from) return false;
+      const extended = extendZone(write.zone, from, end);
+      return writes.every((other) => other === write || areZonesCompatible(extended, other.zone));
+    });
+    if (source) source.zone = extendZone(source.zone, from, end);
     else violations.push(at);
   }
   return violations;

@@ -39,12 +39,22 @@ function listUsers(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'user');
 }
 
-/** A user forgets its operations in a crash, so a value without a write may have been written at any time. */
+/** A user forgets its operations in a crash, so a value without an earlier write may have been written at any time. */
 function countStaleReads(operations: readonly RegisterOperation[]): number {
-  const written = new Set(operations.flatMap(({ kind, value }) => (kind === 'write' ? value : [])));
-  const forgotten = operations
-    .filter(({ value }) => value !== 0 && !written.has(value))
-    .map(({ value }): RegisterOperation => ({ kind: 'write', value, from: -Infinity, to: null }));
+  const writtenUs = new Map([[0, -Infinity]]);
+  for (const { kind, value, from } of operations) if (kind === 'write') writtenUs.set(value, from);
+  const values = operations
+    .filter(
+      ({ kind, value, to }) =>
+        kind === 'read' && to !== null && to < (writtenUs.get(value) ?? Infinity),
+    )
+    .map(({ value }) => value);
+  const forgotten = [...new Set(values)].map((value): RegisterOperation => ({
+    kind: 'write',
+    value,
+    from: -Infinity,
+    to: null,
+  }));
   return findNonLinearizableReads([...operations, ...forgotten], 0).length;
 }
 

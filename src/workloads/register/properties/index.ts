@@ -107,9 +107,12 @@ const linearizability = defineProperty({
     const users = world.ids.filter((id) => world.node(id).kind === 'user');
     const open = users.flatMap((id) => findLatestWrite(id, memory) ?? []);
     const completed = done.items.map(({ operation }) => operation);
-    const known = new Set(completed.map(({ kind, value }) => (kind === 'write' ? value : -1)));
-    const unknown = [...lost.items, ...open].filter(({ value }) => !known.has(value));
-    const [index] = findNonLinearizableReads([...completed, ...unknown], 0);
+    // A user that has lost its disk writes the same values again.
+    const writes = new Map<string, RegisterOperation>();
+    for (const write of [...lost.items, ...open]) writes.set(`${write.value} ${write.from}`, write);
+    for (const { kind, value, from } of completed)
+      if (kind === 'write') writes.delete(`${value} ${from}`);
+    const [index] = findNonLinearizableReads([...completed, ...writes.values()], 0);
     const staleRead = index === undefined ? undefined : done.items[index];
     if (staleRead === undefined) return null;
     const { operation, user, event } = staleRead;

@@ -47,3 +47,19 @@ it('reports a safety violation from the first stale read on', async () => {
   run.seekUs(1_740_000);
   expect(findViolatedProperty(run)).toBeUndefined();
 });
+
+it('finds no stale read when a user loses its disk and writes its values again', async () => {
+  const run = await openPreset(scenarios, 'calm', {
+    commands: [
+      { atMs: 1500, do: 'crash', node: 'u1' },
+      { atMs: 1510, do: 'wipe', node: 'u1' },
+      { atMs: 1520, do: 'restart', node: 'u1' },
+    ],
+  });
+  run.seekUs(3_000_000);
+  expect([
+    listSidePanels(run)[0]!.card!.alarm,
+    findViolatedProperty(run)?.breach,
+    computeMetrics(run.world)['staleReads'],
+  ]).toEqual([undefined, undefined, 0]);
+});
