@@ -10,6 +10,7 @@ import type { NetworkLinkMark, MessageDrawingData, Point, StageScene } from './t
  * A pointer within this many px of a node's center hits the node, unless another node is closer.
  */
 export const NODE_HIT_RADIUS = 44;
+const FOLD_HIT_RADIUS = 26;
 const MESSAGE_HIT_PADDING = 8;
 /** A pointer within this many px of a network link hits the link. */
 const LINK_HIT_DISTANCE = 12;
@@ -39,6 +40,13 @@ export function findNodeAtPoint(scene: StageScene, point: Point): NodeId | null 
  */
 export function isPointOnNode(scene: StageScene, point: Point): boolean {
   return scene.nodes.some((node) => distance(node, point) <= node.radius + 2);
+}
+
+/** Returns the nodes behind the tag under the pointer, such as "9 more". */
+export function listFoldedAtPoint(scene: StageScene, point: Point): readonly NodeId[] {
+  const reach = FOLD_HIT_RADIUS * (scene.magnification?.scale ?? 1);
+  if (isPointOnNode(scene, point)) return [];
+  return scene.folded.filter((at) => distance(at, point) <= reach).map(({ id }) => id);
 }
 
 /** Returns the topmost message under the pointer, or null. */

@@ -16,7 +16,6 @@ import { areBugTwins } from '../../../scenario/bugSettings';
 
 export class CombinedSession implements Session {
   readonly first: Session;
-  /** Always null, because each cluster view reads the event queue order from its own run. */
 
   /** Moves every run's playhead to the time of the run that is furthest ahead. */
   constructor(readonly runs: readonly Session[]) {

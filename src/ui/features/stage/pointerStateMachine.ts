@@ -12,6 +12,7 @@ import {
   findNodeAtPoint,
   isPointOnNode,
   isPointOnPartition,
+  listFoldedAtPoint,
 } from '../../../drawing/hitTest';
 import { distance } from '../../../drawing/geometry';
 import type { Point, StageScene } from '../../../drawing/types';
@@ -31,6 +32,7 @@ const GRAB_MARGIN_PX = 12;
 /** The topmost clickable item at a point. */
 export type StageHitTarget =
   | { readonly of: 'node'; readonly node: NodeId }
+  | { readonly of: 'fold'; readonly nodes: readonly NodeId[] }
   | { readonly of: 'message'; readonly sent: number }
   | { readonly of: 'link'; readonly a: NodeId; readonly b: NodeId }
   | { readonly of: 'partition' }
@@ -98,7 +100,7 @@ function findTouchedNode(scene: StageScene, point: Point): NodeId | null {
 }
 
 /**
- * Returns the item at a point, checking nodes first, then messages, a partition, the area around
+ * Returns the item at a point, checking nodes and folds first, then messages, a partition, the area around
  * nodes, and links. For touch input, a nearby node takes priority over messages.
  */
 export function hitTestStage(
@@ -107,6 +109,8 @@ export function hitTestStage(
   touch = false,
 ): StageHitTarget {
   if (scene === null) return { of: 'ground' };
+  const nodes = listFoldedAtPoint(scene, point);
+  if (nodes.length > 0) return { of: 'fold', nodes };
   const isOnPartition = !isPointOnNode(scene, point) && isPointOnPartition(scene, point);
   const near = touch && !isOnPartition ? findTouchedNode(scene, point) : null;
   if (near !== null) return { of: 'node', node: near };

@@ -71,6 +71,14 @@ function createOpenHandler(app: App, { openToolbar }: StageGestureContext) {
         if (fullMenu) openActionMenu(app.stores.acts, { of: 'node', node: target.node }, false);
         else openToolbar({ node: target.node, byKey: false });
         return;
+      case 'fold': {
+        // A selected node is drawn, so each click shows the next one.
+        const { ids } = app.session.world;
+        const last = ids.indexOf(app.stores.selection.getState().node ?? '');
+        const next = [...ids.slice(last + 1), ...ids].find((id) => target.nodes.includes(id));
+        selectNode(app.stores.selection, next ?? null);
+        return;
+      }
       case 'message':
         selectMessage(app.stores.selection, target.sent);
         return;
@@ -145,7 +153,11 @@ export function createStagePointerStateMachine(
     press: (target, at, touch) => {
       const scene = context.scene();
       const isCrowded = touch && scene !== null && scene.nodes.length > MAX_NODES_FOR_DIRECT_TAP;
-      if (isCrowded && target.of !== 'partition' && shouldZoomOnTap(app, scene, at))
+      if (
+        isCrowded &&
+        !['partition', 'fold'].includes(target.of) &&
+        shouldZoomOnTap(app, scene, at)
+      )
         zoomToTap(app, at);
       else open(target, at, false);
     },

@@ -11,6 +11,7 @@ import type { App } from '../../state/context/appContext';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { handleNodeMoveKey } from '../../state/actions/keyboardNodeMove';
 import type { PointerStateMachine } from './pointerStateMachine';
+import { focusNextNode } from './focusNextNode';
 import { createStagePointerStateMachine } from './stageGestureHandlers';
 import type { StageHandles } from './useStageRendering';
 import { handleWheelZoom } from '../../state/actions/zoomGestures';
@@ -64,10 +65,8 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
   }
   if (shiftKey) return;
   if (step !== undefined) {
-    const ids = stage.scene()?.nodes.map((one) => one.id) ?? [];
-    const next = ids[(ids.indexOf(node) + step + ids.length) % ids.length];
     event.preventDefault();
-    if (next !== undefined) stage.renderer.current?.nodeElement(next)?.focus();
+    focusNextNode(app, node, step, (id) => stage.renderer.current?.nodeElement(id));
   }
   if (key === 'Enter') {
     event.preventDefault();
