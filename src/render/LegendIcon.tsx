@@ -136,7 +136,7 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   electing: () => renderNode('is-asking'),
   waiting: () => renderNode('is-waiting'),
   holds: () => renderNode('is-holding'),
-  keeps: () => renderNode('is-keeping'),
+  keeps: () => renderNode('is-keeping', 'store'),
   acting: () => (
     <g className="node is-acting">
       <circle className="node-halo" r={8} />

@@ -3,6 +3,7 @@
  * only when it changes. Screen readers skip the labels, because each node's button has the same
  * information.
  */
+import { distanceToBox } from '../drawing/geometry';
 import { layOutCountdown } from '../drawing/nodes/countdownBars';
 import { LOG_CELL_SIZE, getNodeLabelBoxes } from '../drawing/nodes/nodeLabelLayout';
 import type {
@@ -37,7 +38,7 @@ export class NodeLabelPainter {
   ) {}
 
   paint(scene: StageScene): void {
-    for (const node of scene.nodes) this.paintLabel(node);
+    for (const node of scene.nodes) this.paintLabel(node, scene);
     if (this.parts.size <= scene.nodes.length) return;
     const kept = new Set(scene.nodes.map((node) => node.id));
     for (const [id, parts] of this.parts) {
@@ -65,11 +66,13 @@ export class NodeLabelPainter {
     return created;
   }
 
-  private paintLabel(node: NodeDrawingData): void {
+  private paintLabel(node: NodeDrawingData, { panels }: StageScene): void {
     const { label } = node;
     const parts = this.getElements(node.id);
     parts.root.show(label !== null);
     if (label === null) return;
+    const isOnPaper = panels.some(({ box }) => distanceToBox(node, box) === 0);
+    parts.root.set('class', isOnPaper ? 'label is-on-paper' : 'label');
     const { statement } = label;
     const bar = statement?.bar;
     // A running bar does not move the texts.

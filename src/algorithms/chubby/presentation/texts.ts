@@ -38,7 +38,7 @@ export const texts: Texts = {
   'mark.tie': 'the client’s master',
 
   'store.rule': 'The lock holder is the primary',
-  'store.rule.detail': 'The lock is freed when its session expires',
+  'store.rule.detail': 'Once the lock is free, the first request wins',
   'store.servers': '{{servers}} replicas',
   'store.generation': 'generation {{generation}}',
   'store.master': 'Master',

@@ -34,7 +34,7 @@ export const texts: Texts = {
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',
 
   'store.rule': 'The lock holder leads',
-  'store.rule.detail': 'The lock is freed when its session expires',
+  'store.rule.detail': 'Once the lock is free, the first request wins',
   'store.generation': 'LockIndex {{generation}}',
   'store.destroyed': 'ended',
   'belief.create': 'opens a session',

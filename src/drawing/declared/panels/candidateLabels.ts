@@ -87,7 +87,9 @@ export function placeCandidateLabels(
       accept(id, placeNodeLabels({ ...base, label }, [id], w, h).get(id), mayBeInside),
     );
   const sizes = h > 300 ? SIZES : SIZES.slice(1);
-  for (const id of focused) if (!place(id, sizes.slice(0, -2))) place(id, sizes, true);
+  // A larger disc is full of lines to the leader.
+  const hasRoomInside = ids.length <= MAX_NODES_WITH_LARGE_LABELS || plan.table.radius === 0;
+  for (const id of focused) if (!place(id, sizes.slice(0, -2))) place(id, sizes, hasRoomInside);
   if (plan.detail !== 'dots')
     for (const id of ids.filter((one) => !focused.includes(one)))
       place(id, ids.length <= MAX_NODES_WITH_LARGE_LABELS ? sizes : SIZES.slice(-1));

@@ -127,3 +127,12 @@ it.each(['raft', 'ring', 'successor-watch', 'zookeeper', 'etcd', 'chubby'])(
     }
   },
 );
+
+it('keeps the leader’s label off the lines of a large disc, wherever the leader sits', async () => {
+  for (let at = 1; at <= 12; at++) {
+    const changes = { nodes: 12, initial: { leader: `n${at}` }, commands: [] };
+    const { nodes, table } = draw(await openPreset(scenarios, 'twice', changes), 240);
+    for (const box of getNodeLabelBoxes(nodes[at - 1]!))
+      expect(distanceToBox(table, box), `n${at}`).toBeGreaterThan(0.6 * table.radius);
+  }
+});

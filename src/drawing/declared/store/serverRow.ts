@@ -94,7 +94,7 @@ export function layOutServerRow(
   const getX = (id: NodeId): number =>
     x + first + shown.indexOf(shown.includes(id) ? id : null) * spacing;
   const h = count === 1 ? 2 * middle : middle + radius + below;
-  const textX = count === 1 ? first + radius + 12 : PADDING;
+  const textX = count === 1 ? first + radius + 15 : PADDING;
   return {
     box: { x, y, w, h },
     textBox: {

@@ -114,7 +114,8 @@ function placeLabel(
   room: number,
   h: number,
 ): NodeLabelPlacement | null {
-  const w = room - radius - LABEL_GAP;
+  // The halo of a large node is wider than the usual gap.
+  const w = room - radius - Math.max(LABEL_GAP, 0.55 * radius);
   if (w > 60) return { form: 'rows', dx: -room, dy: -h / 2, w, h, align: 'end' };
   if (getNodeIdFontPx(id, radius) > 0) return null;
   const nameWidth = estimateTextWidth(id, MIN_FONT_PX, true);
