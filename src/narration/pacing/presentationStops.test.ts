@@ -30,7 +30,12 @@ it.each([
   ['ring', { variant: 'highest-id' }, 'leader', /crashes.*skips.*announces/],
   ['chubby', { clients: 0 }, 'leader', /crashes.*has expired.*votes again.*lease is renewed/],
   ['raft', {}, 'leader', /crashes.*starts an election.*votes for n.*is elected/],
-  ['zookeeper', {}, 'leader', /crashes.*expire the session.*watch fires.*becomes the leader/],
+  [
+    'zookeeper',
+    {},
+    'leader',
+    /crashes.*expire the session.*watch on \d{4} fires.*becomes the leader/,
+  ],
 ])('%s %j stops at the main steps after %s crashes', async (algorithm, params, node, story) => {
   const commands = [{ atMs: 1000, do: 'crash', node }];
   const run = await runScenarioDocument({
