@@ -103,15 +103,17 @@ const REQUIRED_FILES = [
   'README.md',
 ];
 /** The layout in ARCHITECTURE.md. */
+const ENTRY_POINT = /^(index|scenarios|exercise|decisions|embedded|metrics)\.ts$/;
 const ALLOWED_PATH =
-  /^((index|scenarios|exercise|embedded|metrics)\.ts$|README\.md$|lessons\/(lesson|practice).*json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
+  /^(README\.md$|lessons\/(lesson|practice).*json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
 
 describe('algorithm folders', () => {
   it('all have the same layout, as do the workloads', () => {
     const folder = /^src\/(algorithms|workloads)\/(?!shared\/|testing\/)[^/]+\//;
     const inFolders = FILES.filter((file) => folder.test(file));
     expect(inFolders.length).toBeGreaterThan(100);
-    expect(inFolders.filter((file) => !ALLOWED_PATH.test(file.replace(folder, '')))).toEqual([]);
+    const isAllowed = (path: string) => ENTRY_POINT.test(path) || ALLOWED_PATH.test(path);
+    expect(inFolders.filter((file) => !isAllowed(file.replace(folder, '')))).toEqual([]);
   });
 
   describe.each(COMPLETE_ALGORITHMS)('%s', (name) => {

@@ -315,9 +315,9 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
 
 /**
  * Matches the shortcuts that other test files cover: those for the time dialogs, the lesson
- * editor and branches.
+ * editor, branches and Quiz me.
  */
-const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson|leaveBranch)/;
+const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson|leaveBranch|quizMe)/;
 
 test('every shortcut has a check', () => {
   const checked = new Set([TIME, NODES, NETWORK, PAGE].flatMap((group) => Object.keys(group)));

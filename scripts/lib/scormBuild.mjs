@@ -6,7 +6,7 @@
 const NEVER = [
   /\/(lesson[^/]*|practice[^/]*|course\/[^/]+)\.json$/,
   /\/pages\/(teach|learn\/overview|simulate\/(library|new-exercise))\//,
-  /\/features\/(help|lesson-editor|thumbnails|share|settings|present)\//,
+  /\/features\/(help|lesson-editor|thumbnails|share|settings|present|quiz)\//,
   /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog)\./,
   /\/(openExampleScenario|printingAndOfflineSetup|keepStorageInMoodle)\./,
 ];

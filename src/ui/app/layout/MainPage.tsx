@@ -54,6 +54,8 @@ import { openProgramEditor } from '../../state/actions/editorActions';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import type { App } from '../../state/context/appContext';
 import type { AppId } from '../../state/context/routerTypes';
+import { useIsQuizOpen } from '../../state/stores/quizStore';
+import { QuizDock, QuizTab } from './QuizDock';
 
 interface MainPageProps {
   readonly router: App['router'];
@@ -147,6 +149,7 @@ function SingleRunLayout({
 }: {
   readonly trouble: LoadError | null;
 }): ReactNode {
+  const isQuiz = useIsQuizOpen();
   return (
     <PageLayout>
       {loadError === null && (
@@ -166,15 +169,16 @@ function SingleRunLayout({
       <EditCodeButton />
       {loadError === null && (
         <>
-          <LessonPanelSlot />
-          <DetailsPanelDock />
+          {!isQuiz && <LessonPanelSlot />}
+          {isQuiz ? <QuizDock /> : <DetailsPanelDock />}
           <OpenDialog isSidePanel />
         </>
       )}
       {loadError === null && (
         <Playback>
-          <TimelineTab />
-          <DetailsPanelTab />
+          <QuizTab />
+          {!isQuiz && <TimelineTab />}
+          {!isQuiz && <DetailsPanelTab />}
         </Playback>
       )}
     </PageLayout>
@@ -293,6 +297,7 @@ function ClusterView(): ReactNode {
 
 /** The cluster view with its caption, panels and timeline. */
 function Cluster(): ReactNode {
+  const isQuiz = useIsQuizOpen();
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
   return (
@@ -304,7 +309,7 @@ function Cluster(): ReactNode {
         </SectionBoundary>
       </div>
       <TimelineDock />
-      {session.scenario.watch !== undefined && (
+      {session.scenario.watch !== undefined && !isQuiz && (
         <ErrorBoundary fallback={() => null}>
           <ScenarioHintNotifier />
         </ErrorBoundary>

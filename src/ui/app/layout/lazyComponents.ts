@@ -16,6 +16,7 @@ import { loadActionMenu, loadMessageCard, loadNodeToolbar } from '../../features
 import { loadTooltipBubble } from '../../components/Tooltips';
 import { loadGlossaryCard } from '../../features/glossary/GlossaryCardHost';
 import { loadFileOpener } from '../router/bindFileDropAndPaste';
+import { loadQuiz } from '../../features/quiz/quizLauncher';
 
 const loaders = {
   tooltip: loadTooltipBubble,
@@ -35,6 +36,7 @@ const loaders = {
   present: loadPresentationMode,
   lesson: () => import('./LessonDock'),
   writing: loadLessonEditor,
+  quiz: loadQuiz,
   compare: loadComparisonPage,
   branch: () => import('../../features/branch/BranchBar'),
   atRest: () => import('./printingAndOfflineSetup'),

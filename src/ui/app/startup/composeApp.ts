@@ -32,6 +32,7 @@ import type { PageRouter } from '../router/createRouter';
 import { createRouter } from '../router/createRouter';
 import { replaceRun } from '../../state/actions/replaceRun';
 import { branchForCommand } from '../../state/actions/branchActions';
+import { launchQuiz } from '../../features/quiz/quizLauncher';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;
@@ -100,6 +101,7 @@ export function composeApp(session: Session, ownModes?: AppModeHandlers): Compos
     resumeLesson: launchLessonToContinue,
     openLessonEditor: runLessonEditorAction,
     togglePresentation: loadAndTogglePresentationMode,
+    toggleQuiz: launchQuiz,
     compareAllFive: launchFiveWays,
     openSpeakerNotes: launchPresenterNotes,
   };

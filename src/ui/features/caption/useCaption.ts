@@ -17,6 +17,7 @@ import { useBreakpointMessage } from './useBreakpointMessage';
 import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
 import { useRoundCaption } from './useRoundCaption';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
+import { quizStore } from '../../state/stores/quizStore';
 
 /**
  * The number of characters that fit on two lines beside the next-step button, or three lines on a
@@ -70,6 +71,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     stores.lesson,
     ({ active }) => active !== null && isAwaitingAnswer(active),
   );
+  const quizCaption = useStore(quizStore, (quiz) => quiz?.caption ?? null);
   const stuck = isNarratedByLesson ? null : findWhyRunIsStuck(session);
   // While the user picks each next event manually, describe the result of the choice instead of
   // repeating that events are on hold.
@@ -78,6 +80,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const silent = { when: '', end, aloud: true, keyEvent: null };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
+  if (quizCaption !== null) return { ...silent, text: quizCaption, end: null };
   const opening = mode.getState().kind === 'run' && presentedRun?.getOpening(session, stores);
   if (opening && !presented?.prompt) return { ...silent, text: opening };
   if (presented !== undefined) {

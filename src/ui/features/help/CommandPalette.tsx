@@ -27,6 +27,7 @@ import { pageActionList, formatShortcutSequence } from '../../state/actions/page
 import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
 import { useActionLabels } from '../actions/useActionLabels';
 import { Combobox } from '../../components/forms/Combobox';
+import { canBranch } from '../../state/actions/branchActions';
 
 registerUiTranslations(glossaryTexts);
 
@@ -111,7 +112,7 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
   const meant = JSON.stringify(parsePaletteQuery(query, ids));
   const find = useMemo(() => {
     const page = pageActionList
-      .filter(({ unlisted }) => unlisted !== true)
+      .filter(({ id, unlisted }) => unlisted !== true && (id !== 'quizMe' || canBranch(app)))
       .map((action): PaletteItem => ({
         id: `page ${action.id}`,
         title: t(`key.${action.id}`),

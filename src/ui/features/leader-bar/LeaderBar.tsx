@@ -29,6 +29,7 @@ import {
   usePlayheadRefs,
   useVisibleTimeSpan,
 } from './leaderBarHooks';
+import { useIsQuizOpen } from '../../state/stores/quizStore';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
 const getCompactBreakpointPx = (isMeasured: boolean): number =>
@@ -49,9 +50,11 @@ export function LeaderBar({ isPresented = false }: { readonly isPresented?: bool
   const runs = useMemo(() => [session], [session]);
   const changeKey = useBarChangeKey(runs, spanUs, widthPx);
   // Later markers would give away what happens next.
-  const markersUntilUs = isPresented
-    ? (getKeyEventMarkers(session).findLast(({ us }) => us <= session.playhead.us)?.us ?? -1)
-    : Infinity;
+  const markersUntilUs = useIsQuizOpen()
+    ? session.playhead.us - 1
+    : isPresented
+      ? (getKeyEventMarkers(session).findLast(({ us }) => us <= session.playhead.us)?.us ?? -1)
+      : Infinity;
   const picture = useMemo(() => {
     void changeKey;
     return buildLeaderBarLayout(session, spanUs, widthPx, markersUntilUs);

@@ -20,6 +20,7 @@ import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
+import { canBranch } from '../../state/actions/branchActions';
 
 /** The largest cluster in the menu. Scenarios may have more nodes. */
 const MAX_MENU_NODES = 25;
@@ -52,6 +53,7 @@ export function NodeCountMenuItems(): ReactNode {
 }
 
 export function AnalyzeMenuItems(): ReactNode {
+  const app = useApp();
   const { t } = useTranslation();
   return (
     <>
@@ -65,6 +67,7 @@ export function AnalyzeMenuItems(): ReactNode {
       <PageActionMenuItem action="breakIt" icon={Hammer} />
       <PageActionMenuItem action="stops" />
       <PageActionMenuItem action="solution" icon={ListOrdered} />
+      {canBranch(app) && <PageActionMenuItem action="quizMe" />}
     </>
   );
 }

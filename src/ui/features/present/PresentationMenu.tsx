@@ -13,6 +13,8 @@ import {
   togglePresentationPanel,
 } from './presentationDetailPanels';
 import { usePresenterFaults } from './usePresenterFaults';
+import { useIsQuizOpen } from '../../state/stores/quizStore';
+import { canBranch } from '../../state/actions/branchActions';
 
 /** Below this page width, presentationBar.css hides the fault buttons. */
 const FAULT_BUTTONS_MIN_PX = 880;
@@ -31,9 +33,11 @@ export function PresentationMenu(): ReactNode {
 
 function Items(): ReactNode {
   const { t } = useTranslation();
-  const { stores } = useApp();
+  const app = useApp();
+  const { stores } = app;
   const faults = usePresenterFaults();
-  const panels = useComparison() === null ? PRESENTATION_PANELS : [];
+  const isSingle = useComparison() === null;
+  const panels = !useIsQuizOpen() && isSingle ? PRESENTATION_PANELS : [];
   const open = getOpenPresentationPanel(stores);
   return (
     <>
@@ -53,6 +57,7 @@ function Items(): ReactNode {
           onAction={() => togglePresentationPanel(stores, id)}
         />
       ))}
+      {isSingle && canBranch(app) && <PageActionMenuItem action="quizMe" />}
       <PageActionMenuItem action="scenarios" />
       <PageActionMenuItem action="share" />
       <PageActionMenuItem action="notes" icon={NotebookText} />

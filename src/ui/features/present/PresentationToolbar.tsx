@@ -31,6 +31,7 @@ import {
 import './presentationMode.css';
 
 export { restorePresentation } from './restoreAfterReload';
+import { useIsQuizOpen } from '../../state/stores/quizStore';
 
 registerUiTranslations(presentationModeTexts);
 
@@ -128,13 +129,14 @@ function useHidePointerWhenIdle(): void {
 }
 
 export function PresentationToolbar(): ReactNode {
+  const isQuiz = useIsQuizOpen();
   const { t } = useTranslation();
   const dark = useStore(presentationStore, (state) => state.dark);
   usePresentationMode();
   useHidePointerWhenIdle();
   return (
     <>
-      <ExerciseBoard />
+      {!isQuiz && <ExerciseBoard />}
       <header className="present-bar">
         <h1 className="visually-hidden">{t('app.name')}</h1>
         <PresentationBar />

@@ -35,6 +35,7 @@ import {
   seekToStop,
 } from './stopNavigation';
 import { forgetPlace, recordAdvance, rememberPlace } from './lecturePlace';
+import { quizStore } from '../../state/stores/quizStore';
 
 /**
  * Returns what the Next button will do in the current lesson. Returns null if no lesson is open, in
@@ -56,6 +57,8 @@ export function getPendingPresentationStep({ session, stores }: App): Presentati
 
 export async function advancePresentation(app: App): Promise<void> {
   if (clearBlackScreen()) return;
+  const quiz = quizStore.getState();
+  if (quiz !== null) return quiz.advance();
   const step = getPendingPresentationStep(app);
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
@@ -73,6 +76,8 @@ export async function advancePresentation(app: App): Promise<void> {
 /** Goes back one step in the presentation, undoing the last press of Next. */
 export function stepPresentationBack(app: App): void {
   if (clearBlackScreen() || leaveBranchAtStart(app)) return;
+  const quiz = quizStore.getState();
+  if (quiz !== null) return quiz.goBack();
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
   if (getPendingPresentationStep(app) === 'wait') return;

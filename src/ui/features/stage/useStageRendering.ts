@@ -27,6 +27,7 @@ import {
   nodeMarkToSummary,
 } from '../../lib/labels/nodeDescriptionsAndLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
+import { quizStore } from '../../state/stores/quizStore';
 
 /** The minimum wall-clock time between updates of React with the latest drawing. */
 const PUBLISH_INTERVAL_MS = 250;
@@ -102,7 +103,11 @@ function getCurrentView(
     chooseLayout: getLessonLayout(stores) && stores.lesson.getState().active?.chooseLayout,
     selected: node,
     gathered: partitionGroup,
-    pickedMessage: message ?? pointed ?? (subject?.of === 'message' ? subject.sent : null),
+    pickedMessage:
+      message ??
+      pointed ??
+      quizStore.getState()?.message ??
+      (subject?.of === 'message' ? subject.sent : null),
     pickedLink: subject?.of === 'link' ? [subject.from, subject.to] : hoveredLink,
     stroke: mutable.stroke,
     words,
@@ -159,7 +164,7 @@ function startPainting(
   );
   const wake = (): void => frames.invalidate();
   const { selection, view, tool, acts, lesson } = stores;
-  const viewStores = [selection, view, tool, acts, lesson, pageStore] as const;
+  const viewStores = [selection, view, tool, acts, lesson, pageStore, quizStore] as const;
   const cleanups = viewStores.map((store) => store.subscribe(wake));
   const remeasure = pageStore.subscribe(({ present }, before) => {
     if (present !== before.present) measure();

@@ -50,7 +50,7 @@ function isOffScript({ session, stores, mode }: App): boolean {
 }
 
 /** Shows the run that `derive` makes of each cluster, and returns the clusters' new `App`s. */
-export function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly App[] {
+function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly App[] {
   const { router, session, stores } = from;
   const app = router.apps.branch;
   const comparison = getComparison(from);
@@ -72,6 +72,14 @@ export function openBranch(from: App, derive: (cluster: App) => RunBranch): read
   });
   getActiveApp(app).stores.player.setState({ playing });
   return listClusters(app);
+}
+
+/** Opens a lesson's scene as a branch without a fault, and without the scene's time limit. */
+export function openSceneAsBranch(app: App): void {
+  openBranch(app, ({ session }) => {
+    const { untilMs: _end, ...scenario } = session.toScenario();
+    return { scenario, playhead: session.playhead, hasNoDetection: false };
+  });
 }
 
 const listClusters = (app: App): readonly App[] =>

@@ -20,6 +20,7 @@ import { startKeyboardNodeMove } from './keyboardNodeMove';
 import type { RunStores } from '../stores/createRunStores';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { openNetworkSettings } from './runMenuChoice';
+import { closeQuiz, quizStore } from '../stores/quizStore';
 
 /**
  * Calls `act` with the nth electable node, counting from 1, if that node exists. If any node is
@@ -161,6 +162,7 @@ export function handleEscape({ frames, modes, stores }: App): void {
   if (stores.acts.getState().subject !== null) closeActionMenu(stores.acts);
   else if (node !== null || message !== null || partitionGroup.length > 0)
     clearSelection(stores.selection);
+  else if (quizStore.getState() !== null) closeQuiz();
   else if (clearPlaybackLoop(stores.time)) frames.invalidate();
   else if (pageStore.getState().present && stores.view.getState().panel === null)
     modes.togglePresentation(stores);

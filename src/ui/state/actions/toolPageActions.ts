@@ -8,6 +8,7 @@ import {
   History,
   ImageDown,
   Keyboard,
+  MessageCircleQuestionMark,
   NotebookPen,
   Presentation,
   Redo2,
@@ -97,6 +98,14 @@ export const TOOL_PAGE_ACTIONS = {
     keys: ['f'],
     icon: Presentation,
     go: ({ modes, stores }) => modes.togglePresentation(stores),
+  },
+  quizMe: {
+    group: 'page',
+    words: 'Quiz me: predict what each node does',
+    button: 'Quiz me',
+    keys: ['q'],
+    icon: MessageCircleQuestionMark,
+    go: (app) => app.modes.toggleQuiz(app),
   },
   addToLesson: {
     group: 'page',

@@ -35,6 +35,7 @@ export interface AppModeHandlers {
    */
   readonly openLessonEditor: (app: App, how: 'turn' | 'add' | 'homework') => void;
   readonly togglePresentation: (stores: RunStores) => void;
+  readonly toggleQuiz: (app: App) => void;
   readonly compareAllFive: (app: App) => void;
   readonly openSpeakerNotes: (app: App) => void;
 }

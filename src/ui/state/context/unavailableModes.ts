@@ -7,6 +7,7 @@ export const createUnavailableModes = (refuse: () => void): AppModeHandlers => (
   resumeLesson: refuse,
   openLessonEditor: refuse,
   togglePresentation: refuse,
+  toggleQuiz: refuse,
   compareAllFive: refuse,
   openSpeakerNotes: refuse,
 });

@@ -5,11 +5,12 @@
 import { useStore } from 'zustand';
 import { useApp } from './appContext';
 import { isLessonPanelOpen } from '../stores/lessonStore';
+import { useIsQuizOpen } from '../stores/quizStore';
 
-/** True while the details panel or a lesson is open. */
+/** True while the details panel, a lesson or the quiz is open. */
 export function useIsPanelOpen(): boolean {
   const { stores } = useApp();
   const panel = useStore(stores.view, (state) => state.panel !== null);
   const lesson = useStore(stores.lesson, isLessonPanelOpen);
-  return panel || lesson;
+  return useIsQuizOpen() || panel || lesson;
 }

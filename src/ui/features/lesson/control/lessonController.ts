@@ -26,7 +26,7 @@ import {
 } from './sceneDisplayRules';
 import { updateLessonProgress } from './sceneProgress';
 import { enterLessonMode } from './lessonMode';
-import { canBranch, openBranch } from '../../../state/actions/branchActions';
+import { canBranch, openSceneAsBranch } from '../../../state/actions/branchActions';
 
 /** Opens a lesson at scene `at`, in the `App` of Learn. */
 export function openLesson(
@@ -279,10 +279,7 @@ export function exploreScene(app: App): void {
   const { lesson } = app.stores;
   if (!canBranch(app) || lesson.getState().active?.run?.scene.scene.task !== undefined)
     return lesson.setState({ isExploring: true });
-  openBranch(app, ({ session }) => {
-    const { untilMs: _end, ...scenario } = session.toScenario();
-    return { scenario, playhead: session.playhead, hasNoDetection: false };
-  });
+  openSceneAsBranch(app);
 }
 
 export function setAnswerRevealed({ stores }: App, revealed: boolean): void {

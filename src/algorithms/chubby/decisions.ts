@@ -1,0 +1,74 @@
+/** The decisions in the election of Chubby's master, for Quiz me. */
+import type { Decision, DecisionFact, DecisionTable, Situation } from '../../engine/protocol';
+import { computeLeaseEnd, isBeforeDeadline } from './protocol/election';
+import type { Params, ReplicaState } from './protocol/types';
+
+const describePromise = ({ state, nowUs }: Situation<ReplicaState, Params>): DecisionFact => ({
+  label: 'Unexpired promise to',
+  node: isBeforeDeadline(nowUs, state.promiseUntil) ? state.promisedTo : null,
+});
+
+const voting: readonly Decision<ReplicaState, Params>[] = [
+  {
+    on: 'VOTE_REQ',
+    summary:
+      'Vote for a higher ballot, unless a promise to another replica still holds, or a restart may have erased one.',
+    conditions: {
+      VR2: [
+        'Was any wait after a restart over?',
+        'Was it free of promises to others?',
+        'Was the ballot high enough?',
+      ],
+    },
+    listFacts: (known) => [
+      {
+        label: 'Ballot',
+        message: known.message['ballot'],
+        node: known.state.stable.promisedBallot,
+      },
+      describePromise(known),
+      { label: 'Has just restarted', node: known.state.waitUntil !== null },
+    ],
+    outcomes: [
+      { rules: ['VR2'], text: 'Grants its vote to {{from, node}}' },
+      { rules: ['VR1'], text: 'Refuses to vote for {{from, node}}' },
+    ],
+  },
+  {
+    on: 'VOTE',
+    summary: 'A candidate becomes the master once a majority, including itself, has voted for it.',
+    conditions: { VO3: 'Did it have a majority?' },
+    isSkipped: ({ state, nowUs, params }) => nowUs >= computeLeaseEnd(state.sentUs, params),
+    listFacts: ({ message, state, all }) => [
+      { label: 'Ballot', message: message['ballot'], node: state.ballot },
+      { label: 'Granted', message: message['granted'] },
+      {
+        label: 'Votes so far',
+        node: state.votes.flatMap(({ node, granted }) => (granted ? node : [])),
+      },
+      { label: 'Replicas', node: all.length },
+    ],
+    outcomes: [
+      { rules: ['VO3'], text: 'Becomes the master' },
+      { rules: ['VO1', 'VO2'], unless: ['VO3'], text: 'Remains a candidate' },
+    ],
+  },
+  {
+    on: { backoff: 'backoff', promise: 'promise', lease: 'lease' },
+    summary:
+      'A master steps down when its lease ends. When a promise ends, a replica waits for a random backoff, and only then asks for votes.',
+    conditions: {
+      LE1: ['Was it the master?', 'Had its lease ended?'],
+      PR1: [null, 'Had its promise ended?'],
+      EL1: [null, null, 'Was it free of promises to others?'],
+    },
+    listFacts: (known) => [{ label: 'Master', node: known.state.master }, describePromise(known)],
+    outcomes: [
+      { rules: ['EL1'], unless: ['LE1'], text: 'Asks all replicas for their votes now' },
+      { rules: ['PR1'], unless: ['LE1'], text: 'Starts a random wait' },
+      { rules: ['LE1'], text: 'Steps down as master' },
+    ],
+  },
+];
+
+export const decisions: DecisionTable = { default: voting };

@@ -1,0 +1,46 @@
+/** The button that opens Quiz me, and the container of its panel. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { LazyBoundary } from '../../components/LazyBoundary';
+import { ActionButton } from '../../features/actions/ActionButton';
+import { LazyQuizPanel } from '../../features/quiz/quizLauncher';
+import { useApp } from '../../state/context/appContext';
+import { isPlainMode } from '../../state/modes/modeTransitions';
+import { closeQuiz, useIsQuizOpen } from '../../state/stores/quizStore';
+import { isScormPackage } from '../../lib/detectHosting';
+import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+
+export function QuizTab(): ReactNode {
+  const { t } = useTranslation();
+  const isOpen = useIsQuizOpen();
+  const { session, stores, mode } = useApp();
+  const isPlain = useStore(mode, isPlainMode);
+  const isDefaultRun = useStore(stores.player, () => session.scenario === DEFAULT_SCENARIO);
+  const hasDetails = useStore(stores.view, ({ panel }) => panel !== null);
+  // The first screen has no room for another control, so only its Analyze menu offers the quiz.
+  if (!isPlain || isScormPackage || (isDefaultRun && hasDetails && !isOpen)) return null;
+  return (
+    <ActionButton
+      action="quizMe"
+      className="edge-tab edge-tab--quiz"
+      aria-label={t('button.quizMe')}
+      pressed={isOpen}
+      showLabel
+    />
+  );
+}
+
+export function QuizDock(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <aside className="panel panel--quiz" aria-label={t('button.quizMe')}>
+      <SectionBoundary name="panel" onClose={closeQuiz}>
+        <LazyBoundary>
+          <LazyQuizPanel />
+        </LazyBoundary>
+      </SectionBoundary>
+    </aside>
+  );
+}

@@ -1,0 +1,194 @@
+/** Finds the next step of a run that is worth a question, and reads its answer from the recorded rules. */
+import type {
+  Decision,
+  DecisionFact,
+  DecisionOutcome,
+  DecisionTable,
+  Micros,
+  NodeId,
+  RuleCondition,
+  Situation,
+  Step,
+} from '../../../engine/protocol';
+import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { findModuleByFolderId } from '../../../lib/findGlobbedModule';
+import { RandomStream } from '../../../lib/seededRandomStream';
+import { fillTemplate } from '../../../lib/textFormats';
+import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
+import { getDetectionUs } from '../../../session/detectionTime';
+import type { RunView, Session } from '../../../session/types';
+
+const files = import.meta.glob<{ readonly decisions: DecisionTable }>(
+  '../../../algorithms/*/decisions.ts',
+  { eager: true },
+);
+
+/** A search ends this many failure detection times after the last command. */
+const SEARCHED_DETECTIONS = 10;
+const MAX_SEARCH_EVENTS = 20_000;
+const MAX_QUESTIONS_PER_OUTCOME = 2;
+
+export interface Question {
+  readonly step: Step;
+  readonly node: NodeId;
+  readonly decision: Decision;
+  readonly outcome: DecisionOutcome;
+  /** The message's type, or what the timer is called. */
+  readonly trigger: string;
+  readonly facts: readonly DecisionFact[];
+  readonly options: readonly string[];
+  /** The index of the right option. */
+  readonly answer: number;
+}
+
+export const findDecisionTable = ({ scenario }: RunView): DecisionTable | undefined =>
+  findModuleByFolderId(files, scenario.algorithm)?.decisions;
+
+export function listDecisions(run: RunView): readonly Decision[] {
+  const variant = String(
+    run.scenario.params?.['variant'] ?? run.algorithm.variantNames[0] ?? 'default',
+  );
+  return findDecisionTable(run)?.[variant] ?? [];
+}
+
+export function listMatchingOutcomes(
+  { outcomes }: Decision,
+  { effects }: Step,
+): readonly DecisionOutcome[] {
+  const isApplied = (id: string): boolean =>
+    effects.some((effect) => effect.do === 'rule' && effect.id === id);
+  return outcomes.filter(
+    ({ rules, unless = [] }) => rules.some(isApplied) && !unless.some(isApplied),
+  );
+}
+
+export function findTrigger(
+  { trace }: RunView,
+  { on }: Decision,
+  event: number,
+): string | undefined {
+  const kind = trace.kind(event);
+  if (typeof on === 'string')
+    return kind === 'deliver' && trace.typeOf(trace.messageOf(event)) === on ? on : undefined;
+  return kind === 'timer' ? getOwnProperty(on, trace.event(event).timer?.name ?? '') : undefined;
+}
+
+/** An outcome comes up again only once another outcome of its decision has caught up with it. */
+function isDue(
+  { outcomes }: Decision,
+  outcome: DecisionOutcome,
+  asked: readonly Question[],
+): boolean {
+  const count = (one: DecisionOutcome): number =>
+    asked.filter((question) => question.outcome === one).length;
+  const times = count(outcome);
+  return (
+    times < MAX_QUESTIONS_PER_OUTCOME &&
+    outcomes.some((other) => other !== outcome && count(other) >= times)
+  );
+}
+
+function buildQuestion(
+  run: RunView,
+  decision: Decision,
+  event: number,
+  asked: readonly Question[],
+): Question | null {
+  const trigger = findTrigger(run, decision, event);
+  if (trigger === undefined) return null;
+  const step = run.step(event);
+  const { node, before, params } = step;
+  const from = step.from ?? '';
+  if (node === null || before === null || from === node || !run.world.node(node).candidate)
+    return null;
+  const [outcome] = listMatchingOutcomes(decision, step);
+  if (outcome === undefined || !isDue(decision, outcome, asked)) return null;
+  const situation: Situation<object, object> = {
+    node,
+    from,
+    params,
+    state: before,
+    message: step.message ?? {},
+    nowUs: step.world.node(node).clock.localUs,
+    all: run.world.candidates,
+    rank: (id) => run.world.node(id).priority,
+  };
+  if (decision.isSkipped?.(situation)) return null;
+  const facts = decision.listFacts(situation);
+  if (
+    asked.some(
+      (one) => one.outcome === outcome && JSON.stringify(one.facts) === JSON.stringify(facts),
+    )
+  )
+    return null;
+  // Everyone who opens the run gets the same letters.
+  const random = new RandomStream(`${run.scenario.seed}:quiz:${run.scenario.name}:${event}`);
+  const shuffled: DecisionOutcome[] = [];
+  for (const one of decision.outcomes) shuffled.splice(random.between(0, shuffled.length), 0, one);
+  const options = shuffled.map(({ text }) => fillTemplate(text, { from }));
+  return {
+    step,
+    node,
+    decision,
+    outcome,
+    trigger,
+    facts,
+    options,
+    answer: shuffled.indexOf(outcome),
+  };
+}
+
+/** Returns the question about an event that has been simulated, if it is worth one after `asked`. */
+export const findQuestionAt = (
+  run: RunView,
+  event: number,
+  asked: readonly Question[],
+): Question | undefined =>
+  listDecisions(run).flatMap((decision) => buildQuestion(run, decision, event, asked) ?? [])[0];
+
+function getSearchEndUs(run: RunView): Micros {
+  const commandEnds = run.commands.map(
+    ({ command, us }) => us + (command.do === 'pause' ? 1000 * (command.forMs ?? 0) : 0),
+  );
+  const quietUs = Math.max(getDetectionUs(run), run.world.ids.length * run.delayUs.max);
+  return (
+    getRunEndUs(run.scenario) ??
+    Math.max(run.playhead.us, ...commandEnds) + SEARCHED_DETECTIONS * quietUs
+  );
+}
+
+/** Simulates as far as the next question. If there is none, discards what it has simulated. */
+export function findNextQuestion(
+  session: Session,
+  asked: readonly Question[],
+): Question | undefined {
+  const { playhead, frontier } = session;
+  const endUs = getSearchEndUs(session);
+  for (let event = playhead.event; event < playhead.event + MAX_SEARCH_EVENTS; event++) {
+    if (event >= session.trace.length) session.computeTo(endUs, 1);
+    if (event >= session.trace.length) break;
+    const question = findQuestionAt(session, event, asked);
+    if (question !== undefined) return question;
+  }
+  if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
+  return undefined;
+}
+
+const COMPARED_NUMBERS = /^[\d(), ]+ [<=>] [\d(), ]+$/;
+
+/** Lists the conditions that the handler tested, with the numbers that it compared. */
+export function listConditions(
+  { algorithm }: RunView,
+  { decision, step }: Question,
+): readonly RuleCondition[] {
+  return Object.entries(decision.conditions).flatMap(([id, texts]) => {
+    const tested = step.reasons?.filter(({ rule, as }) => rule === id && as !== 'rule') ?? [];
+    // An else branch lists the conditions that it inherits before its own.
+    const guards = algorithm.guards?.[id]?.(step)?.slice(-tested.length);
+    return tested.flatMap(({ holds }, index) => {
+      const text = [texts].flat()[index];
+      const value = guards?.[index]?.value ?? '';
+      return text ? { text, holds, value: COMPARED_NUMBERS.test(value) ? value : '' } : [];
+    });
+  });
+}
