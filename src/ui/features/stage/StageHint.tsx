@@ -19,6 +19,8 @@ export function StageHint({ sceneStore }: Pick<StageHandles, 'sceneStore'>): Rea
   const isPartitioned = useStore(sceneStore, ({ scene }) =>
     Boolean(scene?.partitionGap ?? scene?.partitionBorder.length),
   );
+  // A declared layout has headings or panels where a disc leaves room for the invitation.
+  const isCornerTaken = useStore(sceneStore, ({ scene }) => Boolean(scene?.figures));
   const isZoomed = useStore(stores.view, ({ zoom }) => zoom !== null);
   const isPresenting = useStore(pageStore, ({ present }) => present);
   const hasSwiped = useStore(suggestionStore, ({ done }) => done.includes('swipe'));
@@ -38,7 +40,8 @@ export function StageHint({ sceneStore }: Pick<StageHandles, 'sceneStore'>): Rea
   const text = keyboardHint ?? getPointerHint();
   if (text === null) {
     const invites =
-      !(hasSwiped || isPartitioned || isZoomed || isPresenting) && mode.getState().kind === 'run';
+      !(hasSwiped || isPartitioned || isZoomed || isPresenting || isCornerTaken) &&
+      mode.getState().kind === 'run';
     return (
       invites &&
       hovered !== null && <p className="stage-hint is-invitation">{t('stage.cut.hint')}</p>
