@@ -54,7 +54,7 @@ function getArrangement(
   const arrangement = frame.arrange();
   const positions = new Map(arrangement.plan.positions);
   const movable = cast.ids.filter((node) => !arrangement.folded?.has(node));
-  applyManualPositions(positions, movable, view);
+  applyManualPositions(positions, movable, view, arrangement.keptClear);
   cache.layout = {
     cast,
     logs: null,

@@ -36,6 +36,7 @@ import type { NodeLayoutTopology, NodeLayout } from './layout/nodeLayout';
 import { getPartitionBorder } from './network/partitionBorder';
 import { previewPartitionStroke } from './network/partitionStroke';
 import type {
+  Box,
   LogGridLayout,
   NetworkLinkMark,
   NodeDrawingData,
@@ -61,6 +62,8 @@ export interface Arrangement {
   readonly fixedLabels?: ReadonlyMap<NodeId, NodeLabelPlacement | null>;
   /** Nodes that are not drawn. Their messages use their positions. */
   readonly folded?: ReadonlySet<NodeId>;
+  /** The cards. A manual position on one is ignored. */
+  readonly keptClear?: readonly Box[];
   /** True if the layout draws all links, lines, paper and tears itself. */
   readonly drawsNetwork?: boolean;
 }

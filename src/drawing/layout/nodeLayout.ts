@@ -8,7 +8,7 @@ import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import type { GraphLayoutFunction } from '../../lib/graphs/topologyTypes';
 import type { NodeLabelSize } from '../nodes/labelSizes';
 import { MIN_NODES_FOR_COMPACT_LAYOUT, getLabelDetailLevelForNodeCount } from '../nodes/labelSizes';
-import { getPointOnEllipse } from '../geometry';
+import { distanceToBox, getPointOnEllipse } from '../geometry';
 import {
   arePartitionGroupsContiguous,
   getUnpartitionedNodeAngle,
@@ -271,11 +271,13 @@ export function applyManualPositions(
   positions: Map<NodeId, Point>,
   ids: readonly NodeId[],
   stage: StageLayoutOptions,
+  keptClear: readonly Box[] = [],
 ): void {
   const { width, height } = stage.fullSize ?? stage;
   for (const id of ids) {
     const given = getOwnProperty(stage.positions, id);
-    if (given !== undefined) positions.set(id, { x: given[0] * width, y: given[1] * height });
+    const at = given && { x: given[0] * width, y: given[1] * height };
+    if (at && keptClear.every((box) => distanceToBox(at, box) > 0)) positions.set(id, at);
   }
 }
 

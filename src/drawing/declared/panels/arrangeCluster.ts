@@ -118,10 +118,12 @@ export function arrangeCluster(
     }
   }
   const folded = new Set(store?.row.folded);
+  const keptClear = [boxes.card?.box ?? [], store?.cardBox ?? []].flat();
   applyManualPositions(
     positions,
     ids.filter((id) => !folded.has(id)),
     view,
+    keptClear,
   );
   const namesRequests = isBeside && callers.length * candidates.length <= MAX_NAMED_PAIRS;
   const plan: NodeLayout = {
@@ -140,5 +142,5 @@ export function arrangeCluster(
   );
   if (store) taken.push(store.box);
   const placed = isBare ? [] : placeCandidateLabels(plan, candidates, focused, free, taken);
-  return { plan, cast, folded, fixedLabels: new Map([...labels, ...placed]) };
+  return { plan, cast, folded, keptClear, fixedLabels: new Map([...labels, ...placed]) };
 }

@@ -54,6 +54,7 @@ export function getCompactStoreFrame(
         plan,
         fixedLabels: new Map(inside.map((id) => [id, null])),
         folded,
+        keptClear: [small.cardBox],
         drawsNetwork: true,
       };
     },

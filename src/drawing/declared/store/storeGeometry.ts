@@ -210,6 +210,7 @@ export function arrangeStore(
     },
     fixedLabels,
     folded,
+    keptClear: [cardBox],
     drawsNetwork: true,
     servers,
     paper,

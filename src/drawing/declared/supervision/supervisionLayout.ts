@@ -122,7 +122,7 @@ function arrange(
     route,
     obstacles,
   };
-  return { plan, fixedLabels, folded, drawsNetwork: true };
+  return { plan, fixedLabels, folded, keptClear: store ? [store.cardBox] : [], drawsNetwork: true };
 }
 
 /** Returns null if the store's servers are drawn without it: as the workers, or in a view that is too low. */
