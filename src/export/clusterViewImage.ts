@@ -187,7 +187,11 @@ export function drawStageWithLegendAndCaption(
   const { width } = scene;
   const shape = new SvgNode('g', { class: 'stage-svg' });
   delete stage.attribs['viewBox'];
-  shape.appendChild(stage);
+  // A zoomed picture extends beyond the view, and an inner `svg` clips it.
+  const parent = scene.magnification
+    ? appendSvgNode(shape, 'svg', { width, height: scene.height })
+    : shape;
+  parent.appendChild(stage);
   const entries = layoutLegend(scene, legend, run, formatter, width - 2 * MARGIN);
   const lines = height === null ? (entries.at(-1)?.line ?? -1) + 1 : LEGEND_LINES;
   addLegend(shape, entries, scene.height);

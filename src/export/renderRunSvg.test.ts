@@ -30,7 +30,7 @@ describe.each(EXPORTABLE_VIEWS)('an image of the %s', (subject) => {
   it('is a standalone SVG', async () => {
     const svg = renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject });
     expect(svg).toContain('font-family:&apos;Atkinson Hyperlegible Next&apos;');
-    expect(svg).toContain('text{font-family:Digits,');
+    expect(svg).toContain('unicode-range:U+30-39');
     expect(svg).toContain('src:url(data:font/woff2;base64,');
     expect(stripFont(svg)).not.toMatch(/var\(|<script|class=|undefined|NaN|Infinity/);
     // The only URL is the SVG namespace.
@@ -64,6 +64,15 @@ it('shows the current caption and legend under the cluster view', async () => {
   const [leader] = run.world.leaderships;
   expect(texts.join(' ')).toContain(`${leader?.node} `);
   expect(texts).toContain('network partition');
+});
+
+it('clips a zoomed store above the legend', async () => {
+  const run = await createTestSession({ algorithm: 'zookeeper' });
+  const stage = { messages: 'focus', positions: {}, zoom: { scale: 3, x: 0, y: 0 } } as const;
+  const [, clipped = ''] =
+    /.<svg [^>]*height="\d+"(.*?)<\/svg>/s.exec(renderRunSvg(run, { ...DEFAULT_OPTIONS, stage })) ??
+    [];
+  expect(extractTexts(clipped)).toContain('/election');
 });
 
 it('labels the leaders on the leader bar and explains its symbols', async () => {

@@ -32,13 +32,16 @@ const FONT_FAMILY = 'Atkinson Hyperlegible Next';
  */
 export const FALLBACK_FONTS = 'Arial, Liberation Sans, Helvetica, sans-serif';
 
-/** As on the page, the digits come from a font whose zero has no slash. */
-const DIGIT_FONT_CSS = `@font-face{font-family:Digits;font-weight:300 900;unicode-range:U+30-39;src:url(${digitFont}) format('woff2')}`;
+/**
+ * As on the page, the digits come from a font whose zero has no slash. It joins the main font's family,
+ * because Chromium loads a second family only after it has drawn the image once without text.
+ */
+const DIGIT_FONT_CSS = `@font-face{font-family:'${FONT_FAMILY}';font-weight:200 800;unicode-range:U+30-39;src:url(${digitFont}) format('woff2')}`;
 
 export const EMBEDDED_FONT_CSS = `@font-face{font-family:'${FONT_FAMILY}';font-weight:200 800;src:url(${font}) format('woff2')}`;
 export const EMBEDDED_FONT_STACK = `'${FONT_FAMILY}',${FALLBACK_FONTS}`;
 
-const FONT_CSS = `${EMBEDDED_FONT_CSS}${DIGIT_FONT_CSS}@supports(display:grid){text{font-family:Digits,${EMBEDDED_FONT_STACK};font-variant-numeric:tabular-nums}}`;
+const FONT_CSS = `${EMBEDDED_FONT_CSS}${DIGIT_FONT_CSS}@supports(display:grid){text{font-family:${EMBEDDED_FONT_STACK};font-variant-numeric:tabular-nums}}`;
 
 /** Centers a drawing on a larger canvas. */
 export function centerSvgDrawing(drawing: SvgDrawing, width: number, height: number): SvgDrawing {
