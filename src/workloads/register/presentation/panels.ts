@@ -48,7 +48,7 @@ function buildPanel({ entries, pinned, newest, staleReads }: History): SidePanel
         .sort((a, b) => a.event - b.event)
         .map((entry) => buildRow(entry, pinned.includes(entry))),
       whenEmpty: phrase('empty'),
-      ...(staleReads > 0 && { alarm: phrase(staleReads > 1 ? 'alarms' : 'alarm', { staleReads }) }),
+      ...(staleReads > 0 && { alarm: phrase(staleReads > 1 ? 'alarms' : 'alarm') }),
     },
   };
 }

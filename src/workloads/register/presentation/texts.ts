@@ -46,7 +46,7 @@ export const texts: Texts = {
   'register.panel.stale': 'stale',
   'register.panel.timeout': 'timed out',
   'register.panel.alarm': 'Stale read',
-  'register.panel.alarms': '{{staleReads}} stale reads',
+  'register.panel.alarms': 'Stale reads',
 
   'register.under.line':
     '{{leader, Node}} is the leader. Requests are queuing because it processes only one at a time.',
