@@ -71,11 +71,11 @@ for (const engine of ['standard', 'WebKit']) {
     });
 
     await test.step('the leader bar seeks to the clicked time', async () => {
-      await bar.clickAt(400);
-      await expect.poll(async () => Math.abs((await bar.getPlayheadMs()) - 400)).toBeLessThan(5);
       // A click just beside the crash marker seeks to the exact time of the crash.
       await bar.clickAt(1000 - 0.006 * (await bar.getSpanMs()), 'markers');
       await expect.poll(() => bar.getPlayheadMs()).toBe(1000);
+      await bar.clickAt(400);
+      await expect.poll(async () => Math.abs((await bar.getPlayheadMs()) - 400)).toBeLessThan(5);
     });
 
     await test.step("the timeline's divider stays under the pointer", async () => {

@@ -100,6 +100,7 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
       {!pageStore.getState().isEmbedded && (
         <Button
           label={t('legend.title')}
+          aria-label={t('legend.title')}
           icon={CircleQuestionMark}
           onPress={() => pageStore.setState({ dialog: 'legend' })}
         >

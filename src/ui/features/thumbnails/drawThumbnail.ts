@@ -22,6 +22,9 @@ const VIEW: StageViewOptions = {
   words: () => '',
 };
 
+/** A workload's card needs this width beside the cluster. */
+const PANELS_VIEW: StageViewOptions = { ...VIEW, width: 560 };
+
 const MAX_NODE_RADIUS = 26;
 /** Node radius as a fraction of the distance between the two closest nodes. */
 const NODE_RADIUS_RATIO = 0.33;
@@ -93,7 +96,9 @@ function listVisibleShapes({ name, attribs, children }: SvgNode): readonly SvgSh
 }
 
 export function drawThumbnail(run: RunView): SvgShape {
-  const scene = simplifyScene(buildStageScene(run, VIEW));
+  const scene = simplifyScene(
+    buildStageScene(run, run.algorithm.presentation.panels ? PANELS_VIEW : VIEW),
+  );
   const svg = new SvgNode('svg');
   new StageSvgPainter(castToDomSvgElement(svg), createHeadlessSvgElement, () => '').paint(scene);
   const { x, y, w, h } = getCrop(scene);
