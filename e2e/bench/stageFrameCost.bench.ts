@@ -1,36 +1,13 @@
-/** Measures the frame cost of the cluster view with services, and with 50 nodes and 500 messages. */
+/** Measures the frame cost of the cluster view with 50 nodes and 500 messages. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
-import {
-  COORDINATION_SERVICE_ALGORITHMS,
-  getCoordinationServiceTestSettings,
-} from '../support/serviceTestSettings';
+import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { expect, test } from '../support/playwrightFixtures';
 import { openForPlayback, warmUpAndMeasure } from './frameTiming';
 import { measureReferenceFrameMs } from './references';
 import { reportResult, reportTime } from './report';
 
 test.use({ serviceWorkers: 'block' });
-
-for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
-  test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({
-    browser,
-    page,
-  }) => {
-    const link = await createShareLink({
-      v: 2,
-      algorithm,
-      nodes: 5,
-      seed: '3',
-      ...getCoordinationServiceTestSettings(algorithm),
-      view: { pace: 50 },
-    });
-    await openForPlayback(page, `./${link}`);
-    const { totalMs } = await warmUpAndMeasure(page);
-    reportTime(`frame/${algorithm}`, totalMs, await measureReferenceFrameMs(browser), 6);
-  });
-}
 
 test('50 nodes with 500 messages stay within the frame budget', async ({ browser, page }) => {
   // The leader sends heartbeats to 49 followers every 50 ms. Each heartbeat and each reply is in

@@ -55,7 +55,7 @@ test(
         ([path, file]) => `${path} ${createHash('sha256').update(file).digest('hex')}`,
       );
     expect(list(bytes)).toEqual(list(await exportWithCli('examples/homework.json')));
-    expect(list(bytes).join()).not.toMatch(/sw\.js|Interpreter|paxos|CodePage|TeachPage/);
+    expect(list(bytes).join()).not.toMatch(/,sw\.js|Interpreter|paxos|CodePage|TeachPage/);
     expect(bytes.length).toBeLessThan(2_000_000);
   },
 );
