@@ -65,7 +65,7 @@ test('sets, moves and clears the loop by mouse', FULL, async ({ page }) => {
     const { fromMs, toMs } = await loop.getLoop();
     expect(Math.abs(fromMs - 400)).toBeLessThan(4);
     expect(Math.abs(toMs - 700)).toBeLessThan(4);
-    await bar.dragLoopEnd(-60);
+    await bar.dragLoopEnd(-25);
     await expect.poll(async () => (await loop.getLoop()).toMs).toBeLessThan(toMs - 60);
     expect(await conclave.ms(), 'the playhead stays').toBe(ms);
   });
