@@ -44,4 +44,7 @@ test('Quiz me fits on a phone, and is accessible', FULL, async ({ page }) => {
   await expect(quiz.root).toContainText('Your answer is incorrect');
   await expect(conclave.button('Continue')).toBeInViewport({ ratio: 1 });
   await expectNoAxeViolations(page, 'an answer');
+  await conclave.open('#scenario=etcd/typical');
+  await expect(conclave.leaderBar).toBeVisible();
+  await expect(conclave.button('Quiz me')).toBeHidden();
 });

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { ActionButton } from '../../features/actions/ActionButton';
-import { LazyQuizPanel } from '../../features/quiz/quizLauncher';
+import { hasQuiz, LazyQuizPanel } from '../../features/quiz/quizLauncher';
 import { useApp } from '../../state/context/appContext';
 import { isPlainMode } from '../../state/modes/modeTransitions';
 import { closeQuiz, useIsQuizOpen } from '../../state/stores/quizStore';
@@ -18,9 +18,11 @@ export function QuizTab(): ReactNode {
   const { session, stores, mode } = useApp();
   const isPlain = useStore(mode, isPlainMode);
   const isDefaultRun = useStore(stores.player, () => session.scenario === DEFAULT_SCENARIO);
+  const isOffered = useStore(stores.player, () => hasQuiz(session.scenario.algorithm));
   const hasDetails = useStore(stores.view, ({ panel }) => panel !== null);
   // The first screen has no room for another control, so only its Analyze menu offers the quiz.
-  if (!isPlain || isScormPackage || (isDefaultRun && hasDetails && !isOpen)) return null;
+  if (!isPlain || !isOffered || isScormPackage || (isDefaultRun && hasDetails && !isOpen))
+    return null;
   return (
     <ActionButton
       action="quizMe"
