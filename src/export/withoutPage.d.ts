@@ -13,6 +13,8 @@ interface Element {
   readonly firstChild: { readonly nodeName: string; nodeValue: string | null } | null;
 }
 interface SVGElement extends Element {
+  readonly ownerDocument?: { readonly activeElement: Element | null };
+  focus(): void;
   setAttribute(name: string, value: string): void;
   appendChild(child: SVGElement): void;
   remove(): void;
