@@ -1,7 +1,6 @@
 /** Runs the app without React, on a fake history, storage and clock. */
 import { afterEach, beforeEach, vi } from 'vitest';
 import { applyTimeUnit } from '../../../i18n/initTranslations';
-import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
 import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
