@@ -1,6 +1,6 @@
 /** Tests the placeholder formats in the page's texts. */
 import i18next from 'i18next';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { applyTimeUnit, initTranslations } from './initTranslations';
 
 initTranslations(
@@ -20,6 +20,7 @@ it.each([
   [{ timing: 'textbook', network: { delayMs: 2 } }, '2000 rounds'],
 ] as const)('converts only the declared times under %j', (timing, wait) => {
   applyTimeUnit({ v: 2, algorithm: 'raft', nodes: 3, ...timing });
+  onTestFinished(() => applyTimeUnit({ v: 2, algorithm: 'raft', nodes: 3 }));
   expect(t('wait', { title: 'A 5 s lease', ms: 2000 })).toBe(`A 5 s lease: ${wait}`);
   expect(i18next.language).toBe('en');
 });
