@@ -16,7 +16,7 @@ const ROW_HEIGHT = 36;
 const MIN_CARD_WIDTH = 290;
 const MAX_CARD_WIDTH = 400;
 /** More lanes than this would hide the candidates. */
-const MAX_TORN_LANES = 5;
+const MAX_PARTITIONED_LANES = 5;
 
 export interface SmallStoreArrangement {
   readonly box: Box;
@@ -98,16 +98,19 @@ export function addSmallStore(
   ].flat();
   const getServer = (id: NodeId): NodeId =>
     getConnection(run, store, id).server ?? store.leader ?? (ids[0] as NodeId);
-  const torn = (run.world.groups.length > 1 ? scene.nodes : [])
+  const partitioned = (run.world.groups.length > 1 ? scene.nodes : [])
     .filter(
       ({ id, candidate }) =>
         (candidate || !run.algorithm.workload) &&
         !ids.includes(id) &&
         areApart(run.world, id, getServer(id)),
     )
-    .slice(0, MAX_TORN_LANES);
+    .slice(0, MAX_PARTITIONED_LANES);
   const lanes = scene.nodes
-    .filter((node) => (node.id === rows[0]?.owner && !ids.includes(node.id)) || torn.includes(node))
+    .filter(
+      (node) =>
+        (node.id === rows[0]?.owner && !ids.includes(node.id)) || partitioned.includes(node),
+    )
     .map((node) => ({
       ...getLaneStyle(run, store, node.id),
       points: getLane(box, node, node.radius),
@@ -133,7 +136,7 @@ export function addSmallStore(
     partitionBorder: [
       ...scene.partitionBorder,
       ...servers.tears,
-      ...torn.map((node) => buildTear(...getLane(box, node, node.radius))),
+      ...partitioned.map((node) => buildTear(...getLane(box, node, node.radius))),
     ],
   };
 }

@@ -69,13 +69,13 @@ export class LaneMarks {
     // A candidate that is still looking for a server asks one after the other.
     const server = connected ?? messages.findLast(({ from }) => from === id)?.to;
     const points = this.layout.getLane(id, at);
-    const isTorn = this.addLane([id], server, { ...getLaneStyle(run, store, id), points });
+    const isPartitioned = this.addLane([id], server, { ...getLaneStyle(run, store, id), points });
     if (server !== undefined && server !== store.leader && store.nodes.length > 1)
       this.tags.push({
         ...buildTag(server, trimSegment(...points, this.layout.ruleBox ? 19 : 10)[1], MIN_FONT_PX),
         legend: 'via',
       });
-    if (watched !== undefined) this.addWatch([id], at, watched, isTorn);
+    if (watched !== undefined) this.addWatch([id], at, watched, isPartitioned);
   }
 
   /** The folded candidates share one lane, and one arrow to the leading row or the row above them. */
@@ -83,14 +83,14 @@ export class LaneMarks {
     const { run, store, layout } = this;
     const points = layout.getLane(ids[0] as NodeId, at);
     const isDashed = ids.every((id) => getLaneStyle(run, store, id).isDashed);
-    const isTorn = this.addLane(ids, undefined, { tone: 'plain', isDashed, points });
+    const isPartitioned = this.addLane(ids, undefined, { tone: 'plain', isDashed, points });
     this.tags.push(buildTag(`${ids.length} more`, at, layout.ruleBox ? 16 : MIN_FONT_PX));
     const watched = ids.map((id) => getConnection(run, store, id).watched);
     for (const [line, { row }] of this.slots.entries()) {
       if (!row || !(row.isShared || row.status === 'leading' || this.slots[line + 1] === FOLD))
         continue;
       const watchers = ids.filter((_, index) => watched[index] === row.id);
-      if (watchers.length > 0) this.addWatch(watchers, at, row.id, isTorn);
+      if (watchers.length > 0) this.addWatch(watchers, at, row.id, isPartitioned);
     }
   }
 
@@ -108,18 +108,20 @@ export class LaneMarks {
       (store.nodes[0] as NodeId);
     const [start, end] = line.points as [Point, Point];
     const link = buildLink(run, this.view, ids[0] as NodeId, server, start, end);
-    const tornCount = ids.filter((id) => areApart(run.world, id, server)).length;
+    const partitionedCount = ids.filter((id) => areApart(run.world, id, server)).length;
     this.links.push({ ...link, carries: ids });
     // A link that is cut by itself has its own picture.
     if (link.state === 'whole' || link.crossesPartition)
       this.lines.push(run.world.node(server).up ? line : { ...line, isDashed: true });
-    if (tornCount > 0) this.tears.push(buildTear(start, end, 0.5, 26));
-    if (tornCount > 0 && tornCount < ids.length)
-      this.tags.push(buildTag(`×${tornCount}`, getPointBetween(start, end, 0.75), MIN_FONT_PX));
-    return tornCount === ids.length;
+    if (partitionedCount > 0) this.tears.push(buildTear(start, end, 0.5, 26));
+    if (partitionedCount > 0 && partitionedCount < ids.length)
+      this.tags.push(
+        buildTag(`×${partitionedCount}`, getPointBetween(start, end, 0.75), MIN_FONT_PX),
+      );
+    return partitionedCount === ids.length;
   }
 
-  private addWatch(ids: readonly NodeId[], at: Point, rowId: string, isTorn: boolean): void {
+  private addWatch(ids: readonly NodeId[], at: Point, rowId: string, isPartitioned: boolean): void {
     const { slots, layout } = this;
     const { cardBox, headingHeight, rowHeight, plan } = layout;
     const line = slots.findIndex((slot) => slot.row?.id === rowId);
@@ -145,11 +147,11 @@ export class LaneMarks {
     const eye = getPointBetween(
       start,
       end,
-      Math.max(isTorn ? share / 2 : share, 22 / distance(start, end)),
+      Math.max(isPartitioned ? share / 2 : share, 22 / distance(start, end)),
     );
     const style = getWatchStyle(this.run.world, ids[0] as NodeId, row.owner);
     this.arrows.push({ ...style, points: [start, end], eye, legend: 'watch' });
-    if (isTorn) this.tears.push(buildTear(start, end, 0.68, 20));
+    if (isPartitioned) this.tears.push(buildTear(start, end, 0.68, 20));
     if (ids.length > 1)
       this.tags.push(buildTag(`×${ids.length}`, { x: eye.x + 34, y: eye.y }, MIN_FONT_PX));
   }

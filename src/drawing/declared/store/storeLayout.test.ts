@@ -122,9 +122,12 @@ describe('gestures', () => {
     expect(stroke!.separated).toEqual(['n2']);
     run.act({ do: 'partition', groups: stroke!.groups! });
     run.seekUs(501_000);
-    const torn = draw();
-    expect(torn.nodes.map((node) => node.y)).toEqual(scene.nodes.map((node) => node.y));
-    expect([scene, torn].map((one) => isPointOnPartition(one, { x, y }))).toEqual([false, true]);
+    const partitioned = draw();
+    expect(partitioned.nodes.map((node) => node.y)).toEqual(scene.nodes.map((node) => node.y));
+    expect([scene, partitioned].map((one) => isPointOnPartition(one, { x, y }))).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('find a node that was moved and magnified, and its lane follows it', async () => {
