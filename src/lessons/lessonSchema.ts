@@ -51,6 +51,7 @@ import { normalizeDocumentKeys } from '../scenario/parsing/normalizeSpelling';
 import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
 import {
   MAX_TASK_ACTIONS,
+  MAX_MORE_HINTS,
   MAX_GOAL_METRIC_BOUND,
   MAX_SUBGOALS,
   MAX_GOAL_DEPTH,
@@ -58,6 +59,7 @@ import {
 } from './limits';
 import { createQuestionSchema, pointsSchema } from './questions/questionSchema';
 import { IDLE_SCENARIO } from './questions/textOnlyQuestion';
+import { TASK_ACTION_KINDS } from './taskActionKinds';
 import { recordedVariantsSchema } from './templates/drawPool';
 import { createTemplateSchema } from './templates/templateSchema';
 import type { Lesson, LessonFormatVersion, SceneBoundary, LessonScene } from './types';
@@ -181,7 +183,11 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
         points: optionalKey(pointsSchema),
         goal: condition,
         atMost: optionalKey(integerSchema(1, MAX_TASK_ACTIONS)),
+        actions: optionalKey(
+          listSchema(enumSchema(TASK_ACTION_KINDS), 1, TASK_ACTION_KINDS.length, 'actions'),
+        ),
         hint: optionalKey(prose),
+        moreHints: optionalKey(listSchema(prose, 1, MAX_MORE_HINTS, 'hints')),
         done: optionalKey(prose),
       }),
     ),

@@ -10,6 +10,8 @@ export const MAX_GOAL_DEPTH = 5;
 export const MAX_GOAL_METRIC_BOUND = 1_000_000_000;
 /** Maximum number of user actions that a task may allow. */
 export const MAX_TASK_ACTIONS = 100;
+/** The maximum number of hints after a task's first. */
+export const MAX_MORE_HINTS = 5;
 /** How long a lesson step runs if neither the step nor its scenario has an end time. */
 export const DEFAULT_SCENE_DURATION_MS = 10_000;
 /**

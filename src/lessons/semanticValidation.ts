@@ -95,9 +95,10 @@ class SceneChecker {
     }
   }
 
-  private task({ text, hint, done, goal }: LessonTask, path: Path): void {
+  private task({ text, hint, moreHints = [], done, goal }: LessonTask, path: Path): void {
     this.text(text, [...path, 'text']);
     this.text(hint, [...path, 'hint']);
+    for (const [at, more] of moreHints.entries()) this.text(more, [...path, 'moreHints', at]);
     this.text(done, [...path, 'done']);
     this.goals.goal(goal, [...path, 'goal']);
   }

@@ -4,6 +4,7 @@
  */
 import type { NodeId, NumberOrRange, TopologyKind } from '../engine/protocol';
 import type { Goal, Scenario } from '../scenario/types';
+import type { TaskActionKind } from './taskActionKinds';
 
 /** The current lesson format version. */
 export type LessonFormatVersion = 1;
@@ -197,7 +198,11 @@ export interface LessonTask {
   readonly goal: Goal;
   /** Maximum number of user actions allowed. */
   readonly atMost?: number;
+  /** The actions that the task's card offers. Any other action counts too. */
+  readonly actions?: readonly TaskActionKind[];
   readonly hint?: string;
+  /** Hints that follow `hint`, one at a time. */
+  readonly moreHints?: readonly string[];
   /**
    * Explanation shown once the task is solved. Its placeholders are filled from the learner's run
    * up to that point.
