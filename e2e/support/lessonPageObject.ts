@@ -89,6 +89,21 @@ export class LessonPage {
     await expect(this.panel).toBeVisible();
   }
 
+  /** Opens a built-in lesson at the scene with this title. */
+  async openScene(id: string, title: string): Promise<void> {
+    await this.conclave.open(`#learn=${id}`);
+    await this.goToScene(title);
+  }
+
+  /** Chooses a scene from the list of scenes, which presentation mode does not have. */
+  async goToScene(title: string): Promise<void> {
+    const name = new RegExp(`^\\d+\\. ${title.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`);
+    await this.sceneList.click();
+    await this.conclave.page.getByRole('menuitemradio', { name }).click();
+    await expect(this.title).toHaveText(title);
+    await expect(this.body.locator('.lesson__wait')).toHaveCount(0);
+  }
+
   async openFromWhatIfDialog(): Promise<void> {
     await this.conclave.chooseFromMenu('What if?');
     await this.conclave.button('Lesson: Why every rule matters').click();
@@ -99,7 +114,7 @@ export class LessonPage {
     await expect(this.title).toHaveText(title);
     await expect(this.body.locator('#lesson-say, .lesson__ask').first()).toBeVisible();
     // The banner loads on first use.
-    if (typeof scenario !== 'string' && scenario.bug !== undefined)
+    if (typeof scenario === 'object' && scenario.bug !== undefined)
       await expect(this.bugBanner).toBeVisible();
   }
 

@@ -36,9 +36,9 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
     }
   });
 
-  it('has instructor notes in every scene', async () => {
+  it('has instructor notes in every scene that opens a run', async () => {
     const { lesson } = await load();
-    expect(lesson.scenes.filter(({ notes }) => notes === undefined)).toEqual([]);
+    expect(lesson.scenes.filter(({ notes, continues }) => !notes && !continues)).toEqual([]);
   });
 });
 

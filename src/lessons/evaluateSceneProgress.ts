@@ -10,6 +10,7 @@ import type { GoalWatcher, RunDataForGoals, GoalResult } from '../session/goals/
 import type { Playhead, RunView, Session } from '../session/types';
 import type { Goal } from '../scenario/types';
 import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';
+import { isStillScene } from './sceneSteps';
 import type { LessonQuestion, LessonScene, LessonTask } from './types';
 
 /**
@@ -69,6 +70,7 @@ function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
  * playback position.
  */
 export function findSceneEnd(run: RunView, scene: LessonScene, from: Playhead): Playhead | null {
+  if (isStillScene(scene, from)) return from;
   const { until } = scene;
   const { playhead } = run;
   if (until !== undefined && !('atMs' in until)) {

@@ -3,6 +3,7 @@
  * registered by name: the course, and `lesson*.json` and `practice*.json` in an algorithm's `lessons/`.
  */
 import { algorithmRegistry } from '../algorithms/registry';
+import { inheritScenarios } from './lessonSchema';
 import { readLesson } from './readLesson';
 import type { LoadedLesson } from './readLesson';
 import type { Lesson, LessonScene } from './types';
@@ -70,7 +71,7 @@ async function createEntry({ id, algorithm, read }: Source): Promise<LessonCatal
     const [first] = lesson.problems;
     throw new Error(`The lesson ${id} is invalid: ${first?.path} ${first?.problem}`);
   };
-  const { title, about = '', scenes } = document;
+  const { title, about = '', scenes } = inheritScenarios(document) as unknown as Lesson;
   return { id, algorithm, title, about, scenes, load };
 }
 

@@ -55,6 +55,7 @@ import {
   MAX_GOAL_METRIC_BOUND,
   MAX_SUBGOALS,
   MAX_GOAL_DEPTH,
+  MAX_RULES,
   MAX_SCENES_PER_LESSON,
 } from './limits';
 import { createQuestionSchema, pointsSchema } from './questions/questionSchema';
@@ -135,6 +136,11 @@ export function createGoalSchema(
   });
 }
 
+const createFlagSchema = (key: string): FieldSchema<true> =>
+  customSchema<true>((value, report) =>
+    value === true ? true : report(`"${key}" can only be true.`, 'Use true, or remove it.'),
+  );
+
 function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
   const condition = createGoalSchema(object);
   const instant = object({ atMs: numberSchema(TIME_BOUNDS) });
@@ -156,11 +162,8 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     title,
     part: optionalKey(title),
     scenario,
-    textOnly: optionalKey(
-      customSchema<true>((value, report) =>
-        value === true ? true : report('"textOnly" can only be true.', 'Use true, or remove it.'),
-      ),
-    ),
+    continues: optionalKey(createFlagSchema('continues')),
+    textOnly: optionalKey(createFlagSchema('textOnly')),
     vary: optionalKey(createTemplateSchema(object)),
     pool: optionalKey(title),
     sameRunAs: optionalKey(title),
@@ -176,6 +179,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     until: optionalKey(moment),
     say: optionalKey(prose),
     shortSay: optionalKey(prose),
+    rules: optionalKey(listSchema(prose, 1, MAX_RULES, 'rules')),
     ask: optionalKey(createQuestionSchema(object, condition)),
     task: optionalKey(
       object({
@@ -218,20 +222,28 @@ const strictLessonSchema: FieldSchema<Lesson> = createLessonSchema(
 );
 const looseLessonSchema: FieldSchema<Lesson> = createLessonSchema(looseObjectSchema);
 
-/** Lets a scene with `sameRunAs` or `textOnly` omit its scenario. Semantic validation reports an unknown title. */
-function inheritScenarios(given: unknown): Json {
+/** Lets a scene with `continues`, `sameRunAs` or `textOnly` omit its scenario. Semantic validation reports a missing source. */
+export function inheritScenarios(given: unknown): Json {
   const document = given as Json;
   if (!isJsonObject(document) || !Array.isArray(document['scenes'])) return document;
   const scenes: readonly Json[] = document['scenes'];
   const complete = scenes.filter(isJsonObject).filter((scene) => hasKey(scene, 'scenario'));
+  let previous: Json = IDLE_SCENARIO;
   return {
     ...document,
     scenes: scenes.map((scene) => {
       if (!isJsonObject(scene)) return scene;
-      if (hasKey(scene, 'textOnly')) return { scenario: IDLE_SCENARIO, ...scene };
-      if (!hasKey(scene, 'sameRunAs')) return scene;
-      const source = complete.find(({ title }) => title === scene['sameRunAs']) ?? complete[0];
-      return { ...(source && { scenario: source['scenario'] as Json }), ...scene };
+      const findInherited = (): Json | undefined => {
+        if (hasKey(scene, 'continues')) return previous;
+        if (hasKey(scene, 'textOnly')) return IDLE_SCENARIO;
+        if (!hasKey(scene, 'sameRunAs')) return undefined;
+        const source = complete.find(({ title }) => title === scene['sameRunAs']) ?? complete[0];
+        return source?.['scenario'];
+      };
+      const scenario = scene['scenario'] ?? findInherited();
+      if (scenario === undefined) return scene;
+      previous = scenario;
+      return { scenario, ...scene };
     }),
   };
 }

@@ -152,7 +152,7 @@ const SEMANTIC_CASES: readonly Case[] = [
   ],
   [
     'an end before the start',
-    scene({ from: { atMs: 5 }, until: { atMs: 5 } }),
+    scene({ from: { atMs: 5 }, until: { atMs: 4 } }),
     'scenes[0].until',
     /must end after it starts/,
   ],

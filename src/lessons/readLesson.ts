@@ -27,6 +27,7 @@ import { validateLessonClosingText, validateLessonScene } from './semanticValida
 import { parseLessonSchema } from './lessonSchema';
 import { loadVotePredictor } from './questions/possibleWinners';
 import { validateTextOnlyQuestions } from './questions/textOnlyQuestion';
+import { listContinuedScenes, validateSceneSteps } from './sceneSteps';
 import type { DrawPool } from './templates/drawPool';
 import { findDrawPool } from './templates/drawPool';
 import { hashInstance } from './templates/instanceIdentity';
@@ -40,6 +41,8 @@ export interface PlayableScene {
   readonly algorithm: Algorithm;
   /** The clusters shown beside the main cluster for comparison. */
   readonly beside?: readonly SceneComparisonCluster[];
+  /** The scenes that this one continues, in order. They decide where it starts. */
+  readonly continued?: readonly LessonScene[];
 }
 
 /** A scene of a validated lesson. */
@@ -130,7 +133,9 @@ export async function readLesson(
   const scenes: LoadedLessonScene[] = [];
   for (const [at, scene] of shape.value.scenes.entries()) {
     const sharedBy = listScenesSharingRun(shape.value, scene);
-    const [source = scene] = sharedBy;
+    const continued = listContinuedScenes(shape.value.scenes, at);
+    const [opening = scene] = continued;
+    const [source = scene] = listScenesSharingRun(shape.value, opening);
     const run = await loadLessonSceneScenario(source.scenario, mode);
     const path = `scenes[${at}].scenario`;
     if (!run.ok) {
@@ -146,14 +151,15 @@ export async function readLesson(
     await loadProperties(algorithm);
     validateLessonScene(shape.value, at, createSession(scenario, algorithm), found);
     const others = await loadSceneComparisonClusters(
-      scene.beside ?? [],
+      opening.beside ?? [],
       { scenario, algorithm },
       `scenes[${at}].beside`,
       mode,
     );
-    if (!others.ok) problems.push(...others.problems);
-    else {
-      notes.push(...(others.notes ?? []));
+    if (!others.ok) {
+      if (opening === scene) problems.push(...others.problems);
+    } else {
+      if (opening === scene) notes.push(...(others.notes ?? []));
       const beside = others.value.map((one) => ({
         ...one,
         scenario: convertUserCommandsToScript(one.scenario),
@@ -163,6 +169,7 @@ export async function readLesson(
         scenario,
         algorithm,
         ...(beside.length > 0 && { beside }),
+        ...(continued.length > 0 && { continued }),
         questionId: scene.pool ?? scene.title,
         instanceHash: hashInstance(scene, scenario),
         ...(sharedBy.length > 1 && { sharedBy }),
@@ -172,6 +179,7 @@ export async function readLesson(
     }
   }
   validateSceneGroups(shape.value, found);
+  validateSceneSteps(shape.value, found);
   validateTextOnlyQuestions(shape.value, found);
   validateLessonClosingText(shape.value, found);
   problems.push(...found.problems);

@@ -41,6 +41,8 @@ export interface SceneCheckReport {
   readonly from: RunPositionReport | null;
   readonly until: RunPositionReport | null;
   readonly say?: string;
+  readonly continues?: true;
+  readonly rules?: readonly string[];
   /** The scripted commands that are executed during this lesson step. */
   readonly commands: readonly { readonly atMs: number; readonly did: string }[];
   readonly options?: readonly AnswerOptionReport[];

@@ -127,6 +127,8 @@ export function createLessonSceneCheckReport(
   if (missing !== null && !(missing.of === 'until' && task !== undefined)) {
     problems.push(`"${missing.of}" is never reached. ${missing.why}`);
   }
+  if (scene.rules && until !== null && !dryRun.isStill)
+    problems.push('A scene with rules must be a still picture. Remove "until".');
   const options = ask?.options && createOptionReports(dryRun);
   if (options !== undefined && until !== null) {
     const right = options.filter((option) => option.right).map(({ text }) => `"${text}"`);
@@ -150,6 +152,8 @@ export function createLessonSceneCheckReport(
     from: createPositionReport(run, from),
     until: createPositionReport(run, until),
     ...(say !== undefined && { say: dryRun.fill(say) }),
+    ...(scene.continues && { continues: true }),
+    ...(scene.rules && { rules: scene.rules }),
     commands: from && until ? listCommandsBetween(run, from, until) : [],
     ...(ask && { question: dryRun.fill(ask.text) }),
     ...(options && { options }),

@@ -13,7 +13,8 @@ import { fillPlaceholders } from './fillMetricPlaceholders';
 import { getSceneDeadlineUs } from './evaluateSceneProgress';
 import { CONDITION_SEARCH_LIMIT_MS } from './limits';
 import type { PlayableScene } from './readLesson';
-import type { SceneBoundary } from './types';
+import { isStillScene } from './sceneSteps';
+import type { LessonScene, SceneBoundary } from './types';
 
 /**
  * The number of events simulated between yields to the UI, which takes a few milliseconds of real
@@ -61,6 +62,10 @@ export class SceneDryRun {
    */
   missing: UnreachedSceneBoundary | null = null;
   private search: PositionSearch;
+  /** The scenes that have yet to start: those that this scene continues, and then the scene itself. */
+  private readonly waiting: LessonScene[];
+  /** When the scene that is being played started. */
+  private startUs = 0;
   /**
    * Tracks whether each answer option is correct. Updated during the simulation, so that no long
    * computation is left for the end.
@@ -71,7 +76,8 @@ export class SceneDryRun {
     readonly scene: PlayableScene,
     private readonly session: Session,
   ) {
-    const { from = { atMs: 0 } } = scene.scene;
+    this.waiting = [...(scene.continued ?? []), scene.scene];
+    const from = this.waiting[0]?.from ?? { atMs: 0 };
     this.search = createSearch(from, START, msToUs(CONDITION_SEARCH_LIMIT_MS));
     // A start at 0 ms means before the first event, as when a scenario is opened.
     if ('atMs' in from && from.atMs === 0) this.onPositionFound(START);
@@ -86,6 +92,11 @@ export class SceneDryRun {
     return this.until !== null || this.missing !== null;
   }
 
+  /** True if the scene is a picture, with nothing to play. */
+  get isStill(): boolean {
+    return this.from !== null && isStillScene(this.scene.scene, this.from);
+  }
+
   /** Simulates one slice of events. Returns true when the dry run is complete. */
   advance(eventsMax = EVENTS_PER_SLICE): boolean {
     if (this.done) return true;
@@ -98,8 +109,8 @@ export class SceneDryRun {
     if (found !== null) this.onPositionFound(found);
     else if (!hasReachedDeadline) return false;
     else if (search.watch !== null || frontier.us < search.lastUs) this.onSearchFailed(ended);
-    else if (search.lastUs < (this.from?.us ?? 0))
-      this.missing = { of: 'until', why: END_BEFORE_START_MESSAGE };
+    else if (search.lastUs < this.startUs)
+      this.missing = { of: this.from === null ? 'from' : 'until', why: END_BEFORE_START_MESSAGE };
     else this.onPositionFound({ event: session.trace.countAt(search.lastUs), us: search.lastUs });
     return this.done;
   }
@@ -110,19 +121,23 @@ export class SceneDryRun {
     return from === null ? text : fillPlaceholders(text, session, from, until ?? session.frontier);
   }
 
-  private onPositionFound(position: Playhead): void {
-    const { scene } = this.scene;
-    if (this.from === null) {
+  private startScene(scene: LessonScene, position: Playhead): void {
+    this.startUs = position.us;
+    if (this.waiting.length === 0) {
       this.from = position;
       this.optionWatches =
         scene.ask?.options?.map(({ right }) =>
           typeof right === 'boolean' ? right : createGoalWatcher(right, position),
         ) ?? [];
-      const lastUs = getSceneDeadlineUs(scene, this.session, position);
-      const { until } = scene;
-      this.search = createSearch(until ?? { atMs: lastUs / 1000 }, position, lastUs);
-      return;
     }
+    if (isStillScene(scene, position)) return this.onPositionFound(position);
+    const lastUs = getSceneDeadlineUs(scene, this.session, position);
+    this.search = createSearch(scene.until ?? { atMs: lastUs / 1000 }, position, lastUs);
+  }
+
+  private onPositionFound(position: Playhead): void {
+    const next = this.waiting.shift();
+    if (next !== undefined) return this.startScene(next, position);
     this.until = position;
     this.options = this.optionWatches.map((answer) =>
       typeof answer === 'boolean'

@@ -34,14 +34,19 @@ class SceneChecker {
     const { from, until, say, notes, ask, task, show } = scene;
     this.moment(from, [...path, 'from']);
     this.moment(until, [...path, 'until']);
-    const isEmpty = from && until && 'atMs' in from && 'atMs' in until && until.atMs <= from.atMs;
-    if (isEmpty === true) {
+    const lengthMs =
+      from && until && 'atMs' in from && 'atMs' in until ? until.atMs - from.atMs : Infinity;
+    if (lengthMs < 0 || (lengthMs === 0 && (ask || task))) {
       const problem = 'The scene must end after it starts.';
       this.found.add([...path, 'until'], problem, 'Set "until" to a later time than "from".');
     }
     this.text(say, [...path, 'say']);
     this.text(scene.shortSay, [...path, 'shortSay']);
     this.text(notes, [...path, 'notes']);
+    if (findPlaceholderNames(scene.rules?.join(' ') ?? '').length > 0) {
+      const problem = 'Rules are also shown beside other runs, so they cannot have placeholders.';
+      this.found.add([...path, 'rules'], problem, 'Remove the placeholders.');
+    }
     if (ask) this.question(ask, scene, [...path, 'ask']);
     if (scene.vary) validateTemplate(scene.vary, this.run, [...path, 'vary'], this.found);
     if (task) this.task(task, [...path, 'task']);

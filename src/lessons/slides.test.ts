@@ -6,6 +6,7 @@ import { loadLessonCatalog } from '.';
 import type { LoadedLessonScene } from './readLesson';
 import type { SceneDryRun } from './sceneDryRun';
 import { finishSceneDryRun } from './sceneDryRun';
+import { isNarratedStep } from './sceneSteps';
 import {
   buildAnswerSlide,
   buildOpeningSlide,
@@ -25,7 +26,7 @@ it.each(await loadLessonCatalog())(
     for (const page of splitSummary(lesson.end))
       expect.soft(countWords(...page), page[0]).toBeLessThanOrEqual(30);
     for (const loaded of scenes) {
-      const { title, ask, task, shortSay, vary } = loaded.scene;
+      const { title, ask, task, shortSay, vary, rules } = loaded.scene;
       const run = play(loaded);
       const slides = [
         buildOpeningSlide(loaded.scene, (text) => run.fill(text)),
@@ -35,8 +36,13 @@ it.each(await loadLessonCatalog())(
       for (const slide of slides)
         expect.soft(countSlideWords(slide), JSON.stringify(slide)).toBeLessThanOrEqual(30);
       expect.soft(countWords(title), title).toBeLessThanOrEqual(8);
+      for (const rule of rules ?? []) expect.soft(countWords(rule), rule).toBeLessThanOrEqual(25);
       // Otherwise the givens or the bug's banner would add words.
-      if (loaded.scenario.timing === 'textbook' || vary || loaded.algorithm.bug)
+      const hasGivens = loaded.scenario.timing === 'textbook' || vary;
+      if (
+        !isNarratedStep(lesson.scenes, scenes.indexOf(loaded)) &&
+        (hasGivens || loaded.algorithm.bug)
+      )
         expect.soft(shortSay, title).toBeDefined();
     }
   },

@@ -43,6 +43,8 @@ export interface LessonScene {
   readonly part?: string;
   /** A scenario library ID such as `raft/old-leader`, or an inline scenario. */
   readonly scenario: string | Scenario;
+  /** Goes on in the previous scene's run, from where that stopped. `scenario` can be omitted. */
+  readonly continues?: true;
   /** A multiple-choice question without a run. Its `scenario` is never shown, and can be omitted. */
   readonly textOnly?: true;
   /** Makes the scene a template: says which parts of `scenario` are drawn for each student. */
@@ -65,6 +67,8 @@ export interface LessonScene {
   readonly say?: string;
   /** Replaces `say`, an exercise's givens and a bug's banner in presentation mode. */
   readonly shortSay?: string;
+  /** A card of rules, which later scenes can reopen. The scene is a still picture. */
+  readonly rules?: readonly string[];
   readonly ask?: LessonQuestion;
   readonly task?: LessonTask;
   /** Instructor notes, never shown to the class. */

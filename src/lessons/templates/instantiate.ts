@@ -52,12 +52,13 @@ function finishScene(
   { formerReleases }: TemplateScene,
 ): LoadedLessonScene {
   const { vary: _vary, pool, ...scene } = instance.scene;
-  const { scenario, algorithm, beside } = instance;
+  const { scenario, algorithm, beside, continued } = instance;
   return {
     scene,
     scenario,
     algorithm,
     ...(beside && { beside }),
+    ...(continued && { continued }),
     ...(formerReleases && { formerReleases }),
     questionId: pool ?? scene.title,
     instanceHash: hashInstance(instance.scene, scenario),

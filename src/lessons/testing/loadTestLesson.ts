@@ -16,7 +16,7 @@ const readScenes = (scenes: readonly object[]): Promise<Result<LoadedLesson>> =>
       title: 'Test',
       scenes: scenes.map((scene, at) => ({
         title: String(at + 1),
-        scenario: 'bully/tanenbaum',
+        ...(!('continues' in scene) && { scenario: 'bully/tanenbaum' }),
         ...scene,
       })),
     },

@@ -1,0 +1,65 @@
+/** Tests scenes that continue a run, still scenes and rules. */
+import { expect, it } from 'vitest';
+import { encodeLessonLink, finishSceneDryRun, instantiateLesson, readLessonLink } from '.';
+import type { LoadedLesson } from '.';
+import { createLessonSceneCheckReport } from './sceneCheckReport';
+import { ask, listProblems, loadScenes, unwrap } from './testing/loadTestLesson';
+
+const STEP = { continues: true };
+const TASK = { task: { text: 'Crash it.', goal: { when: 'unseated' } } };
+const STEPS = [
+  { until: { atMs: 0 } },
+  { ...STEP, until: { atMs: 0.5 } },
+  { ...STEP, until: { when: 'seated' } },
+  { ...STEP, rules: ['One.', 'Two.'] },
+  { ...STEP, until: { atMs: 30 } },
+];
+
+const listRanges = ({ scenes }: LoadedLesson) =>
+  scenes.map((scene) => finishSceneDryRun(scene)).map(({ from, until }) => ({ from, until }));
+
+it('starts each step where the previous one stopped', async () => {
+  const lesson = await loadScenes(...STEPS);
+  const ranges = listRanges(lesson);
+  expect(ranges.slice(1).map(({ from }) => from)).toEqual(
+    ranges.slice(0, -1).map(({ until }) => until),
+  );
+  const [whole] = listRanges(await loadScenes({ until: { when: 'seated' } }));
+  expect(ranges[2]?.until).toEqual(whole?.until);
+  expect(ranges[0]?.until).toEqual({ event: 0, us: 0 });
+  const stills = lesson.scenes.map((scene) => finishSceneDryRun(scene).isStill);
+  expect(stills).toEqual([true, false, false, true, false]);
+});
+
+it('keeps the steps in a link and in a student’s instance', async () => {
+  const lesson = await loadScenes(...STEPS, { pool: 'P' }, { pool: 'P' });
+  const linked = unwrap(await readLessonLink(unwrap(encodeLessonLink(lesson.lesson))));
+  const instance = unwrap(await instantiateLesson(linked, '7'));
+  expect(listRanges(instance)).toEqual(listRanges(lesson).slice(0, -1));
+});
+
+it('reports a step after one that never ends, and rules on a scene that plays', async () => {
+  const { scenes } = await loadScenes({ until: { when: 'crashes', nth: 9 } }, STEP, {
+    rules: ['One.'],
+    until: { atMs: 2 },
+  });
+  expect(scenes.map((scene) => createLessonSceneCheckReport(scene).problems.join())).toEqual([
+    expect.stringContaining('"until" is never reached'),
+    expect.stringContaining('"from" is never reached'),
+    expect.stringContaining('still picture'),
+  ]);
+});
+
+it.each<[string, object[]]>([
+  ['first scene', [STEP]],
+  ['A task cannot be continued', [TASK, STEP]],
+  ['differs between students', [{ vary: { ids: true } }, { sameRunAs: '1' }, STEP]],
+  ['its own "from"', [{}, { ...STEP, from: { atMs: 1 } }]],
+  ['its own "scenario"', [{}, { ...STEP, scenario: 'raft/old-leader' }]],
+  ['only continues a run', [{}, STEP, { sameRunAs: '2' }]],
+  ['cannot have a question', [{ rules: ['One.'], ...ask('node', 'leader') }]],
+  ['placeholder', [{ rules: ['{{leader}} wins.'] }]],
+  ['must end after it starts', [{ from: { atMs: 1 }, until: { atMs: 1 }, ...TASK }]],
+])('refuses: %s', async (problem, scenes) => {
+  expect(await listProblems(...scenes)).toContain(problem);
+});

@@ -1,0 +1,83 @@
+/** Scenes that tell one run in steps: those that continue the previous scene, and still pictures. */
+import { msToUs } from '../scenario/parsing/timeUnits';
+import type { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
+import type { Playhead } from '../session/types';
+import { listScenesSharingRun } from './templates/sceneGroups';
+import type { Lesson, LessonScene } from './types';
+
+const KEYS_OF_OWN_RUN = ['from', 'beside', 'vary', 'pool', 'sameRunAs', 'textOnly'] as const;
+
+/** True if a scene that starts at `from` ends there too, before any other event of that instant. */
+export function isStillScene(
+  { until, rules, ask, task }: LessonScene,
+  from: Pick<Playhead, 'us'>,
+): boolean {
+  if (ask !== undefined || task !== undefined) return false;
+  if (until === undefined) return rules !== undefined;
+  return 'atMs' in until && msToUs(until.atMs) === from.us;
+}
+
+/** Returns the scenes that the scene at `at` continues, starting with the one that opens the run. */
+export function listContinuedScenes<Scene extends Pick<LessonScene, 'continues'>>(
+  scenes: readonly Scene[],
+  at: number,
+): readonly Scene[] {
+  const first = scenes.findLastIndex(({ continues }, index) => index <= at && !continues);
+  return scenes.slice(Math.max(0, first), at);
+}
+
+/** True if a scene's own text tells what happens, so that it needs neither captions nor givens. */
+export function isNarratedStep(scenes: readonly LessonScene[], at: number): boolean {
+  const scene = scenes[at];
+  if (scene === undefined || scene.ask || scene.task || scene.vary) return false;
+  const { from = { atMs: 0 }, continues, rules } = scene;
+  if (continues || rules || scenes[at + 1]?.continues) return true;
+  return 'atMs' in from && isStillScene(scene, { us: msToUs(from.atMs) });
+}
+
+/** Only a scene that ends in the same place for every student can be continued. */
+function findObstacle(lesson: Lesson, previous: LessonScene | undefined): string | null {
+  if (previous === undefined) return 'The first scene has no run to continue.';
+  if (previous.textOnly) return 'A text-only question has no run to continue.';
+  if (previous.task) return 'A task cannot be continued, because each student ends it differently.';
+  const [source = previous] = listScenesSharingRun(lesson, previous);
+  return (source.vary ?? source.pool ?? previous.pool) === undefined
+    ? null
+    : 'A scene that differs between students cannot be continued.';
+}
+
+export function validateSceneSteps(lesson: Lesson, found: ValidationProblemCollector): void {
+  const { scenes } = lesson;
+  for (const [at, scene] of scenes.entries()) {
+    const report = (key: string, problem: string, hint: string): void =>
+      found.add(['scenes', at, key], problem, hint);
+    if (scene.rules && (scene.ask || scene.task))
+      report(
+        'rules',
+        'A scene with rules cannot have a question or a task.',
+        'Give the rules a scene of their own.',
+      );
+    if (scenes.some(({ title, continues }) => continues && title === scene.sameRunAs))
+      report(
+        'sameRunAs',
+        'That scene only continues a run.',
+        'Use the title of the scene that opens the run.',
+      );
+    if (!scene.continues) continue;
+    const previous = scenes[at - 1];
+    const obstacle = findObstacle(lesson, previous);
+    if (obstacle !== null) {
+      report('continues', obstacle, 'Remove "continues", and give the scene a scenario.');
+      continue;
+    }
+    const ownKeys: string[] = KEYS_OF_OWN_RUN.filter((key) => scene[key] !== undefined);
+    if (JSON.stringify(scene.scenario) !== JSON.stringify(previous?.scenario))
+      ownKeys.push('scenario');
+    for (const key of ownKeys)
+      report(
+        key,
+        `A scene that continues the previous one cannot have its own "${key}".`,
+        `Remove "${key}" or "continues".`,
+      );
+  }
+}
