@@ -1,7 +1,7 @@
 /** Turns an argument such as `lesson:bully` into the short link of built-in material. */
 import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
 import { loadLessonCatalog, loadPracticeCatalog } from '../lessons/lessonCatalog';
-import { LECTURES } from '../lessons/syllabus';
+import { LECTURES } from '../lessons/lectures';
 import { findClosestWord } from '../scenario/validation/fuzzyMatch';
 import { loadScenarioLibrary } from '../scenario/library/scenarioLibrary';
 import type { MaterialKind } from '../scenario/links/shortLinks';

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import type { CommandAction, NodeId } from '../../engine/protocol';
 import { loadBuiltInLesson } from '../../lessons/lessonCatalog';
 import { finishSceneDryRun } from '../../lessons/sceneDryRun';
-import { LECTURES } from '../../lessons/syllabus';
+import { LECTURES } from '../../lessons/lectures';
 import { findWhyRunIsStuck } from '../../narration/cluster-status/stuckClusterDetection';
 import { loadScenarioLibrary } from '../../scenario/library/scenarioLibrary';
 import { branchRun } from '../../session/commands/branchRun';

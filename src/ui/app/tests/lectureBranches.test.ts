@@ -4,7 +4,7 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { LECTURES } from '../../../lessons/syllabus';
+import { LECTURES } from '../../../lessons/lectures';
 import {
   goToLessonScene,
   playSceneWithoutAnswering,

@@ -11,7 +11,7 @@ import { findLessonByTitle, findTaskByTitle } from '../../../lessons/findByCurre
 import { startGradingAnswers, findLessonTitleInAnswers } from '../../../grading/tasks/grading';
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
 import { readTaskSolutions } from '../../../lessons/readTaskSolutions';
-import releasedSceneTitles from '../../../lessons/testing/releasedSceneTitles.json';
+import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
 import { parseLessonProgress } from '../../state/stores/lessonProgress';
 import { parseLessonDraft } from '../../features/lesson-editor/drafts/lessonDraft';
 
@@ -71,25 +71,43 @@ function migrate(id: string, at: number, of: number) {
   return parseLessonProgress(JSON.stringify([{ id, at, of, tried: { [at]: true } }]))[0]!;
 }
 
-const SCENE_TITLES: Record<string, string[]> = releasedSceneTitles;
-const RENAMED_SCENES: Record<string, string> = {
-  'consul: Stale leader after a partition': 'Split brain after a partition',
-  'etcd: Stale leader after a pause': 'Split brain after a pause',
-  'kubernetes: Split brain': 'Stale leader',
-};
+const ADDED_IN_THIRD_RELEASE = [
+  'A false suspicion',
+  'The replicated log',
+  'The FLP result',
+  'Getting around FLP',
+  'The textbook example',
+];
+const SCENE_TITLES = Object.fromEntries(
+  Object.entries(formerSceneTitles).map(([id, titles]) => [
+    id,
+    titles.filter((title) => !ADDED_IN_THIRD_RELEASE.includes(title)),
+  ]),
+);
 
-it.each(Object.entries(SCENE_TITLES))('%s: keeps progress with its scenes', (id, titles) => {
-  const { scenes } = lessons.find((lesson) => lesson.id === id)!;
-  for (const [index, title] of titles.entries()) {
-    const { at, of, tried } = migrate(id, index, titles.length);
-    expect({ title: scenes[at]?.title, of, tried }).toEqual({
-      title: RENAMED_SCENES[`${id}: ${title}`] ?? title,
-      of: scenes.length,
-      tried: { [at]: true },
-    });
-    expect(migrate(id, at, of), 'progress that is current').toEqual({ id, at, of, tried });
-  }
-  expect(migrate(id, titles.length, titles.length).at, 'a complete lesson').toBe(scenes.length);
+it.each([SCENE_TITLES, formerSceneTitles].flatMap((one) => Object.entries(one)))(
+  '%s: keeps progress with its scenes',
+  (id, titles) => {
+    const { scenes } = lessons.find((lesson) => lesson.id === id)!;
+    for (const [index, title] of titles.entries()) {
+      const { at, of, tried } = migrate(id, index, titles.length);
+      expect({ title: scenes[at]?.title, of, tried }).toEqual({
+        title,
+        of: scenes.length,
+        tried: { [at]: true },
+      });
+      expect(migrate(id, at, of), 'progress that is current').toEqual({ id, at, of, tried });
+    }
+    expect(migrate(id, titles.length, titles.length).at, 'a complete lesson').toBe(scenes.length);
+  },
+);
+
+it('keeps the position in a lecture, and starts a lesson that was only opened at its new beginning', () => {
+  const scenes = ['ring', 'franklin', 'bully'].flatMap(
+    (id) => lessons.find((one) => one.id === id)!.scenes,
+  );
+  expect(scenes[migrate('file #lecture=2', 8, 12).at]?.title).toBe('Electing a coordinator');
+  expect(parseLessonProgress('[{"id":"raft","at":0,"of":6,"tried":{}}]')[0]?.at).toBe(0);
 });
 
 it.each([
@@ -166,8 +184,9 @@ it('reads stored progress and a stored draft', () => {
   );
   const { scenes = [] } = lessons.find(({ id }) => id === place?.id) ?? {};
   expect(scenes[place!.at]?.task).toBeDefined();
-  expect(place?.tried).toEqual({ 0: true });
-  expect(scenes[0]?.ask).toBeDefined();
+  const answered = scenes.findIndex(({ title }) => title === 'Three servers, no leader');
+  expect(place?.tried).toEqual({ [answered]: true });
+  expect(scenes[answered]?.ask).toBeDefined();
 
   const draft = parseLessonDraft(
     '{"keys":["a"],"lesson":{"v":1,"title":"Week 3","scenes":[{"title":"Crash","scenario":"bully/leader-crashes"}]}}',

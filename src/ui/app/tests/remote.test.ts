@@ -5,7 +5,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, it, vi } from 'vitest';
 import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { LECTURES } from '../../../lessons/syllabus';
+import { LECTURES } from '../../../lessons/lectures';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import { describeBranch } from '../../features/branch/describeBranch';
 import { getPendingPresentationStep } from '../../features/present/presentationNavigation';

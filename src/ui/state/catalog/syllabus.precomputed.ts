@@ -2,8 +2,10 @@
 import { findAssignment } from '../../../assignments/assignmentCatalog';
 import type { LessonCatalogEntry } from '../../../lessons/lessonCatalog';
 import { loadLessonCatalog, loadPracticeCatalog } from '../../../lessons/lessonCatalog';
-import type { Lecture, SyllabusTopic } from '../../../lessons/syllabus';
-import { LECTURES, SYLLABUS } from '../../../lessons/syllabus';
+import type { Lecture } from '../../../lessons/lectures';
+import { LECTURES } from '../../../lessons/lectures';
+import type { SyllabusTopic } from '../../../lessons/syllabus';
+import { SYLLABUS } from '../../../lessons/syllabus';
 import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import type { Material } from '../../../scenario/links/shortLinks';
 

@@ -3,6 +3,8 @@
  * blocked, progress lasts only until the page closes.
  */
 import { createStore } from 'zustand/vanilla';
+import type { QuestionResponse } from '../../../lessons/types';
+import { movedScenes } from '../catalog/movedScenes.precomputed';
 import {
   requestPersistentStorage,
   readLocalStorage,
@@ -25,26 +27,13 @@ export interface LessonProgress {
   readonly at: number;
   readonly of: number;
   readonly tried?: FirstAnswerCorrectness;
+  /** The latest answer to each question, keyed by scene index. */
+  readonly responses?: { readonly [scene: number]: QuestionResponse };
   /** The key of the instance, if the lesson has variants. */
   readonly key?: string;
 }
 
 const MAX_LESSONS = 60;
-
-/**
- * The scenes that were added to built-in lessons, oldest first. `at` is the index of the new scene,
- * and `of` is the number of scenes before it was added, which identifies the progress to migrate.
- */
-const ADDED_SCENES: readonly Pick<LessonProgress, 'id' | 'at' | 'of'>[] = [
-  { id: 'course/1-start-here', at: 18, of: 18 },
-  { id: 'course/1-start-here', at: 19, of: 19 },
-  { id: 'raft', at: 5, of: 5 },
-  { id: 'course/1-start-here', at: 5, of: 20 },
-  { id: 'raft', at: 0, of: 6 },
-  { id: 'omega', at: 4, of: 4 },
-  { id: 'omega', at: 5, of: 5 },
-  { id: 'wireless', at: 4, of: 4 },
-];
 
 export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(
   () => ({
@@ -67,18 +56,18 @@ export function parseLessonProgress(text: string | null): readonly LessonProgres
   return parsed
     .filter(isLessonProgress)
     .filter(({ at, tried }) => at > 0 || tried !== undefined)
-    .map(skipAddedScenes);
+    .map(followMovedScenes);
 }
 
 /** Keeps the position and the answers with their scenes. A complete lesson stays complete. */
-function skipAddedScenes(stored: LessonProgress): LessonProgress {
-  return ADDED_SCENES.reduce<LessonProgress>((progress, added) => {
-    if (added.id !== progress.id || added.of !== progress.of) return progress;
-    const shift = (index: number): number => (index < added.at ? index : index + 1);
-    const answers = Object.entries(progress.tried ?? {});
-    const tried = Object.fromEntries(answers.map(([at, right]) => [shift(Number(at)), right]));
-    return { ...progress, at: shift(progress.at), of: progress.of + 1, tried };
-  }, stored);
+function followMovedScenes(stored: LessonProgress): LessonProgress {
+  const editions = Object.hasOwn(movedScenes, stored.id) ? movedScenes[stored.id] : undefined;
+  const indexes = editions?.find(({ length }) => length === stored.of + 1);
+  if (indexes === undefined) return stored;
+  const answers = Object.entries(stored.tried ?? {});
+  const tried = Object.fromEntries(answers.map(([at, right]) => [indexes[Number(at)], right]));
+  const hasBegun = stored.at > 0 || answers.length > 0;
+  return { ...stored, at: hasBegun ? indexes[stored.at]! : 0, of: indexes[stored.of]!, tried };
 }
 
 function isLessonProgress(value: unknown): value is LessonProgress {

@@ -1,8 +1,8 @@
 /** Opens lessons from saved progress, the built-in catalog or a file. */
 import type { LoadedLesson } from '../../../../lessons';
 import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../../lessons';
-import type { Lecture } from '../../../../lessons/syllabus';
-import { formatShortLink } from '../../../../scenario/links/shortLinks';
+import type { Lecture } from '../../../../lessons/lectures';
+import { getLectureProgressId } from '../../../../lessons/lectures';
 import type { Result } from '../../../../scenario/types';
 import { getRouteUrl } from '../../../lib/route';
 import { isCompleted, markCompleted } from '../../../state/stores/completedActivities';
@@ -63,7 +63,7 @@ export async function loadLecture(
     scenes,
   };
   setLessonLocation(loaded, { page: 'teach', url });
-  return loadAtSavedPosition(app, loaded, `file ${formatShortLink('lecture', id)}`);
+  return loadAtSavedPosition(app, loaded, getLectureProgressId(id));
 }
 
 /** Parses and opens the contents of a lesson file. */

@@ -4,7 +4,7 @@
  */
 import type { LoadedLesson } from '../../../../lessons';
 import { loadPracticeTemplate, readLessonLink, readLessonText } from '../../../../lessons';
-import { LECTURES } from '../../../../lessons/syllabus';
+import { LECTURES } from '../../../../lessons/lectures';
 import { failWithProblem } from '../../../../scenario/validation/validationProblems';
 import type { Result } from '../../../../scenario/types';
 import { builtInLessons, practiceTopics } from '../../../state/catalog/lessons.precomputed';

@@ -1,0 +1,47 @@
+/** Says where the scenes of earlier releases are today, because stored progress refers to scenes by index. */
+import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
+import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
+import { getLectureProgressId, LECTURES } from '../../../lessons/lectures';
+
+/** The scenes of each lesson in 0.3, under their current titles. */
+const FORMER_TITLES: Readonly<Record<string, readonly string[]>> = formerSceneTitles;
+
+/** The scenes that were added before 0.3, newest first. */
+const ADDED_EARLIER: Readonly<Record<string, readonly string[]>> = {
+  'course/1-start-here': ['A false suspicion', 'Message complexity', 'Leases'],
+  raft: ['The replicated log', 'A longer log with an older term'],
+  omega: ['Getting around FLP', 'The FLP result'],
+  wireless: ['The textbook example'],
+};
+
+const catalog = await loadLessonCatalog();
+
+/** `lessons` are played one after another. */
+function findIndexes(lessons: readonly string[], omitted: readonly string[] = []): number[] {
+  const current = lessons.flatMap((id) =>
+    catalog.find((one) => one.id === id)!.scenes.map(({ title }) => `${id}: ${title}`),
+  );
+  const former = lessons.flatMap((id) =>
+    FORMER_TITLES[id]!.filter((title) => !omitted.includes(title)).map(
+      (title) => `${id}: ${title}`,
+    ),
+  );
+  const lost = former.find((title) => !current.includes(title));
+  if (lost !== undefined) throw new Error(`Stored progress needs the scene “${lost}”`);
+  return [...former.map((title) => current.indexOf(title)), current.length];
+}
+
+/**
+ * For each earlier edition of a lesson or lecture: the current index of each of its scenes, and then
+ * that of its end. An edition is recognized by its number of scenes.
+ */
+export const movedScenes: Record<string, readonly (readonly number[])[]> = {};
+for (const id of Object.keys(FORMER_TITLES)) {
+  const added = ADDED_EARLIER[id] ?? [];
+  movedScenes[id] = Array.from({ length: added.length + 1 }, (_, count) =>
+    findIndexes([id], added.slice(0, count)),
+  );
+}
+for (const { id, lessons } of LECTURES)
+  if (lessons.every((lesson) => lesson in FORMER_TITLES))
+    movedScenes[getLectureProgressId(id)] = [findIndexes(lessons)];
