@@ -60,6 +60,7 @@ test('a scene opens with its faults enabled and labeled', FULL, async ({ page })
   const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
   await page.setViewportSize({ width: 1024, height: 768 });
   await conclave.open('#lecture=3');
+  await lesson.goToScene('Rejoining with a higher term');
   await expect(lesson.explore).toBeVisible();
   const title = await getBox(page.locator('.lesson__part'));
   expect(title.height, 'the title has at most two lines').toBeLessThan(40);
@@ -80,7 +81,7 @@ test('a scene opens with its faults enabled and labeled', FULL, async ({ page })
   await expect.poll(() => conclave.ms()).toBe(endMs);
   await expect(async () => {
     await page.keyboard.press('PageDown');
-    await expect(lesson.panel).toContainText('Will n5 be elected?', { timeout: 3000 });
+    await expect(lesson.panel).toContainText('Who else votes for n5?', { timeout: 3000 });
   }).toPass();
   await expect(presentation.partition).toBeEnabled();
   await conclave.node('n5').click();

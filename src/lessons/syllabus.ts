@@ -140,6 +140,7 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         cover: 'Partitioned leader',
       },
       { lesson: 'course/3-the-herd', summary: 'When every waiting client wakes up' },
+      { lesson: 'chubby-voting', summary: 'A majority grants a lease' },
       { lesson: 'chubby', summary: 'Google’s lock service', cover: 'A partitioned primary' },
       { lesson: 'etcd', summary: 'The oldest key leads', cover: 'Split brain after a pause' },
       { lesson: 'consul', summary: 'A lock that is tied to a session' },

@@ -7,13 +7,13 @@ import { readTaskSolutions } from '../readTaskSolutions';
 import type { TaskSolutions } from '../readTaskSolutions';
 
 const files = import.meta.glob<object>(
-  ['./solutions/course/*.json', '../../algorithms/*/tests/lessonSolutions.json'],
+  ['./solutions/course/*.json', '../../algorithms/*/tests/lessonSolutions*.json'],
   { import: 'default' },
 );
 
 const loadersById = new Map(
   Object.entries(files).map(([path, load]) => [
-    path.replace(/^\.\/solutions\/|^.*\/algorithms\/|(\/tests\/lessonSolutions)?\.json$/g, ''),
+    path.replace(/^\.\/solutions\/|^.*\/algorithms\/|\/tests\/lessonSolutions|\.json$/g, ''),
     load,
   ]),
 );
