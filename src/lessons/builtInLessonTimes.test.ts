@@ -19,13 +19,17 @@ it('built-in texts use no time that can differ from the leader bar', async () =>
 });
 
 it('ZooKeeper’s partition states the outage and the overlap that follows it', async () => {
-  const dryRun = finishSceneDryRun((await loadBuiltInLesson('zookeeper')).scenes[2]!);
-  const { run, from, until, scene } = dryRun;
+  const { scenes } = await loadBuiltInLesson('zookeeper');
+  const play = (title: string) =>
+    finishSceneDryRun(scenes.find(({ scene }) => scene.title === title)!);
+  const [outage, overlap] = [play('Partitioned leader'), play('The old leader gives up')];
+  const { from } = outage;
+  const { run, until } = overlap;
   const { outageMs, twoActiveLeadersMs } = measureRun(run, from!, until!);
   expect([outageMs, twoActiveLeadersMs].map(Math.round)).toEqual([488, 160]);
-  expect(dryRun.fill(scene.scene.ask!.options![1]!.because!)).toMatch(
-    /no working leader for 488 ms.*two active leaders for 160 ms/,
-  );
+  const answer = outage.scene.scene.ask!.options![outage.options.findIndex(({ met }) => met)]!;
+  expect(outage.fill(answer.because!)).toContain('no working leader for 488 ms');
+  expect(overlap.fill(overlap.scene.scene.say!)).toContain('two active leaders for 160 ms');
   const goal = { figure: 'twoActiveLeadersMs', atLeast: 100 };
   expect(Math.round(evaluateGoal(run, goal, from!, until!).at!.us / 1000)).toBe(1588);
 });

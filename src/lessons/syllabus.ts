@@ -44,6 +44,7 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         textbook: 'ring/coulouris',
         lab: { id: 'ring', minutes: 45 },
       },
+      { lesson: 'ring-highest-id', summary: 'One message collects the highest ID' },
       { lesson: 'franklin', summary: 'O(n log n) on a two-way ring' },
       {
         lesson: 'ring-hirschberg-sinclair',
@@ -61,9 +62,9 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         lesson: 'bully',
         summary: 'The live node with the highest ID wins',
         textbook: 'bully/tanenbaum',
-        related: 'successor-watch',
         lab: { id: 'bully', minutes: 90 },
       },
+      { lesson: 'successor-watch', summary: 'Each node watches the next higher ID' },
       { lesson: 'omega', summary: 'Eventual leaders, and the FLP result' },
     ],
   },
