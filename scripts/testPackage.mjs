@@ -223,9 +223,9 @@ async function runStarters(page, url) {
   const isRunning = page.getByText('The cluster is running this code.');
   await page.goto(`${url}#assignment=ring`);
   await isRunning.waitFor();
-  await page.getByRole('button', { name: /^File: / }).click();
-  await page.getByRole('menuitemradio', { name: 'Python', exact: true }).click();
   await page.getByText('class Ring(Node):').waitFor();
+  await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
+  await page.getByText('export default').first().waitFor();
   await isRunning.waitFor();
   await page.close();
 }

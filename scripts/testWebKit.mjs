@@ -124,7 +124,7 @@ async function checkVerdicts(page) {
     editor?.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', ctrlKey: true }));
     editor?.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
   }, PROGRAM);
-  await find(page, '.code-toolbar', /ring\.py/);
+  await find(page, '.code-toolbar', /Run to apply your changes/);
   // One worker then runs all tests, in order.
   await page.evaluate(() => Reflect.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
   await click(page, 'button', /^Run tests/);

@@ -11,6 +11,7 @@ import { ExplanationPanel } from '../support/counterexamplePageObject';
 import type { ModePart } from '../support/modesPageObject';
 import { LEFTOVER_NOTICE } from '../support/modesPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { ProgramEditorPage } from '../support/programEditorPageObject';
 import type { ModeName } from '../../src/ui/app/testing/modeWalkMaterial';
 import {
   COMPARED_SCENE,
@@ -150,6 +151,7 @@ class Walk {
     await tab.page.route(`**/${HOSTED_LESSON}`, (route) =>
       route.request().isNavigationRequest() ? route.fallback() : route.fulfill({ json: LESSON }),
     );
+    await new ProgramEditorPage(tab.page).preferJavaScript();
     await tab.conclave.open();
     await expect.poll(() => tab.readRun()).not.toBeNull();
     return tab;

@@ -187,7 +187,7 @@ test(
       await conclave.play();
       await conclave.expectLeader(`n${id}`);
     };
-    await editor.open();
+    await editor.open('Python');
     await electLeader(1);
     await site.close();
     await page.reload();

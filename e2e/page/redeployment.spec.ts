@@ -63,6 +63,7 @@ test(
   FULL,
   async ({ page, site }) => {
     const editor = new ProgramEditorPage(page);
+    await editor.preferJavaScript();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`http://127.0.0.1:${site.port}/#assignment=bully`);
     await expect(editor.panel).toContainText('The cluster is running this code.', SLOW);

@@ -207,6 +207,7 @@ test(
   FULL,
   async ({ page, context }) => {
     const editor = new ProgramEditorPage(page);
+    await editor.preferJavaScript();
     let release = (): void => undefined;
     const held = new Promise<void>((resolve) => (release = resolve));
     await context.route(/loadProgram/, (route) => held.then(() => route.continue()));

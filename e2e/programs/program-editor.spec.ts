@@ -210,6 +210,7 @@ test(
   async ({ page }) => {
     const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
     await conclave.open();
+    await editor.preferJavaScript();
     await fillStorage(page);
     const source = `// ${'long '.repeat(100)}end`;
     await editor.open();

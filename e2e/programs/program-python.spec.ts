@@ -63,11 +63,13 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
 });
 
 test(
-  'a reload keeps the solution open after a look at the other starter',
+  'a first lab starts in Python, and a reload keeps the solution open after a look at the other starter',
   FULL,
   async ({ page }) => {
     const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-    await editor.openAssignment('ring');
+    await editor.openAssignment('ring', 'Python');
+    await expect(editor.language('Python')).toHaveAttribute('aria-pressed', 'true');
+    await expect(editor.code).toContainText('class Ring(Node):');
     await editor.run(`${SOLUTION}# Mine`);
     await conclave.expectLeader('24');
     await editor.chooseLanguage('JavaScript');

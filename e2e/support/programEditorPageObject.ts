@@ -5,6 +5,7 @@ import { CommandPalettePage } from './commandPalettePageObject';
 import { ConclavePage } from './conclavePageObject';
 import { clearFocus } from './keyboardFocus';
 
+type Language = 'JavaScript' | 'Python';
 type TabName = 'Task' | 'Tests' | 'API' | 'Tutorial' | 'Run' | 'State' | 'Events' | 'Console';
 
 export class ProgramEditorPage {
@@ -55,21 +56,36 @@ export class ProgramEditorPage {
     this.updateShareLink = findButton('Run my code and update the link');
   }
 
-  async open(): Promise<void> {
+  /** Acts as a user who chose JavaScript on an earlier visit. Call it before the editor loads. */
+  async preferJavaScript(): Promise<void> {
+    const prefer = (): void => {
+      if (location.origin !== 'null') localStorage['conclave.programLanguage'] ??= 'javascript';
+    };
+    await this.page.addInitScript(prefer);
+    await this.page.evaluate(prefer);
+  }
+
+  async open(language: Language = 'JavaScript'): Promise<void> {
+    if (language === 'JavaScript') await this.preferJavaScript();
     await new ConclavePage(this.page).goToPage('Code');
     await expect(this.code).toBeVisible();
   }
 
   /** Loads the page with an assignment, and waits until its starter code runs. */
-  async openAssignment(id: string): Promise<void> {
+  async openAssignment(id: string, language: Language = 'JavaScript'): Promise<void> {
+    if (language === 'JavaScript') await this.preferJavaScript();
     await this.page.goto(`./#assignment=${id}`);
     await expect(this.panel).toContainText('The cluster is running this code.', {
       timeout: 30_000,
     });
   }
 
-  async chooseLanguage(name: 'JavaScript' | 'Python'): Promise<void> {
-    await this.chooseFromFileMenu(name);
+  language(name: Language): Locator {
+    return this.panel.getByRole('group', { name: 'Language' }).getByRole('button', { name });
+  }
+
+  async chooseLanguage(name: Language): Promise<void> {
+    await this.language(name).click();
   }
 
   /** Switches between the panes of a narrow page. */

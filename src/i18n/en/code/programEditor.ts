@@ -23,7 +23,7 @@ export const programEditorTexts = {
   'editor.rename': 'Rename',
   'editor.name': 'File name',
   'editor.language': 'Language',
-  'editor.onlyLanguage': 'This assignment allows only one language',
+  'editor.onlyLanguage': 'This assignment allows only {{name}}.',
   'editor.keptDraft': '{{name}} stays in the file menu.',
   'editor.recognized.python': 'This code is Python, so the draft is now {{name}}.',
   'editor.recognized.javascript': 'This code is JavaScript, so the draft is now {{name}}.',

@@ -26,6 +26,9 @@ export function switchLanguage(app: App, language: ProgramLanguage): void {
   if (recognizeLanguage(draft.source) === null)
     return updateDraft({ name: nameForLanguage(draft.name, language) });
   const example = findExampleId(draft.source);
+  const isOwnWork = example === undefined && (choice === null || !isStarter(choice, draft));
+  // A file or a shared program is not stored until it is changed or run.
+  if (isOwnWork && !listDrafts().some(({ id }) => id === draft.id)) updateDraft({});
   const latest = listDrafts().find(
     (one) => one.assignment === undefined && getDraftLanguage(one) === language,
   );
@@ -33,7 +36,6 @@ export function switchLanguage(app: App, language: ProgramLanguage): void {
   else if (choice !== null) chooseAssignment(app, choice, 'push', language);
   else if (latest === undefined) openExample('template', language);
   else selectDraft(latest);
-  const isOwnWork = example === undefined && (choice === null || !isStarter(choice, draft));
-  if (isOwnWork && listDrafts().some(({ id }) => id === draft.id))
+  if (isOwnWork)
     showNotice({ key: 'editor.keptDraft', values: { name: draft.name }, tone: 'info', way: null });
 }

@@ -51,16 +51,18 @@ export function createDraft(givenName: string, source: string): Draft {
   return { id: generateRandomId(), name, source, editedAt: Date.now() };
 }
 
-function findInitialDraft(): Draft {
+/** `language` is that of the template, which opens if there is no draft. */
+function findInitialDraft(language: ProgramLanguage): Draft {
   const drafts = listDrafts();
   const id = readSessionStorage('draft');
   const found = drafts.find((draft) => draft.id === id) ?? drafts[0];
-  const language = readLocalStorage('programLanguage') === 'python' ? 'python' : 'javascript';
   return found ?? createDraft(DEFAULT_NAME, EXAMPLES_BY_LANGUAGE[language].template);
 }
 
 migrateUnsavedDrafts();
-const initial = findInitialDraft();
+const initial = findInitialDraft(
+  readLocalStorage('programLanguage') === 'javascript' ? 'javascript' : 'python',
+);
 
 export const draftStore = createStore<{ readonly draft: Draft; readonly isSaved: boolean }>(() => ({
   draft: initial,
@@ -127,7 +129,7 @@ export function deleteDraft(): void {
   const { draft } = draftStore.getState();
   const theirs = findOtherTabsVersion(draft);
   removeDraft(draft);
-  selectDraft(theirs ?? findInitialDraft());
+  selectDraft(theirs ?? findInitialDraft(getDraftLanguage(draft)));
   const way = { key: 'notice.undo', go: () => saveAndSelect(draft, {}, true) };
   const key = theirs === null ? 'editor.deleted' : 'editor.deletedOwnVersion';
   showNotice({ key, values: { name: draft.name }, tone: 'watch', way });

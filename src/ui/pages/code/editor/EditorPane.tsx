@@ -19,12 +19,16 @@ import type { CodeEditorHandle } from './CodeEditor';
 import { draftStore } from '../drafts/draftStore';
 import type { LineMark } from './editorExtensions';
 import { ErrorReport } from './ErrorReport';
+import { LanguageSwitch } from './LanguageSwitch';
 import { downloadDraft } from '../drafts/programFiles';
 import { findDraftId, runStore } from '../actions/runDraft';
 import type { RunError } from '../actions/runDraft';
 import { useDraftLanguage } from '../drafts/useDraftLanguage';
 import { WarningList, useWarnings } from './WarningList';
 import './programEditor.css';
+
+/** A link or a file may be about to replace the first draft with one in the other language. */
+const PRELOAD_DELAY_MS = 300;
 
 /** Returns the error to show. `isStale` means that the code has been edited since, so its line may have moved. */
 function useError(source: string): { error: RunError | null; isStale: boolean } {
@@ -53,7 +57,10 @@ export function EditorPane(): ReactNode {
   const { warnings, isStale: areWarningsStale } = useWarnings(draft.source);
   const code = useRef<CodeEditorHandle>(null);
 
-  useEffect(() => preloadSandbox(language), [language]);
+  useEffect(() => {
+    const timer = setTimeout(() => preloadSandbox(language), PRELOAD_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [language]);
   useEffect(() => {
     // On a phone, focusing the code would open the keyboard.
     if (!isSmallPage()) code.current?.focus();
@@ -81,6 +88,7 @@ export function EditorPane(): ReactNode {
   return (
     <section className="code-pane editor" aria-label={t('editor.title')}>
       <h2 className="visually-hidden">{t('editor.title')}</h2>
+      <LanguageSwitch />
       <OwnTabOffer
         className="editor__warning"
         url={isBuiltIn ? formatShortLink('assignment', choice.key) : undefined}

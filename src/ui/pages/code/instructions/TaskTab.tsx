@@ -59,9 +59,6 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   return (
     <>
       <KeptCodeNote choice={choice} />
-      {choice.assignment.language === undefined && (
-        <p className="note">{t('assignment.languages')}</p>
-      )}
       <Markdown text={translateApiNames(choice.assignment.description, getDraftLanguage(draft))} />
       {ASSIGNMENT_IDS.includes(choice.key) && (
         <>

@@ -15,6 +15,7 @@ import { assignmentStore } from '../drafts/assignmentStore';
 import { codeLayoutStore, showPane } from '../actions/codeLayoutStore';
 import type { PaneId } from '../actions/codeLayoutStore';
 import { draftStore, listDrafts } from '../drafts/draftStore';
+import { LanguageSwitch } from '../editor/LanguageSwitch';
 import { FileMenu } from './FileMenu';
 import { findDraftId, runAndShowDraft, runStore } from '../actions/runDraft';
 import { startTests } from '../actions/startTests';
@@ -57,6 +58,7 @@ export function CodeToolbar(): ReactNode {
   return (
     <section className="code-toolbar" aria-label={t('title.toolbar')}>
       {!isScormPackage && <AssignmentMenu />}
+      <LanguageSwitch />
       <FileMenu />
       <p className="code-toolbar__status">
         <span>

@@ -1,11 +1,10 @@
-/** The menu under the draft's name: its language and name, opening and downloading files, and the saved drafts. */
+/** The menu under the draft's name: renaming, opening and downloading files, and the saved drafts. */
 import { ChevronDown, Download, FolderOpen, Pencil, Trash2 } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { LANGUAGE_NAMES, PROGRAM_LANGUAGES } from '../../../../lib/programs/programLanguage';
 import { PYTHON_STUB } from '../../../../programs/examples';
 import { TextField } from '../../../components/forms/TextField';
 import { FileInput } from '../../../components/forms/FileInput';
@@ -13,7 +12,6 @@ import { DropdownButton, MenuChoices, MenuItem, MenuSection } from '../../../com
 import { downloadText } from '../../../lib/download';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { useApp } from '../../../state/context/appContext';
-import { assignmentStore } from '../drafts/assignmentStore';
 import {
   deleteDraft,
   draftStore,
@@ -25,7 +23,6 @@ import {
   updateDraft,
 } from '../drafts/draftStore';
 import { SHARED_NAME, downloadDraft, openProgram } from '../drafts/programFiles';
-import { switchLanguage } from '../actions/switchLanguage';
 
 interface ItemsProps {
   readonly onOpenFile: () => void;
@@ -38,20 +35,10 @@ function FileMenuItems({ onOpenFile, onRename }: ItemsProps): ReactNode {
   const { program } = app.session.scenario;
   const { draft: current } = draftStore.getState();
   const language = getDraftLanguage(current);
-  const only = assignmentStore.getState().choice?.assignment.language;
   const drafts = listDrafts();
   const dates = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
   return (
     <>
-      <MenuChoices
-        label={t(only === undefined ? 'editor.language' : 'editor.onlyLanguage')}
-        choices={(only === undefined ? PROGRAM_LANGUAGES : [only]).map((id) => ({
-          id,
-          label: LANGUAGE_NAMES[id],
-        }))}
-        selected={language}
-        onSelect={(id) => switchLanguage(app, id)}
-      />
       <MenuSection label={t('editor.new')}>
         <MenuItem
           label={t('editor.example.template')}
