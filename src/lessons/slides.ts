@@ -3,7 +3,7 @@ import { countWords, MAX_PRESENTED_WORDS, takeSentences } from '../lib/wordLimit
 import { computeCorrectResponse } from './questions/computeCorrectResponse';
 import { describeAnswer } from './questions/describeAnswer';
 import type { SceneDryRun } from './sceneDryRun';
-import type { LessonScene } from './types';
+import type { Lesson, LessonScene } from './types';
 
 /** The texts below a presented scene's title, in order. An empty text is not shown. */
 export interface Slide {
@@ -88,4 +88,25 @@ export function splitSummary(end = ''): readonly (readonly string[])[] {
     }
   }
   return pages;
+}
+
+/** Splits a scene's rules into pages. The first page also has the scene's text, and may have no room for a rule. */
+export function splitRules(scene: LessonScene): readonly (readonly string[])[] {
+  const pages: string[][] = [[]];
+  let words = countSlideWords(buildOpeningSlide(scene, String));
+  for (const rule of scene.rules ?? []) {
+    if (words > 0 && words + countWords(rule) > MAX_PRESENTED_WORDS) {
+      pages.push([]);
+      words = 0;
+    }
+    pages.at(-1)?.push(rule);
+    words += countWords(rule);
+  }
+  return pages;
+}
+
+/** Counts the presented pages of scene `at`, or of the summary after the last scene. */
+export function countPages({ scenes, end }: Lesson, at: number): number {
+  const scene = scenes[at];
+  return Math.max(1, (scene ? splitRules(scene) : splitSummary(end)).length);
 }

@@ -18,7 +18,13 @@ export interface MovePacing {
 }
 
 /** The runs must have been simulated up to `toUs`. */
-export function paceMove(runs: readonly RunView[], fromUs: Micros, toUs: Micros): MovePacing {
+export function paceMove(
+  runs: readonly RunView[],
+  fromUs: Micros,
+  toUs: Micros,
+  maxTravelMs = TRAVEL.maxMs,
+): MovePacing {
+  const travel = { ...TRAVEL, maxMs: maxTravelMs };
   const delayUs = Math.max(1, ...runs.map((run) => run.delayUs.mean));
   const times = new Set([fromUs]);
   // The message that causes the stop matters even if it is routine.
@@ -43,9 +49,9 @@ export function paceMove(runs: readonly RunView[], fromUs: Micros, toUs: Micros)
       const isTravel =
         spanUs <= slowUs &&
         (us >= causeUs || runs.some((run) => hasNotableMessageInFlight(run, us, slowUs)));
-      return { us, spanUs, kind: isTravel ? TRAVEL : WAIT, ms: 0 };
+      return { us, spanUs, kind: isTravel ? travel : WAIT, ms: 0 };
     });
-  for (const kind of [TRAVEL, WAIT]) {
+  for (const kind of [travel, WAIT]) {
     const own = stretches.filter((one) => one.kind === kind);
     const totalUs = own.reduce((sum, { spanUs }) => sum + spanUs, 0);
     const msPerUs = Math.min(kind.perDelayMs / delayUs, kind.maxMs / totalUs);

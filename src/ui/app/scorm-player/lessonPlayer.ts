@@ -11,8 +11,8 @@ import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer
 
 interface Progress
   extends
-    Pick<ActiveLesson, 'at' | 'tried'>,
-    Required<Pick<LessonInstance, 'earlierResults' | 'responses'>> {
+    Pick<ActiveLesson, 'at' | 'tried' | 'responses'>,
+    Required<Pick<LessonInstance, 'earlierResults'>> {
   readonly key: string;
   /** The indexes of the scenes whose task was solved. */
   readonly solved: readonly number[];
@@ -70,7 +70,8 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
     const {
       at,
       phase,
-      instance: { key, earlierResults = [], responses = {} },
+      responses,
+      instance: { key, earlierResults = [] },
     } = active;
     ({ lesson } = active.loaded);
     // Starting the lesson again must not give a second try that the lecturer has not allowed.
@@ -99,8 +100,8 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
       const { key, earlierResults, responses, at, tried } = progress;
       return openLessonInstance(
         app,
-        { template, purpose, key, earlierResults, responses },
-        { id: `file ${title}`, at, tried },
+        { template, purpose, key, earlierResults },
+        { id: `file ${title}`, at, tried, responses },
       );
     },
     getWork: () => progress,

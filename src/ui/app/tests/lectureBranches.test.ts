@@ -5,10 +5,8 @@
  */
 import { expect, it } from 'vitest';
 import { LECTURES } from '../../../lessons/lectures';
-import {
-  goToLessonScene,
-  playSceneWithoutAnswering,
-} from '../../features/lesson/control/lessonController';
+import { goToLessonScene } from '../../features/lesson/control/lessonController';
+import { playSceneWithoutAnswering } from '../../features/lesson/control/sceneAnswers';
 import { updateLessonProgress } from '../../features/lesson/control/sceneProgress';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { getActiveApp } from '../../state/context/currentMode';

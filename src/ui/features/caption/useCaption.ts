@@ -67,9 +67,9 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const getRoundCaption = useRoundCaption(session);
   const stopped = useBreakpointMessage();
   const isNarratedByLesson = useStore(stores.lesson, shouldHideStuckRunWarning);
-  const isQuestionOpen = useStore(
+  const isSilenced = useStore(
     stores.lesson,
-    ({ active }) => active !== null && isAwaitingAnswer(active),
+    ({ active }) => active !== null && (active.isNarrated || isAwaitingAnswer(active)),
   );
   const quizCaption = useStore(quizStore, (quiz) => quiz?.caption ?? null);
   const stuck = isNarratedByLesson ? null : findWhyRunIsStuck(session);
@@ -78,8 +78,8 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
   const silent = { when: '', end, aloud: true, keyEvent: null };
-  // Describing the current state would give away the answer to the lesson's question.
-  if (isQuestionOpen) return { ...silent, text: '', end: null };
+  // Describing the current state would give away the answer to the lesson's question, or compete with a step's text.
+  if (isSilenced) return { ...silent, text: '', end: null };
   if (quizCaption !== null) return { ...silent, text: quizCaption, end: null };
   const opening = mode.getState().kind === 'run' && presentedRun?.getOpening(session, stores);
   if (opening && !presented?.prompt) return { ...silent, text: opening };
@@ -126,14 +126,18 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   };
 }
 
-/** Shows the label of every node that the caption mentions. The first is its subject. */
+/** Shows the label of every node that the caption or a lesson's step mentions. The first is its subject. */
 export function useHighlightCaptionNodes(content: CaptionContent): void {
   const { session, stores } = useApp();
+  const step = useStore(stores.lesson, ({ active }) =>
+    active?.isNarrated ? active.loaded.lesson.scenes[active.at]?.say : undefined,
+  );
+  const text = step ?? content.text;
   useEffect(() => {
-    const tokens = new Set(content.text.split(/[^\p{L}\p{N}_-]+/u));
+    const tokens = new Set(text.split(/[^\p{L}\p{N}_-]+/u));
     setCaptionNodes(
       stores.view,
       [...tokens].filter((token) => session.world.ids.includes(token)),
     );
-  }, [session, stores, content.text]);
+  }, [session, stores, text]);
 }

@@ -4,6 +4,8 @@ import { computeCorrectResponse, describeInstance } from '../../../lessons';
 import type { App } from '../../state/context/appContext';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
+import { findPlaceholderNames } from '../../../lessons/fillMetricPlaceholders';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isStudentHomework, needsGivens } from '../lesson/control/sceneDisplayRules';
 import { isPlainExercise } from './exerciseRounds';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
@@ -39,6 +41,12 @@ function getGivens(run: SceneDryRun): readonly string[] {
   const givens = givensByRun.get(run) ?? describeInstance(run.scene);
   givensByRun.set(run, givens);
   return givens;
+}
+
+/** Placeholders are measured over their own scene, so notes that have them do not carry over. */
+function findStepNotes({ loaded, at }: ActiveLesson): string {
+  const { notes = '' } = loaded.scenes[at]?.continued?.[0] ?? {};
+  return findPlaceholderNames(notes).length === 0 ? notes : '';
 }
 
 export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
@@ -77,8 +85,10 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   const { loaded, at, run } = active;
   const { title, scenes } = loaded.lesson;
   const {
-    notes = '',
+    // The notes of a run's first scene stay up during its steps.
+    notes = isStudentHomework(active) ? '' : findStepNotes(active),
     say = '',
+    rules = [],
     ask,
     task,
   } = (isStudentHomework(active) ? undefined : scenes[at]) ?? {};
@@ -89,7 +99,9 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     at,
     scenes: scenes.map((scene) => scene.title),
     notes: fill(notes),
-    fullText: [fill(say), ...(run && needsGivens(active) ? getGivens(run) : [])].filter(Boolean),
+    fullText: [fill(say), ...rules, ...(run && needsGivens(active) ? getGivens(run) : [])].filter(
+      Boolean,
+    ),
     ask:
       ask === undefined
         ? null

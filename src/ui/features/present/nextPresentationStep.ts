@@ -2,16 +2,25 @@
  * Decides what the next click does in a presented lesson. Both the navigation and the preview in
  * the presenter's window rely on this module.
  */
-import { splitSummary } from '../../../lessons/slides';
+import { countPages } from '../../../lessons/slides';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 
 /**
  * `wait`: the scene is still opening. `play`: play to the next stop. `hurry`: jump there.
  * `reveal`: show the correct answer. `scene`: open the next scene. `end`: show the summary or its
- * next page. `stay`: the lesson is over.
+ * next page. `stay`: the lesson is over. `page`: show more rules. `resume`: return from reopened rules.
  */
-export type PresentationStep = 'wait' | 'play' | 'hurry' | 'reveal' | 'scene' | 'end' | 'stay';
+export type PresentationStep =
+  | 'wait'
+  | 'play'
+  | 'hurry'
+  | 'reveal'
+  | 'page'
+  | 'resume'
+  | 'scene'
+  | 'end'
+  | 'stay';
 
 export interface ScenePlaybackState {
   readonly playing: boolean;
@@ -25,11 +34,13 @@ export function getNextPresentationStep(
   activeLesson: ActiveLesson,
   { playing, over, hasActed }: ScenePlaybackState,
 ): PresentationStep {
-  const { phase, loaded, at, run, revealed, summaryPage = 0 } = activeLesson;
+  const { phase, loaded, at, run, revealed, page = 0, questionIndex } = activeLesson;
   const scene = loaded.lesson.scenes[at];
-  if (scene === undefined)
-    return summaryPage + 1 < splitSummary(loaded.lesson.end).length ? 'end' : 'stay';
+  const hasNextPage = page + 1 < countPages(loaded.lesson, at);
+  if (scene === undefined) return hasNextPage ? 'end' : 'stay';
   if (phase === 'opens') return 'wait';
+  if (hasNextPage) return 'page';
+  if (scene.rules && questionIndex !== null) return 'resume';
   const advance = at === loaded.scenes.length - 1 ? 'end' : 'scene';
   if (phase === 'failed' || run === null) return advance;
   if (playing) return 'hurry';

@@ -62,8 +62,8 @@ async function createTestApp(): Promise<App> {
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
 function describeState(app: App): string {
-  const { at = -1, revealed = false, summaryPage = 0 } = app.stores.lesson.getState().active ?? {};
-  return `${at + summaryPage} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getPendingPresentationStep(app)}`;
+  const { at = -1, revealed = false, page = 0 } = app.stores.lesson.getState().active ?? {};
+  return `${at + page} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getPendingPresentationStep(app)}`;
 }
 
 const waitUntilReady = async (app: App): Promise<string> => {

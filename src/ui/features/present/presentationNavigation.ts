@@ -6,12 +6,10 @@ import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
-import {
-  setAnswerRevealed,
-  playSceneWithoutAnswering,
-  goToLessonScene,
-  goToLessonSceneEnd,
-} from '../lesson/control/lessonController';
+import { setAnswerRevealed, playSceneWithoutAnswering } from '../lesson/control/sceneAnswers';
+import { playStep } from '../lesson/control/sceneRun';
+import { getStartEvent } from '../../../narration/rounds/rounds';
+import { goToLessonScene, goToLessonSceneEnd } from '../lesson/control/lessonController';
 import { updateLessonProgress } from '../lesson/control/sceneProgress';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
@@ -66,10 +64,12 @@ export async function advancePresentation(app: App): Promise<void> {
   recordAdvance(app);
   if (isPlainExercise(app)) app.controls.stepToRound(findNextRound);
   else if (active === null) playRunToNextStop(app);
+  else if (step === 'play' && active.isNarrated) playStep(app);
+  else if (step === 'resume') goToLessonScene(app, active.questionIndex!);
   else if (step === 'play' || step === 'hurry') await playSceneToNextStop(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
-  else if (step === 'end' && active.at === active.loaded.scenes.length)
-    turnSummaryPage(app, active, 1);
+  else if (step === 'page' || (step === 'end' && active.at === active.loaded.scenes.length))
+    turnPage(app, active, 1);
   else if (step === 'scene' || step === 'end') goToLessonScene(app, active.at + 1);
 }
 
@@ -93,21 +93,26 @@ export function stepPresentationBack(app: App): void {
   const scene = loaded.lesson.scenes[at];
   const from = run?.from ?? null;
   const { playhead } = session;
-  const isMoved = from !== null && (playhead.event > from.event || playhead.us > from.us);
-  if (active.summaryPage) turnSummaryPage(app, active, -1);
-  else if (scene === undefined || !isMoved) {
+  const isMoved =
+    from !== null &&
+    (playhead.event > Math.max(from.event, getStartEvent(session)) || playhead.us > from.us);
+  const isOnePress = run?.isStill || (active.isNarrated && scene?.continues);
+  if (active.page) turnPage(app, active, -1);
+  else if (scene?.rules && active.questionIndex !== null)
+    goToLessonScene(app, active.questionIndex);
+  else if (scene === undefined || !isMoved || isOnePress) {
     if (at > 0) goToLessonSceneEnd(app, at - 1);
   } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
   else {
-    const stop = findStopBehind(session);
+    const stop = active.isNarrated ? undefined : findStopBehind(session);
     if (active.solved === null && stop !== undefined && isBefore(from, stop)) jumpTo(app, stop);
     else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
 }
 
-function turnSummaryPage({ stores }: App, active: ActiveLesson, by: 1 | -1): void {
-  stores.lesson.setState({ active: { ...active, summaryPage: (active.summaryPage ?? 0) + by } });
+function turnPage({ stores }: App, active: ActiveLesson, by: 1 | -1): void {
+  stores.lesson.setState({ active: { ...active, page: (active.page ?? 0) + by } });
 }
 
 function jumpTo({ session, controls }: App, stop: Playhead): void {
@@ -166,7 +171,7 @@ async function playSceneToNextStop(app: App, active: ActiveLesson): Promise<void
   if (isAwaitingAnswer(active) && !(await playSceneWithoutAnswering(app))) return;
   const { playing } = stores.player.getState();
   const endUs = getRunEndUs(session.scenario) ?? session.playhead.us + getQuietUs(session);
-  const stop = findStopAhead(session);
+  const stop = active.isNarrated ? undefined : findStopAhead(session);
   const isInside =
     stop !== undefined && (stop.us < endUs || stop.event < (active.run?.until?.event ?? 0));
   playTo(app, isInside ? stop : computePosition(session, endUs), () => updateLessonProgress(app));

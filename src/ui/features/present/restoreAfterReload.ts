@@ -7,7 +7,7 @@ import { openLessonInstance } from '../lesson/control/openLessonInstance';
 import type { LessonInstance } from '../../state/stores/lessonStore';
 import { getLessonAsWritten } from '../../state/stores/lessonStore';
 import { isPractice, isStudentHomework } from '../lesson/control/sceneDisplayRules';
-import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
+import type { FirstAnswerCorrectness, SceneResponses } from '../../state/stores/lessonProgress';
 import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
 import type { PresenterConnection } from './presenterWindowConnection';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
@@ -27,6 +27,7 @@ interface SavedPresentation {
     readonly id: string;
     readonly at: number;
     readonly tried: FirstAnswerCorrectness;
+    readonly responses?: SceneResponses;
     /** Set if `text` is a template. */
     readonly instance?: { readonly key: string; readonly purpose: LessonInstance['purpose'] };
   } | null;
@@ -49,6 +50,7 @@ export function savePresentationOnPageHide({ router }: App): void {
             id: active.id,
             at: active.at,
             tried: active.tried,
+            responses: active.responses,
             text: JSON.stringify(getLessonAsWritten(active).lesson),
             ...(active.instance && {
               instance: { key: active.instance.key ?? '', purpose: active.instance.purpose },
@@ -74,13 +76,19 @@ export async function restorePresentation({ router }: App): Promise<void> {
   savePresentationOnPageHide(app);
   const { present, sharing, lesson } = JSON.parse(text) as SavedPresentation;
   if (lesson !== null) {
-    const read = await readLessonText(lesson.text);
+    // A lecture may leave out scenes that its steps continue, so only its URL can rebuild it.
+    const { active } = app.stores.lesson.getState();
+    const fromUrl = active && getLessonAsWritten(active);
+    const read =
+      fromUrl && JSON.stringify(fromUrl.lesson) === lesson.text
+        ? ({ ok: true, value: fromUrl } as const)
+        : await readLessonText(lesson.text);
     if (read.ok) {
       const opened = app.mode.getState();
       if (isLessonMode(opened)) setLessonLocation(read.value, opened);
       if (lesson.instance)
         await openLessonInstance(app, { ...lesson.instance, template: read.value }, lesson);
-      else openLesson(app, read.value, lesson.id, lesson.at, lesson.tried);
+      else openLesson(app, read.value, lesson.id, lesson.at, lesson);
     }
   }
   await waitForSceneOpen(app);

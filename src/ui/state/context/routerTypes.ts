@@ -18,8 +18,8 @@ export interface HistoryEntry {
   readonly branch?: Branch;
   /** The title of the lesson. */
   readonly lesson?: string;
-  readonly practice?: Pick<ActiveLesson, 'at' | 'tried'> &
-    Pick<LessonInstance, 'earlierResults' | 'responses'>;
+  readonly practice?: Pick<ActiveLesson, 'at' | 'tried' | 'responses'> &
+    Pick<LessonInstance, 'earlierResults'>;
 }
 
 export interface Router<App> {

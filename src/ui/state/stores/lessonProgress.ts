@@ -15,6 +15,9 @@ import {
 /** Whether the first answer to each question was correct, keyed by scene index. */
 export type FirstAnswerCorrectness = { readonly [scene: number]: boolean };
 
+/** The latest answer to each question, keyed by scene index. */
+export type SceneResponses = { readonly [scene: number]: QuestionResponse };
+
 export interface LessonProgress {
   /**
    * The ID of a built-in lesson, or `file ` followed by the title of a lesson opened from a file.
@@ -27,8 +30,7 @@ export interface LessonProgress {
   readonly at: number;
   readonly of: number;
   readonly tried?: FirstAnswerCorrectness;
-  /** The latest answer to each question, keyed by scene index. */
-  readonly responses?: { readonly [scene: number]: QuestionResponse };
+  readonly responses?: SceneResponses;
   /** The key of the instance, if the lesson has variants. */
   readonly key?: string;
 }
@@ -67,25 +69,40 @@ function followMovedScenes(stored: LessonProgress): LessonProgress {
   const answers = Object.entries(stored.tried ?? {});
   const tried = Object.fromEntries(answers.map(([at, right]) => [indexes[Number(at)], right]));
   const hasBegun = stored.at > 0 || answers.length > 0;
-  return { ...stored, at: hasBegun ? indexes[stored.at]! : 0, of: indexes[stored.of]!, tried };
+  // Options may have moved too.
+  const { responses: _, ...kept } = stored;
+  return { ...kept, at: hasBegun ? indexes[stored.at]! : 0, of: indexes[stored.of]!, tried };
 }
 
 function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
-  const { id, at, of, tried = {}, key = '' } = value as Readonly<Record<string, unknown>>;
+  const {
+    id,
+    at,
+    of,
+    tried = {},
+    responses = {},
+    key = '',
+  } = value as Readonly<Record<string, unknown>>;
   return (
     typeof id === 'string' &&
     typeof key === 'string' &&
     isCount(at) &&
     isCount(of) &&
     at <= of &&
-    isFirstTryResults(tried)
+    isRecordOf(tried, (right) => typeof right === 'boolean') &&
+    isRecordOf(responses, isResponse)
   );
 }
 
-function isFirstTryResults(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return Object.values(value).every((right) => typeof right === 'boolean');
+function isRecordOf(value: unknown, isEntry: (entry: unknown) => boolean): boolean {
+  return typeof value === 'object' && value !== null && Object.values(value).every(isEntry);
+}
+
+function isResponse(response: unknown): boolean {
+  const { type, value } = (response ?? {}) as Readonly<Record<string, unknown>>;
+  if (type === 'nodes') return Array.isArray(value) && value.every((id) => typeof id === 'string');
+  return type === 'node' ? value === null || typeof value === 'string' : typeof value === 'number';
 }
 
 function isCount(value: unknown): value is number {

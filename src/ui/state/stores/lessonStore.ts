@@ -9,7 +9,7 @@ import type { CommandAction } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
 import type { Playhead } from '../../../session/types';
-import type { FirstAnswerCorrectness } from './lessonProgress';
+import type { FirstAnswerCorrectness, SceneResponses } from './lessonProgress';
 import { pageStore } from './globalUiStore';
 
 /**
@@ -27,8 +27,6 @@ export interface LessonInstance {
   readonly purpose: 'lesson' | 'practice' | 'homework' | 'preview';
   /** Whether the first answer was correct, for each question of the earlier practice instances. */
   readonly earlierResults?: readonly boolean[];
-  /** The checked answers to this instance, by scene index. A scene shows its answer when it reopens. */
-  readonly responses?: { readonly [at: number]: QuestionResponse };
 }
 
 export interface ActiveLesson {
@@ -41,8 +39,10 @@ export interface ActiveLesson {
    */
   readonly at: number;
   readonly phase: LessonScenePhase;
-  /** The index of the summary's page that is presented. Defaults to the first. */
-  readonly summaryPage?: number;
+  /** The index of the presented page of the rules or the summary. Defaults to the first. */
+  readonly page?: number;
+  /** True if the scene's text takes the place of the captions. */
+  readonly isNarrated?: boolean;
   /** Positions the nodes in the cluster view during the lesson. */
   readonly chooseLayout?: NodeLayoutChooser;
   /**
@@ -74,6 +74,10 @@ export interface ActiveLesson {
   readonly solved: string | null;
   /** Which questions were answered correctly on the first try. */
   readonly tried: FirstAnswerCorrectness;
+  /** A scene shows its answer when it reopens. */
+  readonly responses: SceneResponses;
+  /** The wrong first answer to a practice question, which is open for a second try. */
+  readonly miss?: QuestionResponse;
   /**
    * If the learner is reviewing the explanation of an answer, the index of the lesson scene with
    * that question. Otherwise null.

@@ -1,11 +1,8 @@
-/**
- * Plays a lesson: opens each scene's run at the scene's start, and stops it at the scene's end. Does
- * not use React, and keeps its state in the lesson store.
- */
-import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../../lessons';
-import { computeCorrectResponse, isCorrectResponse, startSceneDryRun } from '../../../../lessons';
-import type { Command } from '../../../../engine/protocol';
-import type { Scenario } from '../../../../scenario/types';
+/** Opens a lesson and moves between its scenes. Does not use React, and keeps its state in the lesson store. */
+import type { LoadedLesson, SceneDryRun } from '../../../../lessons';
+import { startSceneDryRun } from '../../../../lessons';
+import { isNarratedStep } from '../../../../lessons/sceneSteps';
+import { countPages } from '../../../../lessons/slides';
 import { chooseLessonNodeLayout } from '../../../../drawing/layout/chooseLessonNodeLayout';
 import type { Playhead } from '../../../../session/types';
 import { markSuggestionDone } from '../../../state/stores/completedSuggestionsStore';
@@ -15,13 +12,16 @@ import { runInTimeSlices } from '../../../lib/timeSlicing';
 import { findSavedWork } from '../../../state/stores/homeworkStore';
 import type { ActiveLesson, LessonInstance } from '../../../state/stores/lessonStore';
 import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/lessonStore';
-import type { FirstAnswerCorrectness } from '../../../state/stores/lessonProgress';
-import { markCompleted } from '../../../state/stores/completedActivities';
-import { isBuiltInLesson, saveLessonProgress } from '../../../state/stores/lessonProgress';
+import type { LessonProgress } from '../../../state/stores/lessonProgress';
+import { getActiveApp } from '../../../state/context/currentMode';
+import type { OpenedLesson } from './saveProgress';
+import { saveProgress } from './saveProgress';
+import { findEarlierResponse } from './sceneAnswers';
+import { loadSceneRun, playStep } from './sceneRun';
 import {
   isHomework,
   isStudentHomework,
-  offersAnotherInstance,
+  isRunWithheld,
   usesExerciseSheet,
 } from './sceneDisplayRules';
 import { updateLessonProgress } from './sceneProgress';
@@ -34,7 +34,7 @@ export function openLesson(
   loaded: LoadedLesson,
   id: string,
   at: number,
-  tried: FirstAnswerCorrectness = {},
+  { tried = {}, responses = {} }: Pick<LessonProgress, 'tried' | 'responses'> = {},
   instance: LessonInstance | null = null,
 ): void {
   const app = router.apps.learn;
@@ -45,13 +45,15 @@ export function openLesson(
   if (isNew) {
     const kind = instance?.purpose === 'homework' ? 'homework' : 'lesson';
     enterLessonMode(app, kind, template, (left) =>
-      openLesson(app, left.loaded, left.id, left.at, left.tried, left.instance),
+      openLesson(app, left.loaded, left.id, left.at, left, left.instance),
     );
   }
   app.stores.lesson.setState({ isExploring: false });
   app.stores.view.setState({ panel: null, timeline: false });
   pageStore.setState({ dialog: null, loadError: null });
-  void openScene(app, { loaded, instance, id, tried }, at, { entry: isNew ? 'push' : 'keep' });
+  void openScene(app, { loaded, instance, id, tried, responses }, at, {
+    entry: isNew ? 'push' : 'keep',
+  });
 }
 
 /**
@@ -72,13 +74,30 @@ export function goToLessonSceneEnd(app: App, at: number): void {
   if (active !== null) void openScene(app, active, at, { seen: !isStudentHomework(active) });
 }
 
+/** A step opens on the picture that its text describes, instead of playing again. */
+export function goToPreviousScene(app: App): void {
+  const { active } = app.stores.lesson.getState();
+  if (active === null) return;
+  const at = active.at - 1;
+  void openScene(app, active, at, { seen: isNarratedStep(active.loaded.lesson.scenes, at) });
+}
+
+/** Restarts the open scene, with its question unanswered. */
+export function retryScene(app: App): void {
+  const { active } = app.stores.lesson.getState();
+  if (active === null) return;
+  const { at, questionIndex } = active;
+  const { [at]: _, ...responses } = active.responses;
+  void openScene(app, { ...active, responses }, at, { questionIndex });
+}
+
 /** Reopens a scene as it was. A task starts over, because leaving it has discarded its commands. */
 export async function restoreScene(app: App, left: ActiveLesson, place: Playhead): Promise<void> {
   const { run, at } = left;
   if (run === null || run.scene.scene.task !== undefined) return goToLessonScene(app, at);
   const { lesson } = app.stores;
-  const { tried } = lesson.getState().active ?? left;
-  const opened = { ...left, run, tried, phase: 'opens' } as const;
+  const { tried, responses } = lesson.getState().active ?? left;
+  const opened = { ...left, run, tried, responses, phase: 'opens' } as const;
   saveProgress(opened, at);
   const end = isAwaitingAnswer(left) ? run.from : run.until;
   const didOpen = await loadSceneRun(app, opened, place, end, 'keep');
@@ -90,9 +109,7 @@ export async function restoreScene(app: App, left: ActiveLesson, place: Playhead
 /** Restarts the lesson from its first scene and clears all answers. */
 export function restartLesson(app: App): void {
   const { active } = app.stores.lesson.getState();
-  if (active === null) return;
-  const instance = active.instance && { ...active.instance, responses: {} };
-  void openScene(app, { ...active, instance, tried: {} }, 0);
+  if (active !== null) void openScene(app, { ...active, tried: {}, responses: {} }, 0);
 }
 
 interface OpenSceneOptions {
@@ -106,28 +123,15 @@ interface OpenSceneOptions {
   readonly seen?: boolean;
 }
 
-type OpenedLesson = Pick<ActiveLesson, 'loaded' | 'instance' | 'id' | 'tried'>;
-
-function saveProgress({ loaded, instance, id, tried }: OpenedLesson, at: number): void {
-  if (instance?.purpose === 'practice') {
-    const isAnswered = loaded.lesson.scenes.every(({ ask }, index) => !ask || index in tried);
-    if (isAnswered) markCompleted({ kind: 'practice', id });
-  }
-  if (instance?.purpose === 'practice' || instance?.key === null) return;
-  const key = instance?.purpose === 'lesson' ? { key: instance.key } : {};
-  if (at >= loaded.scenes.length && isBuiltInLesson(id)) markCompleted({ kind: 'lesson', id });
-  saveLessonProgress({ id, at, of: loaded.scenes.length, tried, ...key });
-}
-
 async function openScene(
   app: App,
-  { loaded, instance, id, tried }: OpenedLesson,
+  { loaded, instance, id, tried, responses }: OpenedLesson,
   at: number,
   { questionIndex = null, entry = 'keep', seen = false }: OpenSceneOptions = {},
 ): Promise<void> {
   const { lesson } = app.stores;
   const scene = loaded.scenes[at];
-  if (questionIndex === null) saveProgress({ loaded, instance, id, tried }, at);
+  if (questionIndex === null) saveProgress({ loaded, instance, id, tried, responses }, at);
   app.controls.pause();
   const phase = scene === undefined ? 'seen' : 'opens';
   const fresh = { run: null, onStage: null, response: null, end: null, solved: null } as const;
@@ -142,6 +146,9 @@ async function openScene(
     phase,
     questionIndex,
     tried,
+    responses,
+    isNarrated: isNarratedStep(loaded.lesson.scenes, at),
+    page: seen ? countPages(loaded.lesson, at) - 1 : 0,
   } as const;
   lesson.setState(({ active }) => ({
     // Keep showing the previous run until the run of the next lesson scene is ready.
@@ -161,7 +168,7 @@ async function openScene(
     return;
   }
   const response = findEarlierResponse(opened);
-  const isSeen = seen || (response !== null && !usesExerciseSheet(opened));
+  const isSeen = seen || run.isStill || (response !== null && !usesExerciseSheet(opened));
   const last = isSeen && scene.scene.task === undefined ? run.until : null;
   // Do not play past the question until it is answered.
   // Homework never gives feedback, so there a question does not block the task of its scene.
@@ -180,13 +187,9 @@ async function openScene(
   });
   // A saved attempt may already solve the task.
   if (playhead !== undefined) updateLessonProgress(app);
-}
-
-/** Returns the answer to show in a reopened scene. A presenter always gets the open question. */
-function findEarlierResponse(active: ActiveLesson): QuestionResponse | null {
-  const { loaded, instance, at } = active;
-  const isKept = offersAnotherInstance(active) && loaded.lesson.scenes[at]?.task === undefined;
-  return (isKept && !pageStore.getState().present && instance?.responses?.[at]) || null;
+  const playsAtOnce = opened.isNarrated && scene.scene.continues && !isRunWithheld(opened);
+  // Opening the run may have started or ended a comparison.
+  if (didOpen && last === null && playsAtOnce) playStep(getActiveApp(app.router.apps.learn));
 }
 
 /**
@@ -198,79 +201,6 @@ function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boole
   return from !== null && scene.task !== undefined && isOpen && scenario.untilMs !== undefined;
 }
 
-/** Opens a lesson scene's run, paused at `place`. The run cannot continue past `end`. */
-async function loadSceneRun(
-  { stores, runAccess }: App,
-  activeLesson: ActiveLesson & { readonly run: SceneDryRun },
-  place: Playhead,
-  end: Playhead | null,
-  entry: 'push' | 'keep',
-  userCommands: readonly Command[] = [],
-): Promise<boolean> {
-  const { scene, scenario, beside } = activeLesson.run.scene;
-  const commands = [...(scenario.commands ?? []), ...userCommands];
-  const attempt = userCommands.length === 0 ? scenario : { ...scenario, commands };
-  const onStage = buildLessonSceneScenario(attempt, scene.show, end);
-  stores.lesson.setState({ active: { ...activeLesson, onStage } });
-  stores.view.setState({ messages: 'focus' });
-  return (await runAccess.openAtPosition(onStage, place, entry, beside, 'scene')) !== null;
-}
-
-/**
- * Returns the scenario to run for a lesson scene: without its title and description, with the
- * scene's view settings, and ending at `end`.
- */
-export function buildLessonSceneScenario(
-  scenario: Scenario,
-  { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
-  end: Playhead | null,
-): Scenario {
-  const { name: _, about: _about, watch: _watch, notes: _notes, view: _view, ...run } = scenario;
-  const view = {
-    ...(select !== undefined && { select }),
-    ...(messages !== undefined && { messages }),
-    ...(pace !== undefined && { pace }),
-  };
-  return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };
-}
-
-/**
- * Records an answer and plays the scene from the question, discarding any changes made to the run
- * in the meantime. An exercise sheet shows the feedback at once, and plays only on request.
- */
-export async function answerQuestion(app: App, response: QuestionResponse): Promise<void> {
-  const { active } = app.stores.lesson.getState();
-  const { run = null } = active ?? {};
-  if (active === null || run === null || run.from === null) return;
-  if (active.phase !== 'stands' || active.response !== null) return;
-  const correct = computeCorrectResponse(run);
-  const isCorrect = correct !== null && isCorrectResponse(response, correct, run.scene.scene.ask);
-  // Only the first answer counts toward the score.
-  const tried = { [active.at]: isCorrect, ...active.tried };
-  const responses = { ...active.instance?.responses, [active.at]: response };
-  const instance = active.instance && { ...active.instance, responses };
-  const answered = { ...active, instance, response, tried, revealed: true };
-  saveProgress(answered, active.questionIndex ?? active.at);
-  app.stores.lesson.setState({ active: answered });
-  if (!usesExerciseSheet(answered)) await playPastQuestion(app);
-}
-
-export async function playPastQuestion(app: App): Promise<void> {
-  if (await playSceneWithoutAnswering(app)) app.controls.play();
-}
-
-/**
- * Lets a presenter play past a question without choosing an answer. Returns false if there is no
- * unanswered question or no run.
- */
-export async function playSceneWithoutAnswering(app: App): Promise<boolean> {
-  const { active } = app.stores.lesson.getState();
-  if (active === null || !isAwaitingAnswer(active) || isStudentHomework(active)) return false;
-  const { run } = active;
-  if (run === null || run.from === null) return false;
-  return loadSceneRun(app, { ...active, run, phase: 'plays' }, run.from, run.until, 'keep');
-}
-
 /**
  * Shows the scene's run with all controls, as a branch that plays past the scene's end. A task is
  * solved in the scene's own run, so it only gets the controls, as graded work does.
@@ -280,9 +210,4 @@ export function exploreScene(app: App): void {
   if (!canBranch(app) || lesson.getState().active?.run?.scene.scene.task !== undefined)
     return lesson.setState({ isExploring: true });
   openSceneAsBranch(app);
-}
-
-export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
-  const { active } = stores.lesson.getState();
-  if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
 }

@@ -55,10 +55,10 @@ export function enterLessonMode(
  */
 export function savePracticeProgress(
   { router }: App,
-  { id, instance, at, tried }: ActiveLesson,
+  { id, instance, at, tried, responses }: ActiveLesson,
 ): void {
   if (parseRoute(window.location).kind !== 'practice') return;
-  const { key, earlierResults = [], responses = {} } = instance ?? {};
+  const { key, earlierResults = [] } = instance ?? {};
   const url = getRouteUrl({ kind: 'practice', id, instance: key ?? undefined });
   router.writeUrl('replace', url, { practice: { at, tried, earlierResults, responses } });
 }

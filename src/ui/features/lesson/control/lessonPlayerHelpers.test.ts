@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { looksLikeLessonDocument } from '../../../../scenario/parsing/detectDocument';
-import { buildLessonSceneScenario } from './lessonController';
+import { buildLessonSceneScenario } from './sceneRun';
 import { getTaskEndMessageKey } from './sceneProgress';
 import { createLessonStore, shouldPlayAfterCommand } from '../../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';

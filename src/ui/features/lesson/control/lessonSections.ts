@@ -7,3 +7,21 @@ export function getSectionTitleAt(
 ): string {
   return scenes.slice(0, at + 1).findLast(({ part }) => part !== undefined)?.part ?? '';
 }
+
+export interface LessonSection {
+  readonly title: string;
+  readonly indexes: readonly number[];
+}
+
+/** Lists the sections in order. In a lecture, several can have the same title. */
+export function listSections(
+  scenes: readonly Pick<LessonScene, 'part'>[],
+): readonly LessonSection[] {
+  const sections: { title: string; indexes: number[] }[] = [];
+  for (const [at, { part }] of scenes.entries()) {
+    const last = sections.at(-1);
+    if (last && (part === undefined || part === last.title)) last.indexes.push(at);
+    else sections.push({ title: part ?? '', indexes: [at] });
+  }
+  return sections;
+}

@@ -96,10 +96,14 @@ async function loadPractice(
   url: string,
   key = generateSeed(),
 ): Promise<Commit> {
-  const { at, tried, ...answers } = app.router.readEntry().practice ?? { at: 0, tried: {} };
+  const { at, tried, responses, ...answers } = app.router.readEntry().practice ?? {
+    at: 0,
+    tried: {},
+    responses: {},
+  };
   const template = await loadPracticeTemplate(id);
   const instance = { template, key, purpose: 'practice', ...answers } as const;
-  const commit = await loadLessonInstance(app, instance, { id, at, tried });
+  const commit = await loadLessonInstance(app, instance, { id, at, tried, responses });
   return () => {
     setLessonLocation(template, { url });
     commit();

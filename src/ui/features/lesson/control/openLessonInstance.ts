@@ -4,19 +4,15 @@ import { hasVariants, instantiateLesson } from '../../../../lessons';
 import { generateSeed } from '../../../lib/randomSeed';
 import type { App } from '../../../state/context/appContext';
 import { startPreviewWork } from '../../../state/stores/homeworkStore';
-import type { FirstAnswerCorrectness } from '../../../state/stores/lessonProgress';
+import type { LessonProgress } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson, LessonInstance } from '../../../state/stores/lessonStore';
 import { openLesson } from './lessonController';
 import { setLessonLocation } from './lessonMode';
-import { findSourceScene, isPractice } from './sceneDisplayRules';
+import { findSourceScene, isPractice, isVaryingScene } from './sceneDisplayRules';
 import type { Commit } from '../../../state/context/routerTypes';
 import { showLoadError } from '../../../state/persistence/openRuns';
 
-export interface LessonStart {
-  readonly id: string;
-  readonly at: number;
-  readonly tried?: FirstAnswerCorrectness | undefined;
-}
+export type LessonStart = Pick<LessonProgress, 'id' | 'at' | 'tried' | 'responses'>;
 
 type KeyedInstance = LessonInstance & { readonly key: string };
 
@@ -24,12 +20,12 @@ type KeyedInstance = LessonInstance & { readonly key: string };
 export async function loadLessonInstance(
   app: App,
   instance: KeyedInstance,
-  { id, at, tried }: LessonStart,
+  { id, at, ...answers }: LessonStart,
 ): Promise<Commit> {
   const drawn = await instantiateLesson(instance.template, instance.key);
   if (drawn.ok)
     return () =>
-      openLesson(app, drawn.value, id, Math.min(at, drawn.value.scenes.length), tried, instance);
+      openLesson(app, drawn.value, id, Math.min(at, drawn.value.scenes.length), answers, instance);
   return () => {
     if (app.router.shown.getState() === 'learn') app.router.returnToSimulate();
     showLoadError(app, 'file', drawn.problems);
@@ -57,7 +53,7 @@ export async function loadForLearner(
   if (template.lesson.mode === 'homework') return () => askForStudentId(app, template, start.id);
   if (hasVariants(template.lesson))
     return loadLessonInstance(app, { template, key, purpose: 'lesson' }, start);
-  return () => openLesson(app, template, start.id, start.at, start.tried);
+  return () => openLesson(app, template, start.id, start.at, start);
 }
 
 /** Plays the instance of the student `key` for the lesson's author. */
@@ -93,9 +89,16 @@ export async function openAnotherInstance(app: App): Promise<void> {
   const { active } = app.stores.lesson.getState();
   if (active === null || active.instance === null) return;
   const { id, tried } = active;
-  const instance = { ...active.instance, key: generateSeed(), responses: {} };
+  const instance = { ...active.instance, key: generateSeed() };
   if (isPractice(active)) {
     const earlierResults = listPracticeResults(active);
     await openLessonInstance(app, { ...instance, earlierResults }, { id, at: 0 });
-  } else await openLessonInstance(app, instance, { id, at: findFirstPart(active), tried });
+  } else {
+    const responses = Object.fromEntries(
+      Object.entries(active.responses).filter(
+        ([at]) => !isVaryingScene({ ...active, at: Number(at) }),
+      ),
+    );
+    await openLessonInstance(app, instance, { id, at: findFirstPart(active), tried, responses });
+  }
 }

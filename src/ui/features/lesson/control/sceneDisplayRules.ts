@@ -1,5 +1,6 @@
 /** Decides how the open lesson scene is shown: as homework, as an exercise sheet, or with its run. */
 import type { LessonScene, LoadedLessonScene } from '../../../../lessons';
+import { isNarratedStep } from '../../../../lessons/sceneSteps';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 
 type Position = Pick<ActiveLesson, 'loaded' | 'instance' | 'at'>;
@@ -51,7 +52,20 @@ function isPaperExercise(active: Position): boolean {
 
 /** True if the author's text cannot be relied on to state the setup. */
 export const needsGivens = (active: Position): boolean =>
-  !isTextOnly(active) && (isExercise(active) || isPaperExercise(active));
+  !isTextOnly(active) &&
+  (isExercise(active) || isPaperExercise(active)) &&
+  (!isNarratedStep(active.loaded.lesson.scenes, active.at) ||
+    isVaryingScene(active) ||
+    isRunWithheld(active));
+
+/** Returns the index of the latest earlier scene with rules, or -1. A lecture has the rules of several algorithms. */
+export function findRulesScene({ loaded: { scenes }, at }: Position): number {
+  if (scenes[at]?.scene.rules) return -1;
+  const current = scenes.slice(0, at + 1).findLast(({ scene }) => !scene.textOnly);
+  return scenes
+    .slice(0, at)
+    .findLastIndex(({ scene, algorithm }) => scene.rules && algorithm.id === current?.algorithm.id);
+}
 
 /** True if the homework scene's run must not be played, because it would answer a question. */
 export function isRunWithheld(active: Position): boolean {
@@ -64,8 +78,9 @@ export function isRunWithheld(active: Position): boolean {
 function opensOnInitialState({
   scene: { from = { atMs: 0 } },
   beside,
+  continued,
 }: LoadedLessonScene): boolean {
-  return beside === undefined && 'atMs' in from && from.atMs === 0;
+  return !beside && !continued && 'atMs' in from && from.atMs === 0;
 }
 
 /** True if a figure and the givens replace the cluster view until the run plays. */

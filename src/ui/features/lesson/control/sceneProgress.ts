@@ -52,7 +52,7 @@ export function updateLessonProgress(app: App): void {
   if (active.phase === 'opens' || active.phase === 'failed') return;
   if (session.scenario !== active.onStage) return;
   if (run.scene.scene.task !== undefined) updateTaskProgress(app, active, run, run.from);
-  else updateSceneProgress(app, active, run, run.from);
+  else if (!run.isStill) updateSceneProgress(app, active, run, run.from);
 }
 
 function updateSceneProgress(

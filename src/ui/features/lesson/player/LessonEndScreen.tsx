@@ -1,5 +1,5 @@
 /** The screen after the last scene: a summary, the questions to review, and what comes next. */
-import { ArrowLeft } from 'lucide-react';
+import { ArrowLeft, Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCurrentPage } from '../../../state/context/currentMode';
@@ -9,8 +9,10 @@ import { isScormPackage } from '../../../lib/detectHosting';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { useApp } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import { restartLesson, goToLessonScene } from '../control/lessonController';
+import { restartLesson, goToLessonScene, goToPreviousScene } from '../control/lessonController';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { StepProgress } from '../../../components/StepProgress';
+import { EarlierRules } from './RulesCard';
 import { LessonText } from './LessonText';
 import { exitLesson } from '../control/lessonMode';
 import { NextActivities } from '../../syllabus/NextActivities';
@@ -22,12 +24,13 @@ export function LessonEndScreen({
 }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const { id, at } = activeLesson;
+  const { id } = activeLesson;
   const page = useCurrentPage();
   return (
     <>
       <div className="lesson__body" data-scrolls>
         <Recap activeLesson={activeLesson} />
+        <EarlierRules activeLesson={activeLesson} />
         {!isScormPackage &&
           activeLesson.instance === null &&
           !isBuiltInLesson(id) &&
@@ -52,7 +55,7 @@ export function LessonEndScreen({
         </Button>
       )}
       <footer className="lesson__ways">
-        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
+        <Button icon={ArrowLeft} onPress={() => goToPreviousScene(app)}>
           {t('lesson.back')}
         </Button>
         {page === 'learn' && !isScormPackage && (
@@ -74,25 +77,42 @@ function Recap({
   const app = useApp();
   const { t } = useTranslation();
   const { title, end, scenes } = loaded.lesson;
-  const paragraphs = (end ?? t('lesson.endSaid', { title }))
-    .split('\n')
-    .filter((one) => one.trim());
+  const points = end?.split('\n').filter((one) => one.trim()) ?? [];
   const asked = scenes.flatMap(({ ask, title: name }, at) => (ask ? [{ name, at }] : []));
   const missed = asked.filter(({ at }) => tried[at] !== true);
   const skipped = asked.filter(({ at }) => !(at in tried)).length;
   return (
     <>
       {asked.length > 0 && (
-        <p className="lesson__ask">
-          {t('lesson.score', { right: asked.length - missed.length, all: asked.length })}
-          {skipped > 0 && ` ${t('lesson.skipped', { skipped })}`}
+        <div className="lesson__score">
+          <p className="lesson__ask">
+            {t('lesson.score', { right: asked.length - missed.length, all: asked.length })}
+            {skipped > 0 && ` ${t('lesson.skipped', { skipped })}`}
+          </p>
+          <StepProgress
+            steps={asked.map(({ at }) => (tried[at] ? 'passed' : at in tried ? 'failed' : 'ahead'))}
+          />
+        </div>
+      )}
+      {points.length > 1 ? (
+        <div className="lesson__recap">
+          <h3>{t('lesson.recap')}</h3>
+          <ul>
+            {points.map((text, index) => (
+              <li dir="auto" key={index}>
+                <Check size={18} strokeWidth={3} aria-hidden />
+                <p>
+                  <LessonText text={text} />
+                </p>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ) : (
+        <p dir="auto">
+          <LessonText text={points[0] ?? t('lesson.endSaid', { title })} />
         </p>
       )}
-      {paragraphs.map((text, index) => (
-        <p dir="auto" key={index}>
-          <LessonText text={text} />
-        </p>
-      ))}
       {missed.length > 0 && (
         <div>
           <p id="lesson-missed">{t('lesson.lookAgain')}</p>

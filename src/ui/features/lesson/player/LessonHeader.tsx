@@ -3,7 +3,6 @@ import { ChevronDown, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonScene } from '../../../../lessons';
-import { groupBy } from '../../../../lib/collections/groupBy';
 import { Button } from '../../../components/Button';
 import { DropdownButton, MenuChoices } from '../../../components/Menu';
 import { listStepStates, StepProgress } from '../../../components/StepProgress';
@@ -12,8 +11,11 @@ import { useApp } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../control/lessonController';
 import { exitLesson } from '../control/lessonMode';
-import { getSectionTitleAt } from '../control/lessonSections';
+import { getSectionTitleAt, listSections } from '../control/lessonSections';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
+
+/** The sections are named in the progress bar if their titles fit on a phone. */
+const MAX_SECTION_CHARS = 34;
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -24,7 +26,7 @@ interface Props {
 }
 
 export function LessonHeader({
-  activeLesson: { loaded, at },
+  activeLesson: { loaded, at, isNarrated },
   endTitle,
   children,
 }: Props): ReactNode {
@@ -32,15 +34,29 @@ export function LessonHeader({
   const { t } = useTranslation();
   const { scenes, title } = loaded.lesson;
   const part = getSectionTitleAt(scenes, at);
+  const sections = listSections(scenes);
+  const namesSections =
+    sections.length > 1 && sections.map((one) => one.title).join(' ').length <= MAX_SECTION_CHARS;
   useLayoutFlag('lesson-bar');
   return (
     <header className="lesson__head">
       <p dir="auto" className="lesson__part">
-        {part === '' ? title : part}
+        {part === '' || namesSections || at >= scenes.length ? title : part}
       </p>
       {children}
       <div className="lesson__bar">
-        <StepProgress steps={listStepStates(at, scenes.length)} />
+        <div className="lesson__sections">
+          {sections.map(({ title: name, indexes }) => (
+            <div
+              key={indexes[0]}
+              style={{ flexGrow: indexes.length }}
+              aria-hidden={!indexes.includes(at)}
+            >
+              <StepProgress steps={listStepStates(at - indexes[0]!, indexes.length)} />
+              {namesSections && <p dir="auto">{name}</p>}
+            </div>
+          ))}
+        </div>
         {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
         {!isScormPackage && (
           <Button
@@ -51,7 +67,12 @@ export function LessonHeader({
           />
         )}
       </div>
-      <h2 dir="auto" className="lesson__title" id="lesson-title">
+      <h2
+        dir="auto"
+        className="lesson__title"
+        id="lesson-title"
+        aria-live={isNarrated ? 'polite' : undefined}
+      >
         {scenes[at]?.title ?? endTitle}
       </h2>
     </header>
@@ -68,10 +89,9 @@ function SceneListButton({ scenes, at }: SceneListProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const place = t('lesson.place', { at: at + 1, of: scenes.length });
-  const sections = groupBy([...scenes.keys()], (index) => getSectionTitleAt(scenes, index));
-  const items = [...sections].map(([title, indexes]) => (
+  const items = listSections(scenes).map(({ title, indexes }) => (
     <MenuChoices
-      key={title}
+      key={indexes[0]}
       label={title || t('lesson.scenes')}
       choices={indexes.map((index) => ({
         id: String(index),

@@ -17,7 +17,12 @@ import { Button } from '../../../components/Button';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { PresentedLesson } from './PresentationLessonView';
-import { answerQuestion, exploreScene, goToLessonScene } from '../control/lessonController';
+import {
+  exploreScene,
+  goToLessonScene,
+  goToPreviousScene,
+  retryScene,
+} from '../control/lessonController';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { LessonLoading } from './LessonLoading';
@@ -76,6 +81,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   useLayoutFlag('task', scene?.task !== undefined);
   useLayoutFlag('question', hasQuestion);
   useLayoutFlag('unanswered-question', hasQuestion && activeLesson.phase === 'stands');
+  useLayoutFlag('narrated-step', activeLesson.isNarrated === true);
   useLayoutFlag('lesson-end', scene === undefined);
   return (
     <div
@@ -102,11 +108,14 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
         <LessonEndScreen activeLesson={activeLesson} />
       ) : (
         <>
-          <div key={`${at} ${activeLesson.instance?.key}`} className="lesson__body" data-scrolls>
-            <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
-            {isPracticeAnswered(activeLesson) && (
-              <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
-            )}
+          {/* The focus stays on Next between steps, so nothing else would read the new text aloud. */}
+          <div className="lesson__live" aria-live={activeLesson.isNarrated ? 'polite' : undefined}>
+            <div key={`${at} ${activeLesson.instance?.key}`} className="lesson__body" data-scrolls>
+              <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
+              {isPracticeAnswered(activeLesson) && (
+                <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
+              )}
+            </div>
           </div>
           <LessonNavigation activeLesson={activeLesson} />
         </>
@@ -128,8 +137,7 @@ function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTML
   if (step !== undefined) {
     const now = options.findIndex((option) => option === document.activeElement);
     options[(now + step + options.length) % options.length]?.focus();
-  } else if (options[chosen] !== undefined)
-    void answerQuestion(app, { type: 'choice', value: chosen });
+  } else if (options[chosen] !== undefined) options[chosen].click();
   else return;
   event.preventDefault();
 }
@@ -157,15 +165,18 @@ export function ExploreButton(): ReactNode {
 function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const { at, phase, questionIndex, loaded } = activeLesson;
+  const { at, phase, questionIndex, loaded, run, isNarrated } = activeLesson;
   const isLast = at === loaded.scenes.length - 1;
-  const { ask, task } = loaded.lesson.scenes[at] ?? {};
+  const { ask, task, continues, rules } = loaded.lesson.scenes[at] ?? {};
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
   const isChecked = activeLesson.response !== null && usesExerciseSheet(activeLesson);
   const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands') && !isChecked;
   // On a phone, the end of a sheet's answer form can be out of view.
   const offersCheck = isUnanswered && ask.options === undefined && isSheetShown(activeLesson);
-  const isDone = phase === 'seen' || isChecked;
+  // The buttons must not change while a step opens and plays.
+  const isStep = isNarrated === true && (continues === true || phase === 'opens');
+  const isStill = run?.isStill ?? (isNarrated && (rules !== undefined || !continues));
+  const isDone = phase === 'seen' || isChecked || isStep;
   const isFinished = isDone || isWatched;
   // Practice has no end, so after its last question the way on is another instance.
   const isLastPractice = isLast && isPractice(activeLesson);
@@ -178,17 +189,17 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
   return (
     <footer className="lesson__ways" data-checks={offersCheck}>
       {at > 0 && questionIndex === null && (
-        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
+        <Button icon={ArrowLeft} onPress={() => goToPreviousScene(app)}>
           {t('lesson.back')}
         </Button>
       )}
-      {!isUnanswered && !(offersAnother && ask !== undefined) && (
+      {!isUnanswered && !isStill && !(offersAnother && ask !== undefined) && (
         <Button
-          label={t('lesson.again')}
+          label={t(isNarrated ? 'lesson.replay' : 'lesson.again')}
           icon={RotateCcw}
-          onPress={() => goToLessonScene(app, at, questionIndex)}
+          onPress={() => retryScene(app)}
         >
-          {t('lesson.againShort')}
+          {t(isNarrated ? 'lesson.replay' : 'lesson.againShort')}
         </Button>
       )}
       <span className="lesson__on">

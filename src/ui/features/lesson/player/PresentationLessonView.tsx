@@ -13,11 +13,13 @@ import {
   buildOpeningSlide,
   buildSolvedSlide,
   countSlideWords,
+  splitRules,
   splitSummary,
 } from '../../../../lessons/slides';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { needsGivens } from '../control/sceneDisplayRules';
+import { RulesCard } from './RulesCard';
 import { SceneGivens } from './SceneGivens';
 import { getSectionTitleAt } from '../control/lessonSections';
 import { LessonText } from './LessonText';
@@ -38,40 +40,52 @@ interface Props {
 
 export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { loaded, at, phase, revealed, summaryPage = 0 } = activeLesson;
+  const { loaded, at, phase, revealed, page = 0 } = activeLesson;
   const { scenes, title, end = t('lesson.endSaid', { title }) } = loaded.lesson;
   const scene = scenes[at];
-  const text = useFitFontSize(`${at} ${phase} ${revealed} ${summaryPage}`);
+  const text = useFitFontSize(`${at} ${phase} ${revealed} ${page} ${activeLesson.run === null}`);
   const part = getSectionTitleAt(scenes, at);
-  const pages = scene === undefined ? splitSummary(end) : [];
+  const pages = scene === undefined ? splitSummary(end) : splitRules(scene);
+  const shown = pages[page] ?? [];
   const isBrief =
     scene === undefined ||
     (!showsGivens(activeLesson) &&
       countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS);
   const isCovered = useStore(useApp().stores.view, ({ panel }) => panel !== null);
   useLayoutFlag('brief-slide', isBrief && !isCovered);
-  useLayoutFlag('short-say', Boolean(scene?.shortSay));
+  useLayoutFlag('short-say', Boolean(scene?.shortSay || activeLesson.isNarrated));
   return (
     <section className="room" aria-labelledby="room-title">
       <p className="room__place">
         <span dir="auto">{part === '' ? title : part}</span>
-        {scene !== undefined && <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>}
+        {scene !== undefined && pages.length === 1 && (
+          <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>
+        )}
         {pages.length > 1 && (
-          <span>{t('lesson.summaryPage', { at: summaryPage + 1, of: pages.length })}</span>
+          <span>{t('lesson.summaryPage', { at: page + 1, of: pages.length })}</span>
         )}
       </p>
-      <div className="room__text" ref={text}>
+      <div
+        className="room__text"
+        ref={text}
+        aria-live={activeLesson.isNarrated ? 'polite' : undefined}
+      >
         <h2 dir="auto" id="room-title">
           {scene?.title ?? t('lesson.end')}
         </h2>
         {scene === undefined ? (
           <div className="room__summary" role="status">
-            {pages[summaryPage]?.map((one, index) => (
+            {shown.map((one, index) => (
               <Paragraph key={index} text={one} />
             ))}
           </div>
         ) : (
-          <SceneText activeLesson={activeLesson} />
+          <>
+            {page === 0 && <SceneText activeLesson={activeLesson} />}
+            {shown.length > 0 && (
+              <RulesCard rules={shown} start={pages.slice(0, page).flat().length + 1} />
+            )}
+          </>
         )}
       </div>
     </section>
@@ -80,13 +94,13 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
 
 function SceneText({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { phase, run, revealed, solved } = activeLesson;
+  const { phase, run, revealed, solved, isNarrated } = activeLesson;
   const slide = useMemo(() => {
-    if (run === null || phase === 'opens' || phase === 'failed') return null;
+    if (run === null || (phase === 'opens' && !isNarrated) || phase === 'failed') return null;
     const { scene } = run.scene;
     if (scene.task && phase === 'seen') return buildSolvedSlide(t('lesson.done'), solved ?? '');
     return revealed ? buildAnswerSlide(run) : buildOpeningSlide(scene, (text) => run.fill(text));
-  }, [run, phase, revealed, solved, t]);
+  }, [run, phase, revealed, solved, isNarrated, t]);
   if (phase === 'failed') return <p role="alert">{t('lesson.failed')}</p>;
   if (run === null || slide === null) return null;
   return (

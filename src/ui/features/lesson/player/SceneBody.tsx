@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonQuestion, SceneDryRun } from '../../../../lessons';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { findPlaceholderNames } from '../../../../lessons/fillMetricPlaceholders';
+import { EarlierRules, RulesCard } from './RulesCard';
 import { LessonText } from './LessonText';
 import { PlaySceneButton } from './PlaySceneButton';
 import {
@@ -27,7 +29,7 @@ interface Props {
 
 export function SceneBody({ activeLesson, Question }: Props): ReactNode {
   const { t } = useTranslation();
-  const { phase, run } = activeLesson;
+  const { phase, run, loaded, at, isNarrated } = activeLesson;
   if (phase === 'failed') {
     return (
       <p role="alert">
@@ -35,16 +37,23 @@ export function SceneBody({ activeLesson, Question }: Props): ReactNode {
       </p>
     );
   }
-  // CSS delays this loading message, because a lesson scene usually opens instantly.
+  const { say, ask, task, rules, continues } = loaded.lesson.scenes[at] ?? {};
+  const introduction = say !== undefined &&
+    (run !== null || findPlaceholderNames(say).length === 0) && (
+      <p dir="auto" id="lesson-say" data-step={isNarrated && !rules}>
+        <LessonText text={run?.fill(say) ?? say} />
+      </p>
+    );
+  // CSS delays the loading message, because a lesson scene usually opens instantly.
+  // A step's text does not wait for its run, so that the panel is never blank between steps.
   if (run === null || phase === 'opens')
-    return <p className="lesson__wait">{t('lesson.opening')}</p>;
-  const { say, ask, task } = run.scene.scene;
+    return (
+      <>
+        {isNarrated && introduction}
+        <p className="lesson__wait">{t('lesson.opening')}</p>
+      </>
+    );
   const hasSheet = isSheetShown(activeLesson);
-  const introduction = say !== undefined && (
-    <p dir="auto" id="lesson-say">
-      <LessonText text={run.fill(say)} />
-    </p>
-  );
   const givens = needsGivens(activeLesson) && (
     <SceneGivens scene={run.scene} hasFigure={hasSheet} />
   );
@@ -65,7 +74,10 @@ export function SceneBody({ activeLesson, Question }: Props): ReactNode {
           <SceneFigure scene={run.scene} />
         </div>
         <div>{question}</div>
-        <div className="exercise-sheet__givens">{givens}</div>
+        <div className="exercise-sheet__givens">
+          {givens}
+          <EarlierRules activeLesson={activeLesson} />
+        </div>
       </div>
     );
   }
@@ -73,10 +85,12 @@ export function SceneBody({ activeLesson, Question }: Props): ReactNode {
   return (
     <>
       {introduction}
+      {rules && <RulesCard rules={rules} />}
       {givens}
       {question}
       {task !== undefined && <LessonSceneTask activeLesson={activeLesson} run={run} task={task} />}
-      {isOnlyWatched && <WatchPrompt activeLesson={activeLesson} />}
+      {isOnlyWatched && !continues && <WatchPrompt activeLesson={activeLesson} />}
+      <EarlierRules activeLesson={activeLesson} />
     </>
   );
 }

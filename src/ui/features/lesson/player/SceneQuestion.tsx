@@ -11,19 +11,15 @@ import type { AnswerOption, QuestionResponse } from '../../../../lessons';
 import { computeCorrectResponse, isCorrectResponse } from '../../../../lessons';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import {
-  answerQuestion,
-  playPastQuestion,
-  setAnswerRevealed,
-  goToLessonScene,
-} from '../control/lessonController';
+import { answerQuestion, playPastQuestion, setAnswerRevealed } from '../control/sceneAnswers';
+import { goToLessonScene } from '../control/lessonController';
 import { seekToAnswer } from '../../../state/actions/exerciseActions';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { AnswerField } from './AnswerField';
 import type { DescribedAnswer } from '../../../../lessons/questions/describeAnswer';
 import { describeAnswer } from '../../../../lessons/questions/describeAnswer';
 import type { QuestionProps as Props } from './SceneBody';
-import { isSheetShown, usesExerciseSheet } from '../control/sceneDisplayRules';
+import { isPractice, isSheetShown, usesExerciseSheet } from '../control/sceneDisplayRules';
 import { PlaySceneButton, scrollLessonTo } from './PlaySceneButton';
 import { LessonText } from './LessonText';
 import { getOptionLetter, listOptionKeys } from '../../../../lessons/answerOptionLetters';
@@ -33,7 +29,7 @@ import { useKeptState } from '../../../lib/useKeptState';
 export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { phase, response, revealed } = activeLesson;
+  const { phase, response, revealed, miss } = activeLesson;
   const isOpen = phase === 'stands' && response === null;
   const isChecked = response !== null && usesExerciseSheet(activeLesson);
   const { until, scene } = run;
@@ -47,8 +43,10 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
       {isOpen && ask.options === undefined && (
         <AnswerForm activeLesson={activeLesson} run={run} ask={ask} />
       )}
-      {isOpen && ask.options !== undefined && <Options run={run} options={ask.options} />}
-      {isOpen && ask.options !== undefined && !isSheetShown(activeLesson) && (
+      {isOpen && ask.options !== undefined && (
+        <Options run={run} options={ask.options} miss={miss} />
+      )}
+      {isOpen && ask.options !== undefined && !miss && !isSheetShown(activeLesson) && (
         <p className="note">{t('lesson.choose')}</p>
       )}
       {phase === 'plays' && response !== null && !isChecked && (
@@ -57,6 +55,18 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
         </p>
       )}
       <div role="status">
+        {isOpen && miss && (
+          <div className="lesson__miss">
+            <p className="strong">{t('lesson.tryAgain')}</p>
+            <p dir="auto">
+              {t('lesson.firstAnswer')}{' '}
+              <LessonText noGlossary text={describeAnswer(run, miss).text} />
+            </p>
+            <Button variant="link" onPress={() => void answerQuestion(app, miss)}>
+              {t('lesson.giveUp')}
+            </Button>
+          </div>
+        )}
         {phase === 'plays' && !isChecked && <p>{t('lesson.answerFollows')}</p>}
         {(isChecked || (phase === 'seen' && revealed)) && (
           <Feedback activeLesson={activeLesson} run={run} ask={ask} />
@@ -154,7 +164,11 @@ function AnswerForm({ activeLesson, run, ask }: Props): ReactNode {
 function Options({
   run,
   options,
-}: Pick<Props, 'run'> & { readonly options: readonly AnswerOption[] }): ReactNode {
+  miss,
+}: Pick<Props, 'run'> & {
+  readonly options: readonly AnswerOption[];
+  readonly miss: QuestionResponse | undefined;
+}): ReactNode {
   const app = useApp();
   const texts = options.map(({ text }) => run.fill(text));
   const isCompact = texts.length > 4 && texts.every(({ length }) => length <= 12);
@@ -171,7 +185,8 @@ function Options({
             dir="auto"
             type="button"
             className="lesson__option"
-            data-option
+            data-option={miss?.value === index ? undefined : true}
+            disabled={miss?.value === index}
             aria-keyshortcuts={listOptionKeys(texts, index).join(' ')}
             onClick={() => void answerQuestion(app, { type: 'choice', value: index })}
           >
@@ -188,7 +203,9 @@ function Options({
   );
 }
 
-function Feedback({ activeLesson: { at, response }, run, ask }: Props): ReactNode {
+function Feedback({ activeLesson, run, ask }: Props): ReactNode {
+  const { at, response, tried } = activeLesson;
+  const rightKey = isPractice(activeLesson) && !tried[at] ? 'lesson.rightAgain' : 'lesson.right';
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();
@@ -199,9 +216,7 @@ function Feedback({ activeLesson: { at, response }, run, ask }: Props): ReactNod
   return (
     <>
       {response !== null && (
-        <AnswerVerdict isCorrect={isRight}>
-          {t(isRight ? 'lesson.right' : 'lesson.wrong')}
-        </AnswerVerdict>
+        <AnswerVerdict isCorrect={isRight}>{t(isRight ? rightKey : 'lesson.wrong')}</AnswerVerdict>
       )}
       {!isRight && response !== null && (
         <Explanation answer={describeAnswer(run, response)} at={at} />

@@ -15,11 +15,12 @@ export function useLessonProgress(): void {
 }
 
 /** Focuses the next control to use, unless the user is working outside the lesson. */
-export function useFocusOnNext({ at, phase, response }: ActiveLesson) {
+export function useFocusOnNext({ at, phase, response, miss, isNarrated, run }: ActiveLesson) {
+  const isStep = isNarrated && run?.scene.scene.continues;
   const root = useRef<HTMLDivElement>(null);
   const layout = useLessonLayout();
   useEffect(() => {
-    if (phase === 'plays' || phase === 'seen' || response !== null) scrollToFeedback(root.current);
+    if (phase === 'plays' || phase === 'seen' || (response ?? miss)) scrollToFeedback(root.current);
     const { activeElement } = document;
     const canTakeFocus =
       activeElement === null ||
@@ -27,12 +28,15 @@ export function useFocusOnNext({ at, phase, response }: ActiveLesson) {
       activeElement.matches('.caption') ||
       root.current?.contains(activeElement) === true;
     if (!canTakeFocus || phase === 'opens') return;
+    // Back and Replay can be pressed repeatedly, and a second try goes on in the same field.
+    if (isStep && activeElement?.matches('.lesson__ways *, .lesson__body *')) return;
+    if (miss && activeElement?.matches('input')) return;
     // Focusing an answer field would open a phone's keyboard before the question has been read.
     const next = root.current?.querySelector('.answer-field')
       ? null
       : root.current?.querySelector<HTMLElement>('[data-option], .button--primary:not([form])');
     (next ?? root.current)?.focus({ preventScroll: true });
-  }, [at, phase, response, layout]);
+  }, [at, phase, response, miss, isStep, layout]);
   return root;
 }
 

@@ -1,0 +1,129 @@
+/** Plays steps, still scenes and rules, and returns to answered questions. */
+import { expect, it, vi } from 'vitest';
+import { computeCorrectResponse } from '../../../lessons';
+import {
+  goToLessonScene,
+  goToPreviousScene,
+  restartLesson,
+  retryScene,
+} from '../../features/lesson/control/lessonController';
+import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
+import { answerQuestion } from '../../features/lesson/control/sceneAnswers';
+import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
+import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
+import { runClickerAction } from '../../features/present/runClickerAction';
+import { getActiveApp } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
+import type { Tab } from '../testing/appInFakeBrowser';
+import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { goToSceneTitled } from '../testing/openLessonScene';
+
+const RULES = ['One', 'Two'].map((word) => `${word} `.repeat(20).trim());
+const createQuestion = (...rights: boolean[]): object => ({
+  text: 'Which?',
+  options: rights.map((right, at) => ({ text: `Option ${at}`, right })),
+});
+const RAFT = { v: 2, algorithm: 'raft', nodes: 3 };
+const scenes = [
+  { title: 'Still', scenario: 'bully/tanenbaum', until: { atMs: 0 }, notes: 'Go slowly.' },
+  { title: 'First', continues: true, until: { atMs: 0.5 } },
+  { title: 'Second', continues: true, until: { when: 'seated' } },
+  { title: 'Rules', continues: true, rules: RULES },
+  { title: 'Three', scenario: 'bully/tanenbaum', ask: createQuestion(false, true, false) },
+  { title: 'Two', scenario: 'bully/tanenbaum', ask: createQuestion(false, true) },
+  { title: 'Pair', scenario: RAFT, beside: [{ ...RAFT, nodes: 5 }], until: { atMs: 50 } },
+  { title: 'Pair goes on', continues: true, until: { atMs: 400 } },
+];
+installFakeSite({ 'steps.json': JSON.stringify({ v: 1, title: 'Steps', scenes }) });
+
+const openSteps = (): Promise<Tab> => openTab('?lesson=steps.json');
+const getLesson = (tab: Tab) => tab.app.stores.lesson.getState().active!;
+const WRONG = { type: 'choice', value: 0 } as const;
+
+it('plays a step to its end when it opens, also after a reload and beside another cluster', async () => {
+  let tab = await openSteps();
+  expect(getLesson(tab)).toMatchObject({ phase: 'seen', isNarrated: true });
+  await goToSceneTitled(tab, 'Second');
+  expect(tab.app.session.playhead).toEqual(getLesson(tab).run?.until);
+  tab = await tab.load();
+  expect(getLesson(tab)).toMatchObject({ at: 2, phase: 'seen', end: tab.app.session.playhead });
+  await goToSceneTitled(tab, 'Pair goes on');
+  expect(getActiveApp(tab.app)).not.toBe(tab.app);
+  expect(getActiveApp(tab.app).session.playhead.us).toBe(400_000);
+  expect(getLesson(tab).phase).toBe('seen');
+});
+
+it('animates a step on Next, even during another step, but not on Back', async () => {
+  const tab = await openSteps();
+  window.matchMedia = () => ({ matches: false }) as MediaQueryList;
+  vi.stubGlobal('matchMedia', window.matchMedia);
+  const read = async (): Promise<unknown> => {
+    await vi.dynamicImportSettled();
+    return [tab.app.session.playhead.us, tab.app.stores.player.getState().moving];
+  };
+  goToLessonScene(tab.app, 1);
+  expect(await read()).toEqual([0, true]);
+  goToLessonScene(tab.app, 2);
+  expect(await read()).toEqual([500, true]);
+  goToPreviousScene(tab.app);
+  expect(await read()).toEqual([500, false]);
+});
+
+it('presents each step and each page of rules with one press, in both directions', async () => {
+  const tab = await openSteps();
+  pageStore.setState({ present: true });
+  const press = async (click: 'on' | 'back', count: number): Promise<string> => {
+    const places = [];
+    for (let time = 0; time < count; time++) {
+      runClickerAction(tab.app, click);
+      await settle();
+      places.push(`${getLesson(tab).at}.${getLesson(tab).page}`);
+    }
+    return places.join(' ');
+  };
+  expect(await press('on', 5)).toBe('1.0 2.0 3.0 3.1 4.0');
+  expect(await press('back', 5)).toBe('3.1 3.0 2.0 1.0 0.0');
+  goToLessonScene(tab.app, 3, 5);
+  await settle();
+  expect(buildPresenterNotes(tab.app, null)).toMatchObject({
+    notes: 'Go slowly.',
+    fullText: RULES,
+  });
+  expect(await press('on', 2)).toBe('3.1 5.0');
+});
+
+it('offers the rules in later scenes about the same algorithm', async () => {
+  const lesson = getLesson(await openSteps());
+  expect([2, 3, 5, 6].map((at) => findRulesScene({ ...lesson, at }))).toEqual([-1, -1, 3, -1]);
+});
+
+it.each([retryScene, restartLesson])(
+  'shows the given answer after a reload and Back, until $name',
+  async (clear) => {
+    let tab = await openSteps();
+    await goToSceneTitled(tab, 'Three');
+    await answerQuestion(tab.app, WRONG);
+    await goToSceneTitled(tab, 'Two');
+    tab = await tab.load();
+    goToPreviousScene(tab.app);
+    await settle();
+    expect(getLesson(tab)).toMatchObject({ phase: 'seen', response: WRONG, revealed: true });
+    clear(tab.app);
+    await goToSceneTitled(tab, 'Three');
+    expect(getLesson(tab)).toMatchObject({ phase: 'stands', response: null });
+  },
+);
+
+it('gives practice a second try that does not count, unless there are two options', async () => {
+  const tab = await openSteps();
+  const instance = { template: getLesson(tab).loaded, key: '1', purpose: 'practice' } as const;
+  await openLessonInstance(tab.app, instance, { id: 'topic', at: 0 });
+  await goToSceneTitled(tab, 'Three');
+  await answerQuestion(tab.app, WRONG);
+  expect(getLesson(tab)).toMatchObject({ miss: WRONG, response: null, revealed: false });
+  await answerQuestion(tab.app, computeCorrectResponse(getLesson(tab).run!)!);
+  expect(getLesson(tab)).toMatchObject({ revealed: true, tried: { 4: false } });
+  await goToSceneTitled(tab, 'Two');
+  await answerQuestion(tab.app, WRONG);
+  expect(getLesson(tab)).toMatchObject({ response: WRONG, revealed: true });
+});

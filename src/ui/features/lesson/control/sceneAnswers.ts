@@ -1,0 +1,73 @@
+/** Takes the answer to a scene's question, plays past the question, and recalls earlier answers. */
+import type { QuestionResponse } from '../../../../lessons';
+import { computeCorrectResponse, getQuestionType, isCorrectResponse } from '../../../../lessons';
+import type { App } from '../../../state/context/appContext';
+import { pageStore } from '../../../state/stores/globalUiStore';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
+import { saveProgress } from './saveProgress';
+import { isPractice, isStudentHomework, usesExerciseSheet } from './sceneDisplayRules';
+import { loadSceneRun } from './sceneRun';
+
+/** Returns the answer to show in a reopened scene. A presenter always gets the open question. */
+export function findEarlierResponse({
+  loaded,
+  responses,
+  at,
+}: ActiveLesson): QuestionResponse | null {
+  const { ask, task } = loaded.lesson.scenes[at] ?? {};
+  const response = responses[at];
+  if (!ask || task || pageStore.getState().present) return null;
+  // The author may have changed the question since.
+  if (response?.type !== getQuestionType(ask)) return null;
+  return response.type === 'choice' && !ask.options?.[response.value] ? null : response;
+}
+
+/**
+ * Records an answer and plays the scene from the question, discarding any changes made to the run
+ * in the meantime. An exercise sheet shows the feedback at once, and plays only on request.
+ */
+export async function answerQuestion(app: App, response: QuestionResponse): Promise<void> {
+  const { active } = app.stores.lesson.getState();
+  const { run = null } = active ?? {};
+  if (active === null || run === null || run.from === null) return;
+  if (active.phase !== 'stands' || active.response !== null) return;
+  const correct = computeCorrectResponse(run);
+  const isCorrect = correct !== null && isCorrectResponse(response, correct, run.scene.scene.ask);
+  // Only the first answer counts toward the score.
+  const tried = { [active.at]: isCorrect, ...active.tried };
+  // With two options, the second try could not fail.
+  const hasSecondTry =
+    isPractice(active) &&
+    !(active.at in active.tried) &&
+    run.scene.scene.ask?.options?.length !== 2;
+  const responses = { ...active.responses, [active.at]: response };
+  const answered =
+    hasSecondTry && !isCorrect
+      ? { ...active, tried, miss: response }
+      : { ...active, tried, responses, response, revealed: true };
+  saveProgress(answered, active.questionIndex ?? active.at);
+  app.stores.lesson.setState({ active: answered });
+  if (answered.response !== null && !usesExerciseSheet(answered)) await playPastQuestion(app);
+}
+
+export async function playPastQuestion(app: App): Promise<void> {
+  if (await playSceneWithoutAnswering(app)) app.controls.play();
+}
+
+/**
+ * Lets a presenter play past a question without choosing an answer. Returns false if there is no
+ * unanswered question or no run.
+ */
+export async function playSceneWithoutAnswering(app: App): Promise<boolean> {
+  const { active } = app.stores.lesson.getState();
+  if (active === null || !isAwaitingAnswer(active) || isStudentHomework(active)) return false;
+  const { run } = active;
+  if (run === null || run.from === null) return false;
+  return loadSceneRun(app, { ...active, run, phase: 'plays' }, run.from, run.until, 'keep');
+}
+
+export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
+  const { active } = stores.lesson.getState();
+  if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
+}

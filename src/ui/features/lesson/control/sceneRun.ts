@@ -1,0 +1,70 @@
+/** Puts a scene's run into the cluster view, and plays a step. */
+import type { Command } from '../../../../engine/protocol';
+import type { LoadedLesson, SceneDryRun } from '../../../../lessons';
+import { paceMove } from '../../../../narration/pacing/movePacing';
+import type { Scenario } from '../../../../scenario/types';
+import type { Playhead } from '../../../../session/types';
+import { prefersReducedMotion } from '../../../lib/reducedMotion';
+import type { App } from '../../../state/context/appContext';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { updateLessonProgress } from './sceneProgress';
+
+/** Wall-clock limits of a step: the least for all of it, and the most for its messages. */
+const MIN_STEP_MS = 1200;
+const MAX_STEP_TRAVEL_MS = 4000;
+
+/** Opens a lesson scene's run, paused at `place`. The run cannot continue past `end`. */
+export async function loadSceneRun(
+  { stores, runAccess }: App,
+  activeLesson: ActiveLesson & { readonly run: SceneDryRun },
+  place: Playhead,
+  end: Playhead | null,
+  entry: 'push' | 'keep',
+  userCommands: readonly Command[] = [],
+): Promise<boolean> {
+  const { scene, scenario, beside, continued = [] } = activeLesson.run.scene;
+  const commands = [...(scenario.commands ?? []), ...userCommands];
+  const attempt = userCommands.length === 0 ? scenario : { ...scenario, commands };
+  const { show } = [...continued, scene].findLast((one) => one.show) ?? {};
+  const onStage = buildLessonSceneScenario(attempt, show, end);
+  stores.lesson.setState({ active: { ...activeLesson, onStage } });
+  stores.view.setState({ messages: 'focus' });
+  return (await runAccess.openAtPosition(onStage, place, entry, beside, 'scene')) !== null;
+}
+
+/**
+ * Returns the scenario to run for a lesson scene: without its title and description, with the
+ * scene's view settings, and ending at `end`.
+ */
+export function buildLessonSceneScenario(
+  scenario: Scenario,
+  { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
+  end: Playhead | null,
+): Scenario {
+  const { name: _, about: _about, watch: _watch, notes: _notes, view: _view, ...run } = scenario;
+  const view = {
+    ...(select !== undefined && { select }),
+    ...(messages !== undefined && { messages }),
+    ...(pace !== undefined && { pace }),
+  };
+  return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };
+}
+
+/** Plays to the end of the open scene in one movement, unless the author has chosen a speed. */
+export function playStep(app: App): void {
+  const { session, stores, controls } = app;
+  const { run } = stores.lesson.getState().active ?? {};
+  if (!run?.until) return;
+  if (session.scenario.view?.pace !== undefined && !prefersReducedMotion()) return controls.play();
+  const toUs = run.until.us;
+  const { durationMs, getUs } = paceMove([run.run], session.playhead.us, toUs, MAX_STEP_TRAVEL_MS);
+  controls.animate({
+    toUs,
+    getUs,
+    durationMs: Math.max(MIN_STEP_MS, durationMs),
+    arrive() {
+      session.seekUs(toUs);
+      updateLessonProgress(app);
+    },
+  });
+}
