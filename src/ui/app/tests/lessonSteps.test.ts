@@ -97,22 +97,22 @@ it('offers the rules in later scenes about the same algorithm', async () => {
   expect([2, 3, 5, 6].map((at) => findRulesScene({ ...lesson, at }))).toEqual([-1, -1, 3, -1]);
 });
 
-it.each([retryScene, restartLesson])(
-  'shows the given answer after a reload and Back, until $name',
-  async (clear) => {
-    let tab = await openSteps();
-    await goToSceneTitled(tab, 'Three');
-    await answerQuestion(tab.app, WRONG);
-    await goToSceneTitled(tab, 'Two');
-    tab = await tab.load();
-    goToPreviousScene(tab.app);
-    await settle();
-    expect(getLesson(tab)).toMatchObject({ phase: 'seen', response: WRONG, revealed: true });
-    clear(tab.app);
-    await goToSceneTitled(tab, 'Three');
-    expect(getLesson(tab)).toMatchObject({ phase: 'stands', response: null });
-  },
-);
+it.each([
+  { name: 'Retry', clear: retryScene },
+  { name: 'Restart', clear: restartLesson },
+])('shows the given answer after a reload and Back, until $name', async ({ clear }) => {
+  let tab = await openSteps();
+  await goToSceneTitled(tab, 'Three');
+  await answerQuestion(tab.app, WRONG);
+  await goToSceneTitled(tab, 'Two');
+  tab = await tab.load();
+  goToPreviousScene(tab.app);
+  await settle();
+  expect(getLesson(tab)).toMatchObject({ phase: 'seen', response: WRONG, revealed: true });
+  clear(tab.app);
+  await goToSceneTitled(tab, 'Three');
+  expect(getLesson(tab)).toMatchObject({ phase: 'stands', response: null });
+});
 
 it('gives practice a second try that does not count, unless there are two options', async () => {
   const tab = await openSteps();

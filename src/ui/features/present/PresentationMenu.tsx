@@ -1,5 +1,5 @@
 /** The overflow menu of the presentation's bar. */
-import { Ellipsis, Minimize, NotebookText } from 'lucide-react';
+import { Ellipsis, ListOrdered, Minimize, NotebookText } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { DropdownButton, MenuItem } from '../../components/Menu';
@@ -12,6 +12,8 @@ import {
   getOpenPresentationPanel,
   togglePresentationPanel,
 } from './presentationDetailPanels';
+import { goToLessonScene } from '../lesson/control/lessonController';
+import { findRulesScene } from '../lesson/control/sceneDisplayRules';
 import { usePresenterFaults } from './usePresenterFaults';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
 import { canBranch } from '../../state/actions/branchActions';
@@ -38,6 +40,8 @@ function Items(): ReactNode {
   const faults = usePresenterFaults();
   const isSingle = useComparison() === null;
   const panels = !useIsQuizOpen() && isSingle ? PRESENTATION_PANELS : [];
+  const { active } = stores.lesson.getState();
+  const rulesAt = active === null ? -1 : findRulesScene(active);
   const open = getOpenPresentationPanel(stores);
   return (
     <>
@@ -48,6 +52,13 @@ function Items(): ReactNode {
           ))}
           <PageActionMenuItem action="undo" />
         </>
+      )}
+      {rulesAt >= 0 && (
+        <MenuItem
+          label={t('present.rules')}
+          icon={ListOrdered}
+          onAction={() => goToLessonScene(app, rulesAt, active?.at)}
+        />
       )}
       {panels.map(({ id, icon, label }) => (
         <MenuItem

@@ -9,6 +9,8 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { createFrameLoop } from '../../lib/frameLoop';
+import { finishSceneDryRun } from '../../../lessons/sceneDryRun';
+import { countPages } from '../../../lessons/slides';
 import { openLesson } from '../lesson/control/lessonController';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
@@ -93,15 +95,9 @@ afterAll(() => {
 });
 
 describe('a presented lesson', () => {
-  const lessons = [
-    ['bully', 1],
-    ['ring', 1],
-    ['tree', 2],
-  ] as const;
-
-  it.each(lessons)(
+  it.each(['bully', 'ring', 'tree'])(
     '%s advances to its end with Next and retraces every step with Back',
-    async (id, summaryPages) => {
+    async (id) => {
       const app = await createTestApp();
       const { load } = (await loadLessonCatalog()).find((one) => one.id === id)!;
       const loaded = await load();
@@ -112,7 +108,13 @@ describe('a presented lesson', () => {
         seen.push(await waitUntilReady(app));
       }
       const done = seen.map((one) => one.split(': ')[1]).join(' ');
-      const scenes = loaded.lesson.scenes.map(({ ask }) => (ask ? '(play )+reveal ' : ''));
+      const scenes = loaded.scenes.map((one, at) => {
+        const { ask, task, continues } = one.scene;
+        if (ask) return '(play )+reveal ';
+        const needsPlay = !task && !continues && !finishSceneDryRun(one).isStill;
+        return needsPlay ? '(play )+' : 'page '.repeat(countPages(loaded.lesson, at) - 1);
+      });
+      const summaryPages = countPages(loaded.lesson, scenes.length);
       expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}(end ){${summaryPages}}stay$`));
       await advancePresentation(app);
       expect(await waitUntilReady(app), 'nothing comes after the end').toBe(seen.at(-1));
