@@ -6,7 +6,12 @@
 import type { Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
 import { evaluateGoal, createGoalWatcher } from '../session/goals/goalEvaluation';
-import type { GoalWatcher, RunDataForGoals, GoalResult } from '../session/goals/goalEvaluation';
+import type {
+  GoalWatcher,
+  RunDataForGoals,
+  GoalResult,
+  UnmetGoal,
+} from '../session/goals/goalEvaluation';
 import type { Playhead, RunView, Session } from '../session/types';
 import type { Goal } from '../scenario/types';
 import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';
@@ -133,4 +138,9 @@ export function evaluateLessonTask(
     ({ origin, outcome }) => origin === 'hand' && outcome !== null && outcome.event < end,
   ).length;
   return { solved: met && acts <= (task.atMost ?? Infinity), met, at, acts };
+}
+
+/** Returns the part of the goal that the computed run misses. The goal must not have been met. */
+export function findUnmetTaskGoal(run: RunView, { goal }: LessonTask, from: Playhead): UnmetGoal {
+  return getGoalWatch(run, goal, from).findUnmetPart?.(run, run.frontier) ?? { goal };
 }

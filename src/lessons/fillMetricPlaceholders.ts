@@ -25,7 +25,7 @@ export function formatRoundedDuration(ms: number): string {
 
 type RunDataForText = RunDataForGoals & Pick<RunView, 'scenario' | 'commands'>;
 
-function formatRunDuration({ scenario }: RunDataForText, ms: number): string {
+export function formatRunDuration({ scenario }: RunDataForText, ms: number): string {
   if (scenario.timing !== 'textbook') return formatRoundedDuration(ms);
   return appendTimeUnit(Math.round(ms * 10) / 10, 'message delays');
 }

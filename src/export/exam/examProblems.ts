@@ -1,4 +1,5 @@
 /** Turns one student's instance of a lesson into problems that can be solved without the simulator. */
+import { listTaskHints } from '../../lessons/listTaskHints';
 import type { LoadedLesson, LoadedLessonScene, QuestionResponse, SceneDryRun } from '../../lessons';
 import {
   computeCorrectResponse,
@@ -66,7 +67,7 @@ function listParts(loaded: LoadedLessonScene, dryRun: SceneDryRun): ExamPart[] |
     });
   }
   if (task !== undefined) {
-    const { text, atMost, points = 1, hint = '' } = task;
+    const { text, atMost, points = 1 } = task;
     const limit =
       atMost === undefined || /at most/i.test(text)
         ? ''
@@ -78,7 +79,7 @@ function listParts(loaded: LoadedLessonScene, dryRun: SceneDryRun): ExamPart[] |
       points,
       answer: { type: 'written' },
       // The text for a solved task has placeholders that only a solving run can fill.
-      explanation: dryRun.fill(hint),
+      explanation: dryRun.fill(listTaskHints(task).join(' ')),
     });
   }
   return parts;
@@ -116,7 +117,11 @@ function listWarnings(
 /** A task can last many simulated seconds, but its sheet needs only the start, unless more is described. */
 function shortenTaskScene(loaded: LoadedLessonScene): LoadedLessonScene {
   const { scene, scenario } = loaded;
-  const texts = [scene.say, scene.task?.text, scene.task?.hint].join(' ');
+  const texts = [
+    scene.say,
+    scene.task?.text,
+    ...(scene.task ? listTaskHints(scene.task) : []),
+  ].join(' ');
   if (scene.ask !== undefined || findPlaceholderNames(texts).length > 0) return loaded;
   if (scenario.commands?.some(({ atMs }) => atMs !== 0)) return loaded;
   const dryRun = startSceneDryRun(loaded);

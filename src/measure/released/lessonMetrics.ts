@@ -116,7 +116,8 @@ export const RUN_METRICS = {
 
 export type RunMetricName = keyof typeof RUN_METRICS;
 
-const isRunMetric = (name: string): name is RunMetricName => Object.hasOwn(RUN_METRICS, name);
+export const isRunMetric = (name: string): name is RunMetricName =>
+  Object.hasOwn(RUN_METRICS, name);
 
 /** Returns all workload metrics at a position, or an empty object if there is no workload. */
 function getWorkloadMetricsAt(

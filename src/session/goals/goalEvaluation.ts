@@ -42,6 +42,14 @@ export interface GoalWatcher {
   metBy(run: RunDataForGoals, to: Playhead): Playhead | null;
   /** True if the goal holds for the range that ends at `to`. */
   holds(run: RunDataForGoals, to: Playhead): boolean;
+  /** For a goal whose parts are all required, returns the first that does not hold. */
+  findUnmetPart?(run: RunDataForGoals, to: Playhead): UnmetGoal;
+}
+
+export interface UnmetGoal {
+  readonly goal: Goal;
+  /** The step of a sequence that was met, and that `goal` had to follow. */
+  readonly after?: Goal | undefined;
 }
 
 /** True if the goal is a state that must last for a duration, rather than a single event. */
@@ -185,6 +193,11 @@ function watchSequence(goals: readonly Goal[], from: Playhead): GoalWatcher {
       if (position === null) return false;
       return (watches[last] ??= createGoalWatcher(goals[last] as Goal, position)).holds(run, to);
     },
+    findUnmetPart: (run, to) => {
+      const at = goals.findIndex((_, index) => findPrefixEnd(index + 1, run, to) === null);
+      const inner = watches[at]?.findUnmetPart?.(run, to);
+      return { goal: inner?.goal ?? (goals[at] as Goal), after: inner?.after ?? goals[at - 1] };
+    },
   };
 }
 
@@ -201,6 +214,10 @@ function watchAll(goals: readonly Goal[], from: Playhead): GoalWatcher {
       return latest;
     },
     holds: (run, to) => watches.every((watch) => watch.holds(run, to)),
+    findUnmetPart: (run, to) => {
+      const at = watches.findIndex((watch) => !watch.holds(run, to));
+      return watches[at]?.findUnmetPart?.(run, to) ?? { goal: goals[at] ?? { all: goals } };
+    },
   };
 }
 

@@ -92,6 +92,13 @@ export const lessonEditorTexts = {
   'writing.atMost': 'Maximum number of actions',
   'writing.anyNumber': 'no limit',
   'writing.hint': 'Hint (shown on request)',
+  'writing.moreHint': 'Hint {{number}} (optional)',
+  'writing.actions': 'Buttons to offer',
+  'writing.actionsHint':
+    'Choose those that solve the task, and a few that do not. With none, students get the usual fault buttons.',
+  'writing.action.act': 'The algorithm’s own, such as Resign',
+  'writing.action.cut': 'Cut link',
+  'writing.action.clock': 'Clock',
   'writing.removeTask': 'Remove the task',
   'writing.solvesItself': 'The run reaches this goal without any action from the student.',
 

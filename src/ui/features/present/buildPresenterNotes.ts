@@ -1,4 +1,5 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
+import { listTaskHints } from '../../../lessons/listTaskHints';
 import type { LessonQuestion, SceneDryRun } from '../../../lessons';
 import { computeCorrectResponse, describeInstance } from '../../../lessons';
 import type { App } from '../../state/context/appContext';
@@ -112,6 +113,10 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     task:
       task === undefined
         ? null
-        : { text: fill(task.text), hint: fill(task.hint ?? ''), done: active.solved ?? '' },
+        : {
+            text: fill(task.text),
+            hint: fill(listTaskHints(task).join(' ')),
+            done: active.solved ?? '',
+          },
   };
 }

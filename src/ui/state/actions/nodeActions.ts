@@ -94,7 +94,7 @@ const disk: MenuAction<'node'> = {
   },
 };
 
-function getClockDriftChoices(
+export function getClockDriftChoices(
   run: RunView,
   subject: NodeTarget,
   percent: number | null,

@@ -86,7 +86,12 @@ describe('a draft lesson', () => {
         ask: { text: text(2000), options: Array.from({ length: random.between(2, 8) }, option) },
       }),
       ...(random.between(0, 1) === 0 && {
-        task: { text: text(2000), hint: text(2000), goal: { when: 'crashes' } },
+        task: {
+          text: text(2000),
+          hint: text(2000),
+          moreHints: [text(2000)],
+          goal: { when: 'crashes' },
+        },
       }),
     });
     for (let round = 0; round < 60; round++) {

@@ -121,11 +121,17 @@ function finalizeQuestion(ask: LessonQuestion, say: TextTransform): LessonQuesti
 }
 
 function finalizeTask(
-  { text, hint, done, ...task }: LessonTask,
+  { text, hint: first = '', moreHints: later = [], done, ...task }: LessonTask,
   say: TextTransform,
 ): LessonTask | null {
   if (say(text) === '') return null;
-  return { ...task, text: say(text), ...nonEmpty({ hint, done }, say) };
+  const [hint, ...more] = [first, ...later].filter((one) => say(one) !== '');
+  return {
+    ...task,
+    text: say(text),
+    ...nonEmpty({ hint, done }, say),
+    ...(more.length > 0 && { moreHints: more.map(say) }),
+  };
 }
 
 /** Transforms each text and drops the empty ones. */

@@ -1,11 +1,15 @@
-/** Edits a scene's task: its instructions, its goal and the number of changes allowed. */
+/** Edits a scene's task: its instructions, its goal, its actions and its hints. */
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonTask } from '../../../../lessons';
+import { MAX_MORE_HINTS } from '../../../../lessons/limits';
+import type { TaskActionKind } from '../../../../lessons/taskActionKinds';
+import { TASK_ACTION_KINDS } from '../../../../lessons/taskActionKinds';
 import { evaluateGoal } from '../../../../session/goals/goalEvaluation';
 import { Button } from '../../../components/Button';
+import { Checkbox } from '../../../components/forms/Checkbox';
 import { Select } from '../../../components/forms/Select';
 import { removeSceneExercise } from '../drafts/draftEdits';
 import { updateDraftScene, draftStore } from '../drafts/draftStoreInstance';
@@ -17,6 +21,14 @@ import { isPreviewReady } from './useScenePreview';
 
 const CHANGE_LIMIT_OPTIONS = [1, 2, 3, 4, 5, 10] as const;
 
+/** The other actions have the label `do.<kind>`. */
+const ACTION_LABEL_KEYS: Partial<Record<TaskActionKind, string>> = {
+  act: 'writing.action.act',
+  partition: 'do.cutOff',
+  cut: 'writing.action.cut',
+  clock: 'writing.action.clock',
+};
+
 interface Props {
   readonly scene: string;
   readonly task: LessonTask;
@@ -25,13 +37,21 @@ interface Props {
 
 export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
   const { t } = useTranslation();
-  const { text, goal, atMost, hint = '', done = '' } = task;
+  const { text, goal, atMost, actions = [], hint = '', moreHints = [], done = '' } = task;
+  const offersAnotherHint = (moreHints.at(-1) ?? hint) !== '' && moreHints.length < MAX_MORE_HINTS;
   const isSolved = useMemo(() => {
     if (!isPreviewReady(preview)) return false;
     return evaluateGoal(preview.run, goal, preview.from, preview.until ?? preview.run.frontier).met;
   }, [preview, goal]);
   const change = (next: Partial<LessonTask>, isTyped = false): void =>
     updateDraftScene(scene, { task: { ...task, ...next } }, isTyped ? 'task' : undefined);
+  const setOffered = (kind: TaskActionKind, isOffered: boolean): void => {
+    const { actions: _, ...rest } = task;
+    const next = TASK_ACTION_KINDS.filter((one) =>
+      one === kind ? isOffered : actions.includes(one),
+    );
+    updateDraftScene(scene, { task: next.length === 0 ? rest : { ...rest, actions: next } });
+  };
   return (
     <section className="stack indented">
       <LessonTextField
@@ -65,11 +85,33 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
           updateDraftScene(scene, { task: limit === 0 ? rest : { ...rest, atMost: limit } });
         }}
       />
+      <details className="disclosure">
+        <summary>{t('writing.actions')}</summary>
+        <p className="note">{t('writing.actionsHint')}</p>
+        <div className="row row--loose" role="group" aria-label={t('writing.actions')}>
+          {TASK_ACTION_KINDS.map((kind) => (
+            <Checkbox
+              key={kind}
+              label={t(ACTION_LABEL_KEYS[kind] ?? `do.${kind}`)}
+              checked={actions.includes(kind)}
+              onChange={(isOffered) => setOffered(kind, isOffered)}
+            />
+          ))}
+        </div>
+      </details>
       <LessonTextField
         label={t('writing.hint')}
         value={hint}
         onType={(newText) => change({ hint: newText }, true)}
       />
+      {(offersAnotherHint ? [...moreHints, ''] : moreHints).map((more, at) => (
+        <LessonTextField
+          key={at}
+          label={t('writing.moreHint', { number: at + 2 })}
+          value={more}
+          onType={(newText) => change({ moreHints: moreHints.toSpliced(at, 1, newText) }, true)}
+        />
+      ))}
       <LessonTextField
         label={t('writing.because')}
         value={done}

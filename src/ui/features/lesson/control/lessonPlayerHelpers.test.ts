@@ -5,7 +5,6 @@
 import { describe, expect, it } from 'vitest';
 import { looksLikeLessonDocument } from '../../../../scenario/parsing/detectDocument';
 import { buildLessonSceneScenario } from './sceneRun';
-import { getTaskEndMessageKey } from './sceneProgress';
 import { createLessonStore, shouldPlayAfterCommand } from '../../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
@@ -92,14 +91,6 @@ describe("a scene's scenario", () => {
     );
     expect(buildLessonSceneScenario(scenario, {}, null).untilMs).toBe(9000);
   });
-});
-
-it('does not fail a task while the run is only waiting for the user', () => {
-  const end = (reason: 'quiet' | 'held' | 'until') => ({ reason, us: 1, detail: '' });
-  expect(getTaskEndMessageKey(end('quiet'), true)).toBe('lesson.still');
-  expect(getTaskEndMessageKey(end('held'), true)).toBe('lesson.still');
-  expect(getTaskEndMessageKey(end('quiet'), false)).toBe('lesson.over');
-  expect(getTaskEndMessageKey(end('until'), true)).toBe('lesson.over');
 });
 
 describe('after a command', () => {

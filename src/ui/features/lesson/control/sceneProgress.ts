@@ -6,7 +6,7 @@ import {
   findSceneEnd,
   seekSessionToPosition,
 } from '../../../../lessons';
-import type { Playhead, RunEndInfo } from '../../../../session/types';
+import type { Playhead } from '../../../../session/types';
 import type { App } from '../../../state/context/appContext';
 import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
@@ -19,16 +19,6 @@ export function getLessonTaskState({ session, stores }: App): LessonTaskProgress
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return null;
   return evaluateLessonTask(session, task, run.from, isAtRunEnd(session));
-}
-
-/**
- * Returns the i18n key of the message shown when a run ends without solving the task. The message
- * reports failure only if the learner can do nothing more. `mayAct` is true if the task allows
- * another change.
- */
-export function getTaskEndMessageKey(ended: RunEndInfo | null, mayAct: boolean): string {
-  const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
-  return isIdle && mayAct ? 'lesson.still' : 'lesson.over';
 }
 
 /** True if the computed run solves the task, regardless of the playhead position. */

@@ -26,6 +26,7 @@ import { LessonText } from './LessonText';
 import { getOptionLetter } from '../../../../lessons/answerOptionLetters';
 import { useFitFontSize } from './useFitFontSize';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
+import { PresentedTask } from './PresentedTask';
 import './presentedLesson.css';
 
 /** A scene with more words than this gets a wider column. */
@@ -88,6 +89,7 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
           </>
         )}
       </div>
+      {scene?.task !== undefined && <PresentedTask activeLesson={activeLesson} />}
     </section>
   );
 }

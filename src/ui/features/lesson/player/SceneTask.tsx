@@ -1,10 +1,11 @@
 /**
- * A scene's task: instructions, changes used, an optional hint and, once solved, why the solution
- * works. The learner can submit any started attempt.
+ * A scene's task: instructions, actions, hints, feedback on the attempt and, once solved, why the
+ * solution works. The learner can submit any started attempt.
  */
 import { Lightbulb } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, LessonTask } from '../../../../lessons';
 import { openGradingPage } from '../../../state/actions/openGradingPage';
@@ -14,8 +15,7 @@ import { useComparison } from '../../../state/context/currentMode';
 import { useLessonLayout } from '../../../state/context/lessonLayout';
 import { FaultButtons } from '../../actions/FaultButtons';
 import { Button } from '../../../components/Button';
-import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
-import { getTaskEndMessageKey, getLessonTaskState } from '../control/sceneProgress';
+import { getLessonTaskState } from '../control/sceneProgress';
 import { TaskSubmission } from './TaskSubmissionForm';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isBuiltInLesson } from '../../../state/stores/lessonProgress';
@@ -25,6 +25,12 @@ import { isHomework, isVaryingScene } from '../control/sceneDisplayRules';
 import { AnswerVerdict } from './AnswerVerdict';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import { useKeptState } from '../../../lib/useKeptState';
+import { listTaskHints } from '../../../../lessons/listTaskHints';
+import { ActionButton } from '../../actions/ActionButton';
+import { AttemptFeedback } from './AttemptFeedback';
+import { TaskActionButtons } from './TaskActionButtons';
+import { useAttemptReport } from './useAttemptReport';
+import './task.css';
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -32,21 +38,25 @@ interface Props {
   readonly task: LessonTask;
 }
 
-const openHints = new WeakMap<object, boolean>();
+/** By task, so that the hints stay for another try. */
+const hintCounts = new WeakMap<object, number>();
 const openSubmissions = new WeakMap<object, boolean>();
 
 export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const [isHinted, setHinted] = useKeptState(openHints, run, false);
+  const [hintCount, setHintCount] = useKeptState(hintCounts, task, 0);
   const [isSubmitting, setSubmitting] = useKeptState(openSubmissions, run, false);
   useSessionTick();
   useLayoutFlag('task-controls');
-  const { acts: count = 0, met = false } = getLessonTaskState(app) ?? {};
+  const { acts: count = 0 } = getLessonTaskState(app) ?? {};
   const { phase, solved, loaded } = activeLesson;
-  const { hint, atMost: most } = task;
+  const { actions, atMost: most } = task;
+  const hints = listTaskHints(task);
+  const hasMoreHints = hintCount < hints.length;
   const isDone = phase === 'seen';
-  const isOver = isAtRunEnd(app.session);
+  const report = useAttemptReport(activeLesson);
+  const verdict = report?.verdict;
   const hasStarted = app.session.commands.some(({ origin }) => origin === 'hand');
   // Treat a teacher's own lesson as an assignment that expects a submitted answer. Built-in lessons
   // are mostly for self-study.
@@ -59,27 +69,33 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   // In any other task, a primary button would suggest a solution.
   const namesCrashButton = task.text.includes(t('faults.crash'));
   const status = useRef<HTMLDivElement>(null);
+  const lastHint = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if ((isDone || met || isHinted || (isOver && hasStarted)) && status.current !== null)
+    if ((isDone || verdict !== undefined) && status.current !== null)
       scrollLessonTo(status.current);
-  }, [hasStarted, isDone, isOver, met, isHinted]);
+  }, [isDone, verdict]);
+  const showNextHint = (): void => {
+    flushSync(() => setHintCount(hasMoreHints ? hintCount + 1 : 0));
+    if (lastHint.current !== null) scrollLessonTo(lastHint.current);
+  };
   return (
     <>
       <div className="lesson__task">
         <p dir="auto" className="lesson__ask" id="lesson-task">
           <LessonText text={run.fill(task.text)} />
         </p>
-        {layout === 'focused' && comparison === null && (
+        {actions === undefined && layout === 'focused' && comparison === null && (
           <FaultButtons offersRestart isCrashPrimary={namesCrashButton && !hasStarted} />
         )}
-        {!isDone && hint !== undefined && (
-          <Button
-            className="lesson__hint"
-            icon={Lightbulb}
-            expanded={isHinted}
-            onPress={() => setHinted(!isHinted)}
-          >
-            {t('lesson.hint')}
+        {actions !== undefined && !isDone && verdict !== 'failed' && (
+          <TaskActionButtons kinds={actions} />
+        )}
+        {actions !== undefined && !isDone && hasStarted && <ActionButton action="undo" showLabel />}
+        {!isDone && hints.length > 0 && (
+          <Button className="lesson__hint" icon={Lightbulb} onPress={showNextHint}>
+            {hasMoreHints
+              ? t(hintCount === 0 ? 'lesson.hint' : 'task.nextHint')
+              : t('task.hideHints', { count: hintCount })}
           </Button>
         )}
       </div>
@@ -95,16 +111,17 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
             <LessonText text={solved} />
           </p>
         )}
-        {!isDone && !met && !isOver && hasStarted && <p>{t('lesson.notYet')}</p>}
-        {!isDone && met && <p>{t('lesson.tooMany')}</p>}
-        {!isDone && !met && isOver && (
-          <p>{t(getTaskEndMessageKey(app.session.ended, most === undefined || count < most))}</p>
-        )}
-        {isHinted && !isDone && hint !== undefined && (
-          <p dir="auto">
+        {report !== null && <AttemptFeedback report={report} />}
+      </div>
+      <div className="task-hints" aria-live="polite">
+        {hints.slice(0, isDone ? 0 : hintCount).map((hint, at) => (
+          <p key={at} dir="auto" ref={at === hintCount - 1 ? lastHint : null}>
+            {hints.length > 1 && (
+              <strong>{t('task.hintPlace', { at: at + 1, of: hints.length })} </strong>
+            )}
             <LessonText text={run.fill(hint)} />
           </p>
-        )}
+        ))}
       </div>
       {canSubmit && (hasStarted || isDone) && !showsSubmission && (
         <Button variant="link" onPress={() => setSubmitting(true)}>

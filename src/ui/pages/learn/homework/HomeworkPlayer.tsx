@@ -14,6 +14,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { AnswerField } from '../../../features/lesson/player/AnswerField';
 import { goToLessonScene } from '../../../features/lesson/control/lessonController';
 import { exitLesson } from '../../../features/lesson/control/lessonMode';
+import { retryTask } from '../../../features/lesson/control/retryTask';
 import { LessonHeader } from '../../../features/lesson/player/LessonHeader';
 import { ExploreButton } from '../../../features/lesson/player/LessonPlayerPanel';
 import { LessonText } from '../../../features/lesson/player/LessonText';
@@ -191,14 +192,7 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
         </Button>
       )}
       {scene?.scene.task !== undefined && (
-        <Button
-          label={t('student.clearAttempt')}
-          icon={RotateCcw}
-          onPress={() => {
-            saveWork(scene, { attempt: undefined });
-            goToLessonScene(app, at);
-          }}
-        >
+        <Button label={t('student.clearAttempt')} icon={RotateCcw} onPress={() => retryTask(app)}>
           {t('lesson.againShort')}
         </Button>
       )}

@@ -1,0 +1,36 @@
+/** The actions of a presented task, and the feedback on an attempt that does not solve it. */
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { useApp } from '../../../state/context/appContext';
+import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { AttemptFeedback } from './AttemptFeedback';
+import { TaskActionButtons } from './TaskActionButtons';
+import { useAttemptReport } from './useAttemptReport';
+
+export function PresentedTask({
+  activeLesson,
+}: {
+  readonly activeLesson: ActiveLesson;
+}): ReactNode {
+  const { session, stores } = useApp();
+  const report = useAttemptReport(activeLesson);
+  const playing = useStore(stores.player, (state) => state.playing);
+  // An action pauses the run for the class to predict, so the report waits until it plays on.
+  const [playedRevision, setPlayedRevision] = useState(-1);
+  const hasPlayed = playedRevision === session.revision;
+  if (!hasPlayed && (playing || isAtRunEnd(session))) setPlayedRevision(session.revision);
+  const { run, phase } = activeLesson;
+  if (phase !== 'stands' && phase !== 'plays') return null;
+  const actions = run?.scene.scene.task?.actions;
+  const shown = hasPlayed && report?.verdict !== 'willSolve' ? report : null;
+  return (
+    <div className="presented-task">
+      {actions !== undefined && shown?.verdict !== 'failed' && (
+        <TaskActionButtons kinds={actions} />
+      )}
+      <div role="status">{shown !== null && <AttemptFeedback report={shown} />}</div>
+    </div>
+  );
+}
