@@ -22,7 +22,7 @@ test('each page has its URL and title, and keeps what it had open', async ({ pag
   await expect(page).toHaveURL(/#learn$/);
   await expect(page).toHaveTitle('Learn – Conclave');
   await learn.openActivity('Bully', 'Lesson: The Bully algorithm');
-  await lesson.skip.click();
+  await lesson.leaveScene();
   await expect(page).toHaveURL(/#learn=bully$/);
   await new TeachPage(conclave).open();
   await expect(page).toHaveTitle('Teach – Conclave');
@@ -30,7 +30,7 @@ test('each page has its URL and title, and keeps what it had open', async ({ pag
   await conclave.goToPage('Simulate');
   await conclave.expectCrashed(leader);
   await conclave.goToPage('Learn');
-  await expect(lesson.sceneList).toHaveText('2 of 4');
+  await expect(lesson.sceneList).toHaveText(/^2 of /);
   await conclave.goToPage('Code');
   await expect(page).toHaveURL(/#code$/);
   await expect(page).toHaveTitle('Code – Conclave');
@@ -46,9 +46,10 @@ test('each page has its URL and title, and keeps what it had open', async ({ pag
     await conclave.expectPage(name);
   }
   await page.reload();
-  await expect(lesson.sceneList).toHaveText('2 of 4');
+  await expect(lesson.sceneList).toHaveText(/^2 of /);
   await page.goBack();
-  await expect(learn.nextCard).toContainText('Unit 3, scene 2 of 4');
+  await expect(learn.nextCard).toContainText('Unit 2, scene 2 of ');
+  await expect(learn.unit('Bully')).toContainText('Started');
   await page.goBack();
   await conclave.expectCrashed(leader);
 
@@ -66,13 +67,13 @@ test(
     const [learn, lesson] = [new LearnPage(conclave), new LessonPage(conclave)];
     await conclave.open('#learn=bully');
     await lesson.sceneList.click();
-    await page.getByRole('menuitemradio', { name: /^4\./ }).click();
-    await expect(lesson.sceneList).toHaveText('4 of 4');
+    await page.getByRole('menuitemradio').last().click();
+    await expect(lesson.sceneList).toHaveText(/^(\d+) of \1$/);
     await lesson.leaveScene();
     await expect(lesson.nextActivities).toHaveText([
       'Practice: Bully',
       /^Lab: Bully/,
-      /^Next lesson: Omega/,
+      /^Next lesson: .*Ring/,
     ]);
     await lesson.nextActivities.first().click();
     await expect(page).toHaveURL(/#practice=bully&instance=/);
@@ -80,18 +81,20 @@ test(
     await expect(lesson.nextActivities, 'Back leads to the end of the lesson').toHaveCount(3);
     await lesson.exit.click();
 
-    await expect(learn.unit('Bully')).toContainText('1 of 6 done');
+    await expect(learn.unit('Bully')).toContainText('1 of 4 done');
+    await expect(learn.nextCard).toContainText('Practice: Bully');
     await learn.openActivity('Bully', /^Textbook: Bully/);
     await new OverviewPanel(conclave).showAnswer.click();
     await expect(lesson.nextActivities.first()).toHaveText('Lab: Bully election');
     await page.goBack();
     await expect(learn.activity(/^Textbook: Bully.*, done$/)).toBeVisible();
+    await expect(learn.nextCard).toContainText('Lab: Bully election');
 
     await learn.activity('Lesson: The Bully algorithm, done').click();
-    await expect(lesson.sceneList).toHaveText('1 of 4');
+    await expect(lesson.sceneList).toHaveText(/^1 of /);
     await lesson.exit.click();
     await expect(learn.unit('Bully'), 'a second reading keeps it done').toContainText(
-      '2 of 6 done',
+      '2 of 4 done',
     );
   },
 );
@@ -117,7 +120,7 @@ test(
     await new OverviewPanel(conclave).showAnswer.click();
     await expect(new LessonPage(conclave).nextActivities.first()).toHaveText('Lab: Bully election');
     await setUrlFragment(page, '#learn');
-    await expect(learn.unit('Bully')).toContainText('1 of 6 done');
+    await expect(learn.unit('Bully')).toContainText('1 of 4 done');
   },
 );
 
@@ -147,6 +150,7 @@ test(
     await expect(page).toHaveURL(/#lecture=2$/);
     await page.keyboard.press('f');
     await expect(new PresentationPage(conclave).toolbar).toHaveCount(0);
+    await lesson.goToScene('Concurrent initiators');
     await expect(async () => {
       // With the focus in the lesson's text, the key would scroll it.
       await clearFocus(page);
@@ -155,7 +159,7 @@ test(
     }).toPass({ timeout: 20_000 });
     await lesson.sceneList.click();
     await expect(page.getByRole('menu').getByRole('group')).toHaveCount(3);
-    await page.getByRole('menuitemradio', { name: '9. Electing a coordinator' }).click();
+    await page.getByRole('menuitemradio', { name: 'Electing a coordinator' }).click();
     await expect(lesson.title).toHaveText('Electing a coordinator');
     await lesson.exit.click();
 

@@ -7,21 +7,26 @@ export interface SyllabusTopic {
   /** The ID of the practice template and of the textbook exercise to start with. The algorithm's others follow. */
   readonly practice?: string;
   readonly textbook?: string;
-  /** An algorithm without a lesson, whose practice and exercises follow the topic's own. */
-  readonly related?: string;
   readonly lab?: { readonly id: string; readonly minutes: number };
-  /** The title of the scene that the topic's picture shows, if that is not the first scene. */
+  /** The title of the scene that the topic's picture shows, if that is not the first question. */
   readonly cover?: string;
 }
 
 export interface SyllabusUnit {
+  /** The heading that the unit shares with its neighbors. */
+  readonly part: string;
   readonly title: string;
   readonly summary: string;
   readonly topics: readonly SyllabusTopic[];
 }
 
+const FIVE = 'The five main algorithms';
+const SYSTEMS = 'Real systems and their theory';
+const FURTHER = 'Further reading';
+
 export const SYLLABUS: readonly SyllabusUnit[] = [
   {
+    part: FIVE,
     title: 'Why elect a leader?',
     summary: 'Terms, quorums, partitions and fencing',
     topics: [
@@ -34,29 +39,9 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
     ],
   },
   {
-    title: 'Rings',
-    summary: 'Counting messages and breaking symmetry',
-    topics: [
-      {
-        lesson: 'ring',
-        summary: 'Nodes know only their neighbor',
-        practice: 'ring-chang-roberts',
-        textbook: 'ring/coulouris',
-        lab: { id: 'ring', minutes: 45 },
-      },
-      { lesson: 'ring-highest-id', summary: 'One message collects the highest ID' },
-      { lesson: 'franklin', summary: 'O(n log n) on a two-way ring' },
-      {
-        lesson: 'ring-hirschberg-sinclair',
-        summary: 'Why n log n messages are needed',
-        practice: 'ring-hirschberg-sinclair',
-      },
-      { lesson: 'itai-rodeh', summary: 'What if the nodes have no IDs?' },
-    ],
-  },
-  {
-    title: 'Bully and failure detectors',
-    summary: 'Crashes, timeouts and Omega',
+    part: FIVE,
+    title: 'Bully',
+    summary: 'Ask every higher node, and wait',
     topics: [
       {
         lesson: 'bully',
@@ -64,27 +49,57 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         textbook: 'bully/tanenbaum',
         lab: { id: 'bully', minutes: 90 },
       },
-      { lesson: 'successor-watch', summary: 'Each node watches the next higher ID' },
-      { lesson: 'omega', summary: 'Eventual leaders, and the FLP result' },
     ],
   },
   {
-    title: 'General networks',
-    summary: 'FloodMax, echo, trees and wireless',
+    part: FIVE,
+    title: 'Ring',
+    summary: 'Pass the IDs around, and count messages',
     topics: [
-      { lesson: 'floodmax', summary: 'Flood the highest ID, round by round' },
       {
-        lesson: 'echo',
-        summary: 'Competing waves, of which one returns',
-        lab: { id: 'echo-election', minutes: 60 },
+        lesson: 'ring-highest-id',
+        summary: 'One message collects the highest ID',
+        practice: 'ring-highest-id',
+        cover: 'A network partition',
       },
-      { lesson: 'tree', summary: 'From the leaves to the middle and back' },
-      { lesson: 'wireless', summary: 'Elect the node with the best resources' },
+      {
+        lesson: 'ring',
+        summary: 'Nodes know only their neighbor',
+        practice: 'ring-chang-roberts',
+        textbook: 'ring/coulouris',
+        lab: { id: 'ring', minutes: 45 },
+      },
     ],
   },
   {
+    part: FIVE,
+    title: 'Successor watch',
+    summary: 'ZooKeeper’s way to avoid a flood of messages',
+    topics: [
+      {
+        lesson: 'successor-watch',
+        summary: 'Each node watches the next higher ID',
+        cover: 'A network partition',
+      },
+    ],
+  },
+  {
+    part: FIVE,
+    title: 'Chubby voting',
+    summary: 'Majorities, promises and leases',
+    topics: [
+      {
+        lesson: 'chubby-voting',
+        summary: 'A majority grants a lease',
+        practice: 'chubby',
+        cover: 'A network partition',
+      },
+    ],
+  },
+  {
+    part: FIVE,
     title: 'Raft',
-    summary: 'Votes, logs, and why every rule matters',
+    summary: 'Terms, random timeouts and logs',
     topics: [
       {
         lesson: 'raft',
@@ -93,40 +108,22 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         lab: { id: 'raft-election', minutes: 120 },
         cover: 'Split vote',
       },
-      {
-        lesson: 'course/7-why-every-rule-matters',
-        summary: 'Remove a rule and see what breaks',
-        cover: 'Count each voter once',
-      },
     ],
   },
   {
-    title: 'Consensus and consistency',
-    summary: 'Paxos, Fast Leader Election, CAP, stale reads',
+    part: FIVE,
+    title: 'Compare all five',
+    summary: 'The same faults, side by side',
     topics: [
       {
-        lesson: 'paxos',
-        summary: 'Ballots, promises and dueling proposers',
-        cover: 'Dueling proposers',
+        lesson: 'course/compare-all-five',
+        summary: 'Who keeps one leader, and at what price?',
+        cover: 'The leader is cut off',
       },
-      {
-        lesson: 'zookeeper-fle',
-        summary: 'The server with the newest data wins',
-        textbook: 'zookeeper-fle/by-zxid',
-      },
-      {
-        lesson: 'course/6-consensus-consistency-availability',
-        summary: 'What users experience during a partition',
-        cover: 'A partition: choosing availability',
-      },
-      {
-        lesson: 'course/4-reads-from-an-old-leader',
-        summary: 'When a leader may answer on its own',
-      },
-      { lesson: 'course/5-what-a-leader-costs', summary: 'The drawbacks of a single leader' },
     ],
   },
   {
+    part: SYSTEMS,
     title: 'Leases and coordination services',
     summary: 'Znodes, locks, etcd, Consul, Kubernetes',
     topics: [
@@ -141,11 +138,72 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         cover: 'Partitioned leader',
       },
       { lesson: 'course/3-the-herd', summary: 'When every waiting client wakes up' },
-      { lesson: 'chubby-voting', summary: 'A majority grants a lease' },
       { lesson: 'chubby', summary: 'Google’s lock service', cover: 'A partitioned primary' },
       { lesson: 'etcd', summary: 'The oldest key leads', cover: 'Split brain after a pause' },
       { lesson: 'consul', summary: 'A lock that is tied to a session' },
       { lesson: 'kubernetes', summary: 'One record, renewed by its holder', cover: 'Leader crash' },
+    ],
+  },
+  {
+    part: SYSTEMS,
+    title: 'Consensus and consistency',
+    summary: 'Paxos, Omega, CAP, and why every rule matters',
+    topics: [
+      {
+        lesson: 'paxos',
+        summary: 'Ballots, promises and dueling proposers',
+        cover: 'Dueling proposers',
+      },
+      {
+        lesson: 'zookeeper-fle',
+        summary: 'The server with the newest data wins',
+        textbook: 'zookeeper-fle/by-zxid',
+      },
+      {
+        lesson: 'course/7-why-every-rule-matters',
+        summary: 'Remove a rule and see what breaks',
+        cover: 'Count each voter once',
+      },
+      { lesson: 'omega', summary: 'Eventual leaders, and the FLP result' },
+      {
+        lesson: 'course/6-consensus-consistency-availability',
+        summary: 'What users experience during a partition',
+        cover: 'A partition: choosing availability',
+      },
+      {
+        lesson: 'course/4-reads-from-an-old-leader',
+        summary: 'When a leader may answer on its own',
+      },
+      { lesson: 'course/5-what-a-leader-costs', summary: 'The drawbacks of a single leader' },
+    ],
+  },
+  {
+    part: FURTHER,
+    title: 'Other rings',
+    summary: 'Fewer messages, and breaking symmetry',
+    topics: [
+      { lesson: 'franklin', summary: 'O(n log n) on a two-way ring' },
+      {
+        lesson: 'ring-hirschberg-sinclair',
+        summary: 'Why n log n messages are needed',
+        practice: 'ring-hirschberg-sinclair',
+      },
+      { lesson: 'itai-rodeh', summary: 'What if the nodes have no IDs?' },
+    ],
+  },
+  {
+    part: FURTHER,
+    title: 'General networks',
+    summary: 'FloodMax, echo, trees and wireless',
+    topics: [
+      { lesson: 'floodmax', summary: 'Flood the highest ID, round by round' },
+      {
+        lesson: 'echo',
+        summary: 'Competing waves, of which one returns',
+        lab: { id: 'echo-election', minutes: 60 },
+      },
+      { lesson: 'tree', summary: 'From the leaves to the middle and back' },
+      { lesson: 'wireless', summary: 'Elect the node with the best resources' },
     ],
   },
 ];

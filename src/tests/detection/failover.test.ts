@@ -57,7 +57,7 @@ test.for(exercises)('$id elects another leader', async ({ scenario }) => {
 });
 
 const scenes = await Promise.all(
-  LECTURES.flatMap(({ lessons }) => lessons).map(async (id) =>
+  [...new Set(LECTURES.flatMap(({ lessons }) => lessons))].map(async (id) =>
     (await loadBuiltInLesson(id)).scenes.map((scene, index) => ({ id, index, scene })),
   ),
 );

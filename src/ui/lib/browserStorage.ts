@@ -13,6 +13,7 @@ export type StorageKey =
   | 'work'
   | 'kept'
   | 'lessons'
+  | 'latestActivity'
   | 'name'
   | 'courseSite'
   | 'programLanguage'

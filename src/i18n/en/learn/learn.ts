@@ -1,7 +1,7 @@
 /** English texts for the Learn page, and for links to built-in material. */
 export const learnTexts = {
   'learn.title': 'Leader election',
-  'learn.intro': 'Seven units, from a first vote to Kubernetes.',
+  'learn.intro': 'Five algorithms, and the systems built on them.',
   'learn.units': 'Units',
   'learn.position': 'Unit {{unit}}, scene {{at}} of {{of}}',
   'learn.length': 'Unit {{unit}}, about {{minutes}} minutes',
@@ -10,6 +10,8 @@ export const learnTexts = {
   'learn.finished': 'You have finished every lesson',
   'learn.finishedNext': 'Practice for the exam',
   'learn.complete': 'Complete',
+  'learn.started': 'Started',
+  'learn.scene': 'scene\u00a0{{at}}\u00a0of\u00a0{{of}}',
   'learn.done': '{{done}} of {{all}} done',
   'learn.lessons_one': '{{count}} lesson',
   'learn.lessons_other': '{{count}} lessons',

@@ -1,7 +1,9 @@
 /** English texts for the Teach page. */
 export const teachTexts = {
-  'teach.title': 'Two-week plan',
-  'teach.intro': 'Four lectures with speaker notes, one homework and one lab.',
+  'teach.title': 'Ready to teach',
+  'teach.intro': 'One lecture on the five main algorithms, or two weeks with homework and a lab.',
+  'teach.oneClass': 'One class',
+  'teach.overview': 'Lecture, about {{minutes}} min in class',
   'teach.week': 'Week',
   'teach.lecture': 'Lecture {{id}}, about {{minutes}} min in class',
   'teach.of': '{{action}}: {{title}}',

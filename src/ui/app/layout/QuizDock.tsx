@@ -10,18 +10,17 @@ import { useApp } from '../../state/context/appContext';
 import { isPlainMode } from '../../state/modes/modeTransitions';
 import { closeQuiz, useIsQuizOpen } from '../../state/stores/quizStore';
 import { isScormPackage } from '../../lib/detectHosting';
-import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+import { useIsFirstScreen } from '../../state/context/useIsFirstScreen';
 
 export function QuizTab(): ReactNode {
   const { t } = useTranslation();
   const isOpen = useIsQuizOpen();
   const { session, stores, mode } = useApp();
   const isPlain = useStore(mode, isPlainMode);
-  const isDefaultRun = useStore(stores.player, () => session.scenario === DEFAULT_SCENARIO);
+  const isFirstScreen = useIsFirstScreen();
   const isOffered = useStore(stores.player, () => hasQuiz(session.scenario.algorithm));
   const hasDetails = useStore(stores.view, ({ panel }) => panel !== null);
-  // The first screen has no room for another control, so only its Analyze menu offers the quiz.
-  if (!isPlain || !isOffered || isScormPackage || (isDefaultRun && hasDetails && !isOpen))
+  if (!isPlain || !isOffered || isScormPackage || (isFirstScreen && hasDetails && !isOpen))
     return null;
   return (
     <ActionButton

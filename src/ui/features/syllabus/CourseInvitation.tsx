@@ -2,14 +2,13 @@
 import { ArrowRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
-import { lessonProgressStore } from '../../state/stores/lessonProgress';
+import { useIsFirstScreen } from '../../state/context/useIsFirstScreen';
 import { MaterialLink } from './MaterialLink';
 import './courseInvitation.css';
 
 export function CourseInvitation(): ReactNode {
   const { t } = useTranslation();
-  if (useStore(lessonProgressStore).places.length > 0) return null;
+  if (!useIsFirstScreen()) return null;
   return (
     <MaterialLink className="course-invitation" to={{ kind: 'lesson', id: 'course/1-start-here' }}>
       <span>

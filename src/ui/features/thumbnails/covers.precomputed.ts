@@ -9,7 +9,9 @@ import { simulateScene } from './simulateToThumbnailMoment';
 export const lessonCovers: Record<string, SvgShape> = {};
 for (const { lesson, cover } of SYLLABUS.flatMap(({ topics }) => topics)) {
   const { scenes } = await loadBuiltInLesson(lesson);
-  const shown = scenes.find(({ scene }) => cover === undefined || scene.title === cover);
+  const shown = scenes.find(({ scene }) =>
+    cover === undefined ? scene.ask : scene.title === cover,
+  );
   if (shown === undefined) throw new Error(`The lesson ${lesson} has no scene “${cover}”`);
   lessonCovers[lesson] = drawThumbnail(simulateScene(shown));
 }

@@ -5,6 +5,7 @@ import { closeDialogAndFocusCaption } from '../actions/closeDialog';
 import type { App } from '../context/appContext';
 import type { BrowserHistoryMode } from '../context/runOpenSaveApiTypes';
 import { pageStore } from '../stores/globalUiStore';
+import { markAsLatest } from '../stores/latestActivity';
 import type { ExampleScenario } from './scenarios.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
 import type { Commit } from '../context/routerTypes';
@@ -24,7 +25,7 @@ export const findTextbookExercise = (about: string): ExampleScenario | undefined
   exampleScenarios.find((one) => one.citation && describeExample(one) === about);
 
 /** Embeds the scenario's title, description and source, so that share links include them. */
-function loadExample(
+async function loadExample(
   app: App,
   example: ExampleScenario,
   historyMode: BrowserHistoryMode,
@@ -35,7 +36,11 @@ function loadExample(
   // The Overview has an exercise's question and its answer.
   const showsOverview = citation && !pageStore.getState().present;
   const options = { historyMode, ...(showsOverview && { panel: 'overview' as const }) };
-  return loadScenario(app, described, 'start', options);
+  const commit = await loadScenario(app, described, 'start', options);
+  return () => {
+    if (citation) markAsLatest({ kind: 'scenario', id: example.id });
+    commit();
+  };
 }
 
 export async function openExampleScenario(app: App, example: ExampleScenario): Promise<void> {

@@ -3,8 +3,8 @@ import { findAssignment } from '../../../assignments/assignmentCatalog';
 import type { LessonCatalogEntry } from '../../../lessons/lessonCatalog';
 import { loadLessonCatalog, loadPracticeCatalog } from '../../../lessons/lessonCatalog';
 import type { Lecture } from '../../../lessons/lectures';
-import { LECTURES } from '../../../lessons/lectures';
-import type { SyllabusTopic } from '../../../lessons/syllabus';
+import { LECTURES, loadLectureScenes } from '../../../lessons/lectures';
+import type { SyllabusTopic, SyllabusUnit } from '../../../lessons/syllabus';
 import { SYLLABUS } from '../../../lessons/syllabus';
 import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import type { Material } from '../../../scenario/links/shortLinks';
@@ -25,19 +25,17 @@ export interface Topic {
   readonly activities: readonly Activity[];
 }
 
-export interface Unit {
-  readonly title: string;
-  readonly summary: string;
+export interface Unit extends Omit<SyllabusUnit, 'topics'> {
   readonly topics: readonly Topic[];
 }
 
-export interface PlannedLecture extends Omit<Lecture, 'lessons'> {
+export interface PlannedLecture extends Pick<Lecture, 'id' | 'title'> {
   readonly lessons: readonly Activity[];
   readonly minutes: number;
 }
 
 const WORDS_PER_MINUTE = 100;
-const MINUTES = { scene: 0.5, question: 2, exercise: 5, presentedScene: 2.5 };
+const MINUTES = { scene: 0.5, question: 2, exercise: 5, presentedStep: 0.5, presentedScene: 2.5 };
 
 const lessons = await loadLessonCatalog();
 const templates = await loadPracticeCatalog();
@@ -63,7 +61,6 @@ function selectItems<T extends { readonly id: string; readonly algorithm: string
   return [
     ...items.filter(({ id }) => id === topic[key]),
     ...items.filter((item) => item.algorithm === topic.lesson && isUnnamed(item)),
-    ...items.filter((item) => item.algorithm === topic.related),
   ];
 }
 
@@ -107,10 +104,17 @@ export const units: readonly Unit[] = SYLLABUS.map((unit) => ({
   topics: unit.topics.map(toTopic),
 }));
 
-export const lectures: readonly PlannedLecture[] = LECTURES.map((lecture) => {
-  const parts = lecture.lessons.map((id) =>
-    toLessonActivity(lessons.find((one) => one.id === id)!),
+async function planLecture(lecture: Lecture): Promise<PlannedLecture> {
+  const { lesson } = await loadLectureScenes(lecture);
+  const minutes = lesson.scenes.map(({ ask, task, rules }) =>
+    ask || task || rules ? MINUTES.presentedScene : MINUTES.presentedStep,
   );
-  const scenes = parts.reduce((sum, { steps }) => sum + steps, 0);
-  return { ...lecture, lessons: parts, minutes: roundUp(scenes * MINUTES.presentedScene) };
-});
+  return {
+    id: lecture.id,
+    title: lecture.title,
+    lessons: lecture.lessons.map((id) => toLessonActivity(lessons.find((one) => one.id === id)!)),
+    minutes: roundUp(minutes.reduce((sum, one) => sum + one)),
+  };
+}
+
+export const lectures: readonly PlannedLecture[] = await Promise.all(LECTURES.map(planLecture));

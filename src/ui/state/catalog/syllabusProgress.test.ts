@@ -4,10 +4,17 @@ import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { formatShortLink, parseShortLink } from '../../../scenario/links/shortLinks';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import { completedInThisTab } from '../stores/completedActivities';
+import { markAsLatest } from '../stores/latestActivity';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import { builtInLessons, practiceTopics } from './lessons.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
-import { findTopicToContinue, listNextActivities, topics } from './syllabusProgress';
+import {
+  findActivityToContinue,
+  findLessonToContinue,
+  getShareDone,
+  listNextActivities,
+  topics,
+} from './syllabusProgress';
 
 installFakeBrowser();
 const before = lessonProgressStore.getState();
@@ -36,10 +43,10 @@ it('gives each activity a short link that leads back to it', () => {
 it('continues with the lesson that was left unfinished, or else the first incomplete one', () => {
   const continueWith = (places: typeof before.places) => {
     lessonProgressStore.setState({ places });
-    return findTopicToContinue()?.lesson.id;
+    return findLessonToContinue()?.id;
   };
   expect(continueWith([])).toBe('course/1-start-here');
-  expect(continueWith([finish('course/1-start-here'), finish('franklin')])).toBe('ring');
+  expect(continueWith([finish('course/1-start-here'), finish('franklin')])).toBe('bully');
   expect(continueWith([{ id: 'paxos', at: 1, of: 5 }, finish('ring')])).toBe('paxos');
   expect(continueWith(topics.map(({ lesson }) => finish(lesson.id)))).toBeUndefined();
 });
@@ -51,8 +58,26 @@ it('offers the rest of the topic and the next incomplete lesson, also after the 
   expect(listNext({ kind: 'lesson', id: 'ring' })).toEqual([
     'practice ring-chang-roberts',
     'assignment ring',
-    'lesson ring-hirschberg-sinclair',
+    'lesson successor-watch',
   ]);
   expect(listNext({ kind: 'practice', id: 'ring-list' })[0]).toBe('scenario ring/coulouris');
-  expect(listNext({ kind: 'lesson', id: 'kubernetes' })).toEqual(['lesson ring']);
+  expect(listNext({ kind: 'lesson', id: 'wireless' }).at(-1)).toBe('lesson bully');
+});
+
+it('goes on from the latest activity, whatever was left unfinished before it', () => {
+  lessonProgressStore.setState({ places: [{ id: 'paxos', at: 1, of: 5 }, finish('bully')] });
+  expect(findActivityToContinue()).toMatchObject({ kind: 'practice', id: 'bully' });
+  for (const latest of [
+    { kind: 'assignment', id: 'ring' },
+    { kind: 'lesson', id: 'paxos' },
+  ] as const) {
+    markAsLatest(latest);
+    expect(findActivityToContinue()).toMatchObject(latest);
+  }
+});
+
+it('counts an unfinished lesson by its scenes', () => {
+  const [first, second] = topics.map(({ lesson }) => ({ ...lesson, steps: 10 }));
+  lessonProgressStore.setState({ places: [finish(first!.id), { id: second!.id, at: 5, of: 10 }] });
+  expect(getShareDone([first!, second!])).toBe(0.75);
 });

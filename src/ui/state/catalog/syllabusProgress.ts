@@ -1,6 +1,7 @@
 /** Where the user is in the syllabus, and what comes next. */
 import type { Material } from '../../../scenario/links/shortLinks';
 import { isCompleted } from '../stores/completedActivities';
+import { readLatestActivity } from '../stores/latestActivity';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import type { Activity, Topic } from './syllabus.precomputed';
 import { units } from './syllabus.precomputed';
@@ -12,15 +13,15 @@ export const listMainActivities = ({ activities }: Topic): readonly Activity[] =
   activities.filter(({ kind }, at) => kind !== activities[at - 1]?.kind);
 
 /**
- * Returns the topic whose lesson the user last left unfinished, or else the first one whose lesson
+ * Returns the lesson that the user last left unfinished, or else the first one that
  * is not complete. Undefined once all lessons are complete.
  */
-export function findTopicToContinue(): Topic | undefined {
+export function findLessonToContinue(): Activity | undefined {
   const open = topics.filter(({ lesson }) => !isCompleted(lesson));
   const started = lessonProgressStore
     .getState()
     .places.flatMap(({ id }) => open.filter(({ lesson }) => lesson.id === id));
-  return started.at(-1) ?? open[0];
+  return (started.at(-1) ?? open[0])?.activities[0];
 }
 
 /**
@@ -34,9 +35,38 @@ export function listNextActivities({ kind, id }: Material): readonly Activity[] 
   if (at < 0) return [];
   const main = listMainActivities(topics[at]!);
   const later = main.slice(main.findIndex((one) => one.kind === kind) + 1);
-  const lessons = [...topics.slice(at + 1), ...topics.slice(0, at + 1)].map(({ lesson }) => lesson);
+  const lessons = [...topics.slice(at + 1), ...topics.slice(0, at + 1)].map(
+    ({ activities }) => activities[0]!,
+  );
   const lab = later.find((one) => one.kind === 'assignment' && isOpen(one));
   return [...new Set([later.find(isOpen), lab, lessons.find(isOpen)])].filter(
     (one) => one !== undefined,
   );
+}
+
+/** Returns the index of the scene at which a lesson was left. Undefined for anything but an unfinished lesson. */
+export function findOpenScene({ kind, id }: Material): number | undefined {
+  const { places } = lessonProgressStore.getState();
+  return places.find((place) => kind === 'lesson' && place.id === id && place.at < place.of)?.at;
+}
+
+/** Returns the latest activity if it is unfinished, or else what follows it. Undefined at the end of the course. */
+export function findActivityToContinue(): Activity | undefined {
+  const activities = topics.flatMap((topic) => topic.activities);
+  // Earlier versions stored only the order of the lessons.
+  const lessons = lessonProgressStore.getState().places.map(({ id }) => ({ kind: 'lesson', id }));
+  const latest = [...lessons, readLatestActivity()]
+    .flatMap((one) => activities.filter(({ kind, id }) => kind === one?.kind && id === one.id))
+    .at(-1);
+  if (latest === undefined) return findLessonToContinue();
+  const isUnfinished = !isCompleted(latest) || (findOpenScene(latest) ?? 0) > 0;
+  return isUnfinished ? latest : listNextActivities(latest)[0];
+}
+
+/** Returns a number from 0 to 1. An unfinished lesson counts by its scenes. */
+export function getShareDone(activities: readonly Activity[]): number {
+  const shares = activities.map((one) =>
+    isCompleted(one) ? 1 : (findOpenScene(one) ?? 0) / one.steps,
+  );
+  return shares.reduce((sum, share) => sum + share) / shares.length;
 }

@@ -15,7 +15,6 @@ import {
   isQuestion,
 } from '../../../../session/exercises/exerciseAnswer';
 import { useApp } from '../../../state/context/appContext';
-import { DEFAULT_SCENARIO } from '../../../state/persistence/defaultScenario';
 import { CourseInvitation } from '../../syllabus/CourseInvitation';
 import { createLazyComponent } from '../../../components/createLazyComponent';
 import { LazyBoundary } from '../../../components/LazyBoundary';
@@ -68,7 +67,7 @@ export function OverviewPanel(): ReactNode {
         </OverviewLogs>
       </Fragment>
       {!isExercise && !isInLesson && hasAnswer(session.scenario) && <CollapsedAnswer />}
-      {session.scenario === DEFAULT_SCENARIO && <CourseInvitation />}
+      <CourseInvitation />
     </div>
   );
 }

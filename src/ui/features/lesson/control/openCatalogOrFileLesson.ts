@@ -2,7 +2,7 @@
 import type { LoadedLesson } from '../../../../lessons';
 import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../../lessons';
 import type { Lecture } from '../../../../lessons/lectures';
-import { getLectureProgressId } from '../../../../lessons/lectures';
+import { getLectureProgressId, loadLectureScenes } from '../../../../lessons/lectures';
 import type { Result } from '../../../../scenario/types';
 import { getRouteUrl } from '../../../lib/route';
 import { isCompleted, markCompleted } from '../../../state/stores/completedActivities';
@@ -46,24 +46,10 @@ export async function loadCatalogLesson(
   };
 }
 
-/** Loads the scenes of a lecture's lessons as one lesson, with a section for each. */
-export async function loadLecture(
-  app: App,
-  { id, title, lessons }: Lecture,
-  url: string,
-): Promise<Commit> {
-  const parts = await Promise.all(lessons.map(loadBuiltInLesson));
-  const scenes = parts.flatMap(({ lesson, scenes: own }) =>
-    own.map((one, at) =>
-      at > 0 || one.scene.part ? one : { ...one, scene: { part: lesson.title, ...one.scene } },
-    ),
-  );
-  const loaded: LoadedLesson = {
-    lesson: { v: 1, title, scenes: scenes.map(({ scene }) => scene) },
-    scenes,
-  };
+export async function loadLecture(app: App, lecture: Lecture, url: string): Promise<Commit> {
+  const loaded = await loadLectureScenes(lecture);
   setLessonLocation(loaded, { page: 'teach', url });
-  return loadAtSavedPosition(app, loaded, getLectureProgressId(id));
+  return loadAtSavedPosition(app, loaded, getLectureProgressId(lecture.id));
 }
 
 /** Parses and opens the contents of a lesson file. */

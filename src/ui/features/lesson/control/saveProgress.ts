@@ -1,5 +1,6 @@
 /** Stores the place and the answers of the open lesson. */
 import { markCompleted } from '../../../state/stores/completedActivities';
+import { markAsLatest } from '../../../state/stores/latestActivity';
 import { isBuiltInLesson, saveLessonProgress } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 
@@ -9,6 +10,8 @@ export function saveProgress(
   { loaded, instance, id, tried, responses }: OpenedLesson,
   at: number,
 ): void {
+  if (isBuiltInLesson(id))
+    markAsLatest({ kind: instance?.purpose === 'practice' ? 'practice' : 'lesson', id });
   if (instance?.purpose === 'practice') {
     const isAnswered = loaded.lesson.scenes.every(({ ask }, index) => !ask || index in tried);
     if (isAnswered) markCompleted({ kind: 'practice', id });

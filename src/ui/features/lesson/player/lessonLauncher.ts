@@ -10,8 +10,8 @@ export const loadLessonPlayer = () => import('./LessonPlayerPanel');
 /** Opens the lesson to continue with, or the syllabus once all lessons are complete. */
 export function launchLessonToContinue({ modes }: App): void {
   import('../../../state/catalog/syllabusProgress')
-    .then(({ findTopicToContinue }) => {
-      const id = findTopicToContinue()?.lesson.id;
+    .then(({ findLessonToContinue }) => {
+      const id = findLessonToContinue()?.id;
       return modes.navigate(
         id === undefined ? { kind: 'index', view: 'learn' } : { kind: 'lesson', id },
       );

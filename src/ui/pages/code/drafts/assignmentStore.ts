@@ -27,6 +27,7 @@ import {
   updateDraft,
 } from './draftStore';
 import { programLabs, selectedLabStore } from '../../../state/programs/assignmentLink';
+import { markAsLatest } from '../../../state/stores/latestActivity';
 
 export interface AssignmentChoice {
   /** A built-in ID, or a file's title with a prefix, so that a revised file keeps its draft. */
@@ -77,7 +78,9 @@ export function recordLabOfDraft(): void {
 export function selectAssignment(choice: AssignmentChoice | null): void {
   writeSessionStorage('assignment', choice?.reference ?? '');
   assignmentStore.setState({ choice });
-  selectedLabStore.setState({ lab: getLab(choice) });
+  const lab = getLab(choice);
+  selectedLabStore.setState({ lab });
+  if (lab) markAsLatest({ kind: 'assignment', id: lab });
 }
 
 draftStore.subscribe(({ draft }, previous) => {

@@ -1,6 +1,7 @@
 /** The examples that solve a built-in assignment. The page offers each one only after its tests have passed in this browser. */
 import type { ExampleId } from '../../../../programs/examples';
 import { isCompleted, markCompleted } from '../../../state/stores/completedActivities';
+import { markAsLatest } from '../../../state/stores/latestActivity';
 import { hasPassedAllTests, testRunStore } from '../actions/testRunStore';
 
 /** By the ID of the assignment. */
@@ -14,7 +15,9 @@ const SOLUTIONS: { readonly [id: string]: readonly ExampleId[] } = {
 
 testRunStore.subscribe(({ run }) => {
   if (run === null || !Object.hasOwn(SOLUTIONS, run.choice.key)) return;
-  if (hasPassedAllTests(run)) markCompleted({ kind: 'assignment', id: run.choice.key });
+  const lab = { kind: 'assignment', id: run.choice.key } as const;
+  markAsLatest(lab);
+  if (hasPassedAllTests(run)) markCompleted(lab);
 });
 
 export const listEarnedSolutions = (id: string): readonly ExampleId[] =>

@@ -8,9 +8,13 @@ import { CrownIcon } from '../../../components/CrownIcon';
 import { PageLink } from '../../../components/PageLink';
 import { listStepStates, StepProgress } from '../../../components/StepProgress';
 import { useDocumentTitle } from '../../../lib/useDocumentTitle';
-import type { Topic } from '../../../state/catalog/syllabus.precomputed';
+import type { Activity } from '../../../state/catalog/syllabus.precomputed';
 import { units } from '../../../state/catalog/syllabus.precomputed';
-import { findTopicToContinue, topics } from '../../../state/catalog/syllabusProgress';
+import {
+  findActivityToContinue,
+  findOpenScene,
+  topics,
+} from '../../../state/catalog/syllabusProgress';
 import { useApp } from '../../../state/context/appContext';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { lessonProgressStore } from '../../../state/stores/lessonProgress';
@@ -28,12 +32,12 @@ export function LearnPage({ showsPractice }: { readonly showsPractice: boolean }
   useStore(lessonProgressStore);
   useDocumentTitle(t(showsPractice ? 'button.practice' : 'page.learn'));
   if (showsPractice) return <PracticeTopics />;
-  const next = findTopicToContinue();
+  const next = findActivityToContinue();
   return (
     <div className="learn">
       <div className="learn__side">
         <IndexHeading title={t('learn.title')} intro={t('learn.intro')} />
-        {next === undefined ? <FinishedCard /> : <ContinueCard topic={next} />}
+        {next === undefined ? <FinishedCard /> : <ContinueCard activity={next} />}
         <Tools />
       </div>
       <UnitList next={next} />
@@ -41,26 +45,26 @@ export function LearnPage({ showsPractice }: { readonly showsPractice: boolean }
   );
 }
 
-function ContinueCard({ topic }: { readonly topic: Topic }): ReactNode {
+function ContinueCard({ activity }: { readonly activity: Activity }): ReactNode {
   const { t } = useTranslation();
-  const { lesson } = topic;
-  const { places } = useStore(lessonProgressStore);
-  const at = places.find(({ id }) => id === lesson.id)?.at;
+  const { kind, title, minutes, steps } = activity;
+  const topic = topics.find(({ activities }) => activities.includes(activity))!;
+  const at = findOpenScene(activity);
   const unit = units.findIndex((one) => one.topics.includes(topic)) + 1;
-  const isNew = at === undefined && topic === topics[0];
+  const isNew = at === undefined && activity === topics[0]!.activities[0];
   return (
     <section className="card learn__next" aria-labelledby="learn-next">
-      <Thumbnail kind="lesson" id={lesson.id} />
+      <Thumbnail kind="lesson" id={topic.lesson.id} />
       <div>
         <p className="eyebrow">
           {at === undefined
-            ? t('learn.length', { unit, minutes: lesson.minutes })
-            : t('learn.position', { unit, at: at + 1, of: lesson.steps })}
+            ? t('learn.length', { unit, minutes })
+            : t('learn.position', { unit, at: at + 1, of: steps })}
         </p>
-        <h2 id="learn-next">{lesson.title}</h2>
-        <StepProgress steps={listStepStates(at ?? 0, lesson.steps)} />
+        <h2 id="learn-next">{kind === 'lesson' ? title : t(`next.${kind}`, { title })}</h2>
+        {kind === 'lesson' && <StepProgress steps={listStepStates(at ?? 0, steps)} />}
       </div>
-      <MaterialLink to={lesson} className="button button--primary">
+      <MaterialLink to={activity} className="button button--primary">
         {t(isNew ? 'learn.start' : 'learn.continue')}
         <ArrowRight size={18} aria-hidden />
       </MaterialLink>

@@ -1,4 +1,4 @@
-/** The Teach page: a plan for two weeks, and the lecturer's own material. */
+/** The Teach page: one lecture, a plan for two weeks, and the lecturer's own material. */
 import { ClipboardCheck, Code, FilePenLine, Globe, Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -23,6 +23,7 @@ import './teach.css';
 registerUiTranslations(teachTexts);
 
 const HOMEWORK_TOPICS = ['ring-chang-roberts', 'bully'];
+const OVERVIEW = lectures.find(({ id }) => id === 'five-ways')!;
 const LAB = topics
   .flatMap(({ activities }) => activities)
   .find(({ kind, id }) => kind === 'assignment' && id === 'bully')!;
@@ -50,6 +51,10 @@ export function TeachPage(): ReactNode {
         variant="outlined"
         icon={ClipboardCheck}
       />
+      <section className="week week--overview">
+        <h2 className="eyebrow">{t('teach.oneClass')}</h2>
+        <LectureCard lecture={OVERVIEW} />
+      </section>
       {[HomeworkCard, LabCard].map((LastCard, week) => (
         <section key={week} className="week">
           <h2>
@@ -109,7 +114,7 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
     <PlanCard
       isLecture
       cover={lessons[0]!.id}
-      eyebrow={t('teach.lecture', { id, minutes })}
+      eyebrow={t(lecture === OVERVIEW ? 'teach.overview' : 'teach.lecture', { id, minutes })}
       title={
         <MaterialLink to={material} data-tip={t('teach.preview')}>
           {title}

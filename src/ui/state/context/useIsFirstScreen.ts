@@ -1,0 +1,11 @@
+/** Recognizes a newcomer's first screen, which invites to the course instead of a quiz. */
+import { useStore } from 'zustand';
+import { DEFAULT_SCENARIO } from '../persistence/defaultScenario';
+import { lessonProgressStore } from '../stores/lessonProgress';
+import { useApp } from './appContext';
+
+export function useIsFirstScreen(): boolean {
+  const { session, stores } = useApp();
+  const isNewcomer = useStore(lessonProgressStore, ({ places }) => places.length === 0);
+  return useStore(stores.player, () => session.scenario === DEFAULT_SCENARIO) && isNewcomer;
+}
