@@ -82,6 +82,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', FULL, as
   const { scenes } = editor;
   await conclave.open();
   await lesson.startCourse();
+  await lesson.goToScene('Three servers, no leader');
   await expect(lesson.question(/How many times/)).toBeVisible();
   await page.keyboard.press('Shift+L');
   await editor.showLesson.click();

@@ -197,7 +197,7 @@ test('offers to continue an unfinished built-in lesson', FULL, async ({ page }) 
   const conclave = await openRun(page);
   const lesson = new LessonPage(conclave);
   await lesson.startCourse();
-  await lesson.skip.click();
+  await lesson.next.click();
   await expect(lesson.panel).toContainText(/2 of \d/);
   // Opening another run closes the lesson but keeps its progress.
   await page.keyboard.press('Shift+R');
@@ -225,10 +225,10 @@ test(
     const conclave = await openRun(page);
     const lesson = new LessonPage(conclave);
     const learn = await new LearnPage(conclave).open();
-    await expect(learn.nextCard).toContainText('scene 5 of 21');
+    await expect(learn.nextCard).toContainText('scene 9 of 25');
     await learn.next.click();
-    await expect(lesson.panel).toContainText('Press Crash leader.');
-    await new FirstScreen(conclave).crashLeader.click();
+    await expect(lesson.panel).toContainText('Who takes over?');
+    await lesson.chooseTaskAction('Crash', 'n2');
     await expect(lesson.panel).toContainText('Done.', PLAYBACK);
     await expect(lesson.nameField).toHaveCount(0);
     await lesson.submit.click();
@@ -236,9 +236,34 @@ test(
   },
 );
 
+test(
+  'a task reports a failed attempt, and keeps its hints for the next try',
+  FULL,
+  async ({ page }) => {
+    const lesson = new LessonPage(await openRun(page, '#learn=course/3-the-herd'));
+    await lesson.goToScene('A crash with no notifications');
+    await lesson.option('Hint').click();
+    await expect(lesson.panel).toContainText('Hint 1 of 3');
+    await expect(lesson.panel).not.toContainText('Hint 2');
+    await lesson.chooseTaskAction('Crash', 'n4');
+    await expect(lesson.verdict).toContainText(
+      /Not solved\. n7 .* the leader \d+ ms after/,
+      PLAYBACK,
+    );
+    await expect(lesson.option('Try again')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(lesson.panel).toContainText('Actions used: 0 of 1');
+    await lesson.option('Next hint').click();
+    await expect(lesson.panel).toContainText('Hint 2 of 3');
+    await lesson.chooseTaskAction('Crash', 'n3');
+    await expect(lesson.verdict).toContainText('Done.', PLAYBACK);
+  },
+);
+
 test('the What if? dialog opens the lesson on its switches', FULL, async ({ page }) => {
   const lesson = new LessonPage(await openRun(page));
   await lesson.openFromWhatIfDialog();
+  await lesson.goToScene('Vote once per term');
   await expect(lesson.bugBanner).toContainText('What if a follower can vote twice');
   await lesson.option(/Two$/).click();
   await expect(lesson.panel).toContainText('n2 voted for both', PLAYBACK);

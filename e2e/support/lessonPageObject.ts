@@ -104,6 +104,12 @@ export class LessonPage {
     await expect(this.body.locator('.lesson__wait')).toHaveCount(0);
   }
 
+  /** Uses the keyboard to choose an action on a task's card. */
+  async chooseTaskAction(action: string, target: string): Promise<void> {
+    await this.panel.getByRole('button', { name: action, exact: true }).press('Enter');
+    await this.conclave.page.getByRole('menuitem', { name: target, exact: true }).press('Enter');
+  }
+
   async openFromWhatIfDialog(): Promise<void> {
     await this.conclave.chooseFromMenu('What if?');
     await this.conclave.button('Lesson: Why every rule matters').click();
