@@ -257,6 +257,7 @@ test('a presented lesson and its speaker notes have no violations', FULL, async 
   const conclave = await openRun(page);
   const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
   await lesson.openBySearch('ring election chang-roberts');
+  await lesson.goToScene('Concurrent initiators');
   const notes = await presentation.openSpeakerNotes();
   await expectNoAxeViolations(notes.page, 'speaker notes');
   await presentation.enter();

@@ -13,6 +13,7 @@ test('a lecture takes a partition at each step of a scene, and returns', FULL, a
   const conclave = new ConclavePage(page);
   const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
   await conclave.open('#lecture=2');
+  await lesson.goToScene('Concurrent initiators');
   await expect(lesson.explore).toBeVisible();
   await presentation.enter();
   const describeScene = async (): Promise<unknown> => [

@@ -275,7 +275,8 @@ test(
   async ({ page }) => {
     await page.setViewportSize(PHONE);
     const lesson = new LessonPage(await openRun(page, '#learn=bully'));
-    const option = lesson.option(/^n4, because/);
+    await lesson.goToScene('Electing a coordinator');
+    const option = lesson.option(/^n3, after/);
     await expect(option).toBeVisible();
     await expect(lesson.retry).toHaveCount(0);
     const before = await getBox(lesson.exit);

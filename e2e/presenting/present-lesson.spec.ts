@@ -4,6 +4,7 @@
  * whole workflow: writing a lesson from scratch in few actions, and presenting it.
  */
 import type { Locator } from 'playwright/test';
+import ring from '../../src/algorithms/ring/lessons/lesson.json';
 import startHere from '../../src/lessons/course/1-start-here.json';
 import { ConclavePage } from '../support/conclavePageObject';
 import { countUserActions } from '../support/countUserActions';
@@ -62,30 +63,34 @@ test(
     const conclave = await openRun(page);
     const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
     await lesson.openBySearch('ring election chang-roberts');
+    await lesson.goToScene('A single initiator');
+    const total = ring.scenes.length;
+    const first = ring.scenes.findIndex(({ title }) => title === 'A single initiator') + 1;
+    const secondPosition = `${first + 1} of ${total}`;
     const notes = await presentation.openSpeakerNotes();
     await presentation.enter();
-    await expect(lesson.panel).toContainText('n2 sends its ID to its successor');
-    await expect(lesson.panel).not.toContainText('Five nodes form a ring');
-    await expect(notes.content).toContainText('Five nodes form a ring');
+    await expect(lesson.panel).toContainText('Only n1 starts an election');
+    await expect(lesson.panel).not.toContainText('This ring has four nodes');
+    await expect(notes.content).toContainText('This ring has four nodes');
     const seen = await presentToEnd(lesson, notes);
-    expect(seen.filter((one) => seen.includes(formatAnswerLabel(one)))).toHaveLength(3);
+    expect(seen.filter((one) => seen.includes(formatAnswerLabel(one)))).toHaveLength(4);
     await expect(lesson.panel).toContainText(LESSON_END_HEADING);
 
     // Go back from the speaker notes window. Each earlier scene reopens at the end of its playback.
     for (let presses = 0; presses < MAX_KEY_PRESSES; presses++) {
       await notes.readUpNext();
-      if ((await notes.position(1, 4).count()) > 0) break;
+      if ((await notes.position(first, total).count()) > 0) break;
       await notes.page.keyboard.press('PageUp');
     }
     await expect(lesson.revealedAnswer, 'the scene is as it was left').toHaveCount(1);
 
-    await notes.scenes.nth(1).click();
-    await expect(lesson.panel).toContainText('2 of 4');
+    await notes.scenes.nth(first).click();
+    await expect(lesson.panel).toContainText(secondPosition);
     await expect(lesson.revealedAnswer).toHaveCount(0);
     await notes.page.reload();
-    await expect(notes.position(2, 4)).toBeVisible();
+    await expect(notes.position(first + 1, total)).toBeVisible();
     await page.reload();
-    await expect(lesson.panel).toContainText('2 of 4');
+    await expect(lesson.panel).toContainText(secondPosition);
     await expect(presentation.toolbar).toBeVisible();
     await notes.page.keyboard.press('b');
     await expect(presentation.blackout).toBeVisible();
@@ -94,7 +99,7 @@ test(
     await expect(presentation.blackout).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(lesson.exit, 'the lesson stays open').toBeVisible();
-    await expect(lesson.panel).toContainText('2 of 4');
+    await expect(lesson.panel).toContainText(secondPosition);
   },
 );
 
@@ -160,7 +165,7 @@ const SCENES: readonly SceneSpec[] = [
   {
     find: 'ring',
     title: 'A single initiator',
-    of: 'Ring: Which node will',
+    of: 'Ring: How many messages',
     notes: 'Draw the ring on the board and pass the number on by hand.',
   },
   {
