@@ -20,6 +20,7 @@ import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { describeShown, isInBranch, partition } from '../testing/branchChecks';
+import { goToSceneTitled } from '../testing/openLessonScene';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { compareAllFive } from '../../features/compare/changeComparison';
 import { PresentationBar } from '../../features/present/PresentationBar';
@@ -161,28 +162,32 @@ it('says that a branch leaves out the rest of the script, and how to return', as
 });
 
 it.each([
-  ['#lecture=2', { do: 'drop' }],
-  ['#learn=bully', { do: 'delay', byMs: 50 }],
-] as const)('asks once for a prediction after a fault on a message: %s', async (url, fault) => {
-  const tab = await openTab(url);
-  const getCaption = () => presentedRun.getCaption(tab.app.session, tab.app.stores);
-  present(tab);
-  let faults = 0;
-  for (let presses = 0; presses < 4; presses++) {
-    press(tab);
-    await settle();
-    const message = tab.app.session.flights().at(-1)?.name;
-    if (message === undefined) continue;
-    faults++;
-    tab.app.controls.act({ ...fault, message });
-    const key = `narration:command_${fault.do}`;
-    expect(getCaption()).toMatchObject({ phrase: { key }, prompt: 'What happens next?' });
-    press(tab);
-    expect(getCaption()?.phrase.key).not.toBe(key);
-    tab.app.router.leaveBranch();
-  }
-  expect(faults).toBeGreaterThan(1);
-});
+  ['#lecture=2', 'A single initiator', { do: 'drop' }],
+  ['#learn=bully', 'The worst case', { do: 'delay', byMs: 50 }],
+] as const)(
+  'asks once for a prediction after a fault on a message: %s',
+  async (url, title, fault) => {
+    const tab = await openTab(url);
+    await goToSceneTitled(tab, title);
+    const getCaption = () => presentedRun.getCaption(tab.app.session, tab.app.stores);
+    present(tab);
+    let faults = 0;
+    for (let presses = 0; presses < 4; presses++) {
+      press(tab);
+      await settle();
+      const message = tab.app.session.flights().at(-1)?.name;
+      if (message === undefined) continue;
+      faults++;
+      tab.app.controls.act({ ...fault, message });
+      const key = `narration:command_${fault.do}`;
+      expect(getCaption()).toMatchObject({ phrase: { key }, prompt: 'What happens next?' });
+      press(tab);
+      expect(getCaption()?.phrase.key).not.toBe(key);
+      tab.app.router.leaveBranch();
+    }
+    expect(faults).toBeGreaterThan(1);
+  },
+);
 
 it('marks the description as a preview', async () => {
   const tab = await openTab('#scenario=orchestrator/worker');
@@ -236,6 +241,7 @@ it.each(['one press', 'two presses', 'playback'])(
   'resumes after a rewind, except with one press: %s',
   async (way) => {
     const tab = await openTab('#lecture=2');
+    await goToSceneTitled(tab, 'A single initiator');
     const { session, controls } = tab.app;
     present(tab);
     await pressTimes(tab, 'on', 7);
