@@ -18,7 +18,7 @@ import {
 import type { PathSegment } from '../scenario/validation/validationProblems';
 import { RUN_METRICS } from '../measure/released/lessonMetrics';
 import { findStarter } from './assignmentLanguages';
-import { DEFAULT_NODES, isCommandStep } from './testSteps';
+import { DEFAULT_NODES, isCommandStep, listScripts } from './testSteps';
 import type { Assignment, AssignmentTest, ClusterSettings, TestStep } from './types';
 
 type Path = readonly PathSegment[];
@@ -101,14 +101,13 @@ class AssignmentChecker {
 
   private test(test: AssignmentTest, index: number): void {
     const { scenario, tests } = this.assignment;
-    const lists =
-      'steps' in test ? { steps: test.steps, otherSteps: test.otherSteps } : { steps: [] };
-    for (const [key, steps] of Object.entries<readonly TestStep[] | undefined>(lists)) {
-      if (steps === undefined) continue;
-      const read = readAsScenario({ ...scenario, ...test.scenario }, steps, (path) =>
+    for (const { path: keys, cluster, steps } of listScripts(test)) {
+      const [key, run] = keys;
+      const owner = `tests[${index}]${run === undefined ? '' : `.${key}[${run}]`}`;
+      const read = readAsScenario({ ...scenario, ...cluster }, steps, (path) =>
         path.startsWith('commands')
-          ? path.replace('commands', `tests[${index}].${key}`)
-          : `tests[${index}].scenario.${path}`,
+          ? path.replace('commands', `${owner}.${keys.at(-1)}`)
+          : `${owner}.scenario.${path}`,
       );
       if (!read.ok) {
         this.errors.problems.push(...read.problems);
@@ -121,7 +120,7 @@ class AssignmentChecker {
         const hint = 'Use a topology, such as a ring, with at least 4 nodes.';
         this.errors.add(['tests', index, 'idsFromMessages'], problem, hint);
       }
-      for (const [at, step] of steps.entries()) this.step(step, ids, ['tests', index, key, at]);
+      for (const [at, step] of steps.entries()) this.step(step, ids, ['tests', index, ...keys, at]);
     }
     if (tests.findIndex(({ name }) => name === test.name) < index) {
       const path = ['tests', index, 'name'];

@@ -2,7 +2,7 @@
  * Plays the steps of a test. Each step starts when the one before it ends, so a test follows the program's own pace.
  * The commands are recorded with their times, so the run replays as an ordinary scenario.
  */
-import type { Algorithm, Command, CommandAction, Micros } from '../engine/protocol';
+import type { Algorithm, Command, CommandAction, Micros, NodeId } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import type { ScenarioSize } from '../fuzz/search/types';
@@ -51,6 +51,8 @@ export interface RunFailure {
   readonly property: string | null;
   /** Set if something did not happen in time, there were too many messages, or `actual` names the cause. Otherwise `event` itself went wrong. */
   readonly kind?: 'deadline' | 'messages' | 'known';
+  /** Set if the deadline was for this node to start an election. */
+  readonly idleNode?: NodeId;
   readonly event: number;
   readonly atMs: number;
   readonly scenario: Scenario;

@@ -41,6 +41,18 @@ it.each([
     'tests[0].otherSteps[0].node',
   ],
   [
+    {
+      tests: [
+        {
+          name: 'a',
+          steps: [{ expect: 'leader' }],
+          otherRuns: [{ scenario: { nodes: 2 }, steps: [{ do: 'crash', node: 'n3' }] }],
+        },
+      ],
+    },
+    'tests[0].otherRuns[0].steps[0].node',
+  ],
+  [
     { tests: [{ name: 'a', steps: [{ expect: 'leader' }], idsFromMessages: true }] },
     'tests[0].idsFromMessages',
   ],

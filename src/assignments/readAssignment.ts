@@ -38,6 +38,7 @@ import { PROGRAM_CONDITION_NAMES } from './programConditions';
 import type { Assignment, AssignmentTest, TestStep } from './types';
 
 const MAX_TESTS = 50;
+const MAX_OTHER_RUNS = 20;
 const MAX_STEPS = 200;
 const PROPERTY_IDS = [...ELECTION_PROPERTY_IDS, ...ASSIGNMENT_PROPERTY_IDS];
 
@@ -107,12 +108,16 @@ const testFields = {
   points: optionalKey(numberSchema({ min: 0, max: 1000 })),
   scenario: optionalKey(settings),
 };
+const steps = listSchema(step, 1, MAX_STEPS, 'steps');
+const otherRun = object({ scenario: optionalKey(settings), steps });
 const scriptedTest = object({
   ...testFields,
-  steps: listSchema(step, 1, MAX_STEPS, 'steps'),
+  steps,
   repeat: optionalKey(integerSchema(1, 100)),
   seeds: optionalKey(integerSchema(1, 1000)),
-  otherSteps: optionalKey(listSchema(step, 1, MAX_STEPS, 'steps')),
+  otherSteps: optionalKey(steps),
+  otherRuns: optionalKey(listSchema(otherRun, 1, MAX_OTHER_RUNS, 'runs')),
+  everyNodeCampaigns: optionalKey(booleanSchema),
   idsFromMessages: optionalKey(booleanSchema),
 });
 const searchTest = object({

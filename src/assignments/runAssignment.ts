@@ -18,10 +18,12 @@ import type { RunFailure } from './playSteps';
 import { prepareProgram } from './prepareProgram';
 import type { PreparedProgram } from './prepareProgram';
 import { runScriptedTest } from './runScriptedTest';
+import type { CheckedScript } from './runScriptedTest';
 import { runSearchTest } from './runSearchTest';
 import { isResourceLimit, skipTest, stopsLaterTests } from './testLimits';
 import { buildReport, describeProgramError, failWithoutRun } from './testResults';
-import { isCommandStep, listSteps } from './testSteps';
+import { isCommandStep, listScripts } from './testSteps';
+import type { Script } from './testSteps';
 import type {
   Assignment,
   AssignmentReport,
@@ -56,7 +58,7 @@ const translate = ({ algorithm }: PreparedProgram, text: string): string =>
 
 function describeFailure(subject: PreparedProgram, name: string, failure: RunFailure): TestFailure {
   const { algorithm } = subject;
-  const { property } = failure;
+  const { property, idleNode } = failure;
   const [expected, actual] = [
     translate(subject, failure.expected),
     translate(subject, failure.actual),
@@ -89,12 +91,28 @@ function describeFailure(subject: PreparedProgram, name: string, failure: RunFai
     link,
     scenario,
     ...(shrinking !== null && { shrinking }),
-    ...(isExplained && { cause: explainFailure(scenario, algorithm, { event, atMs, kind }) }),
+    ...(isExplained && {
+      cause: explainFailure(scenario, algorithm, { event, atMs, kind, idleNode }),
+    }),
   };
 }
 
 function failWithProblem(name: string, [first]: readonly Problem[]): TestResult {
   return failWithoutRun(name, first?.programError ?? `${first?.problem} ${first?.hint}`);
+}
+
+/** A command may name a message type or a timer, which only now can be checked against the program. */
+function checkScript(prepared: PreparedProgram, script: Script): Result<CheckedScript> {
+  const given = script.steps.filter(isCommandStep).map((step) => ({ atMs: 1, ...step }));
+  const document = { ...prepared.scenario, ...script.cluster, commands: given };
+  const checked = validateScenario(document, prepared.algorithm, 'file');
+  if (!checked.ok) return checked;
+  const { commands = [], ...scenario } = checked.value;
+  const normalized = commands.map(({ atMs: _atMs, ...action }) => action);
+  const steps = script.steps.map((step) =>
+    isCommandStep(step) ? (normalized.shift() ?? step) : step,
+  );
+  return { ok: true, value: { path: script.path, scenario, steps } };
 }
 
 async function findVerdict(
@@ -105,16 +123,13 @@ async function findVerdict(
 ): Promise<TestResult> {
   const { name } = test;
   if (!prepared.ok) return failWithProblem(name, prepared.problems);
-  // A command may name a message type or a timer, which only now can be checked against the program.
-  const steps = listSteps(test);
-  const given = steps.filter(isCommandStep).map((step) => ({ atMs: 1, ...step }));
-  const document = { ...prepared.value.scenario, ...test.scenario, commands: given };
-  const checked = validateScenario(document, prepared.value.algorithm, 'file');
-  if (!checked.ok) return failWithProblem(name, checked.problems);
-  const { commands = [], ...scenario } = checked.value;
-  const normalized = commands.map(({ atMs: _atMs, ...action }) => action);
-  const script = steps.map((step) => (isCommandStep(step) ? (normalized.shift() ?? step) : step));
-  const subject = { ...prepared.value, scenario };
+  const scripts: CheckedScript[] = [];
+  for (const script of listScripts(test)) {
+    const checked = checkScript(prepared.value, script);
+    if (!checked.ok) return failWithProblem(name, checked.problems);
+    scripts.push(checked.value);
+  }
+  const subject = { ...prepared.value, scenario: (scripts[0] as CheckedScript).scenario };
   try {
     const {
       runs,
@@ -123,15 +138,7 @@ async function findVerdict(
       explored,
     } = 'search' in test
       ? await runSearchTest(subject, assignment, test, onProgress)
-      : runScriptedTest(
-          subject,
-          {
-            ...test,
-            steps: script.slice(0, test.steps.length),
-            otherSteps: script.slice(test.steps.length),
-          },
-          onProgress,
-        );
+      : runScriptedTest(subject, test, scripts, onProgress);
     const noted = notes.length > 0 && { notes: notes.map((note) => translate(subject, note)) };
     if (failure === null)
       return { name, passed: true, runs, ...noted, ...(explored !== undefined && { explored }) };

@@ -5,6 +5,8 @@ import { cutAtViolation } from '../fuzz/shrink/reductions';
 import { measureScenario, shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
 import { ProgramError } from '../lib/programs/programError';
 import type { WorkBudget } from '../programs/workBudget';
+import type { Scenario } from '../scenario/types';
+import { checkElectionTimers } from './checkElectionTimers';
 import { checkIdSources } from './checkIdSources';
 import type { RunPosition } from './foreseeEvent';
 import { playSteps } from './playSteps';
@@ -14,7 +16,11 @@ import { convertCounterexample } from './runSearchTest';
 import type { TestOutcome } from './runSearchTest';
 import { createRunBudget } from './testLimits';
 import { DEFAULT_SEEDS, isCommandStep, splitIntoPhases } from './testSteps';
+import type { Script } from './testSteps';
 import type { ScriptedTest, TestProgress, TestStep } from './types';
+
+/** A script whose cluster and commands are valid for the program. */
+export type CheckedScript = Omit<Script, 'cluster'> & { readonly scenario: Scenario };
 
 /** An expected leader takes the effect of these commands into account, so leaving one out keeps a test fair. */
 const REMOVABLE_COMMANDS: readonly string[] = ['crash', 'restart', 'partition', 'heal'];
@@ -101,23 +107,26 @@ const withFinalWait = (steps: readonly TestStep[]): readonly TestStep[] =>
 export function runScriptedTest(
   prepared: PreparedProgram,
   test: ScriptedTest,
+  scripts: readonly CheckedScript[],
   onProgress: (progress: TestProgress) => void,
 ): TestOutcome {
-  const { repeat = 1, seeds = DEFAULT_SEEDS, otherSteps = [] } = test;
-  const scripts = [
-    { steps: Array.from({ length: repeat }, () => test.steps).flat(), count: seeds },
-    ...(otherSteps.length > 0 ? [{ steps: otherSteps, count: 1 }] : []),
-  ];
+  const { repeat = 1, seeds = DEFAULT_SEEDS } = test;
   const total = seeds + scripts.length - 1;
-  const budget = createRunBudget(prepared.scenario, prepared.timeoutMs, repeat);
   const notes: string[] = [];
+  const triedSteps = new Set<string>();
   let runs = 0;
-  for (const { steps: given, count } of scripts) {
-    const steps = withFinalWait(given);
+  for (const {
+    path: [key],
+    scenario,
+    steps: given,
+  } of scripts) {
+    const [count, length] = key === 'steps' ? [seeds, repeat] : [1, 1];
+    const steps = withFinalWait(Array.from({ length }, () => given).flat());
+    const budget = createRunBudget(scenario, prepared.timeoutMs, repeat);
     const misses: string[] = [];
     for (let index = 0; index < count; index++) {
       runs++;
-      const subject = { ...prepared, scenario: { ...prepared.scenario, seed: String(runs) } };
+      const subject = { ...prepared, scenario: { ...scenario, seed: String(runs) } };
       const position = { index, count };
       budget.renew();
       const played = budget.apply(() => playSteps(subject, subject.scenario, steps, position));
@@ -128,13 +137,17 @@ export function runScriptedTest(
         return { runs, failure, notes };
       }
       if (played.missed !== null) misses.push(played.missed);
+      if (test.everyNodeCampaigns === true) {
+        const failure = checkElectionTimers(subject, played.scenario, triedSteps, budget);
+        if (failure !== null) return { runs, failure, notes };
+      }
       if (test.idsFromMessages === true && runs === 1) {
         const checked = checkIdSources(subject, played.scenario, budget);
         if (checked.failure !== null) return { runs, failure: checked.failure };
         notes.push(...checked.notes);
       }
     }
-    if (misses.length === count)
+    if (misses.length === count && key !== 'otherRuns')
       notes.push(`The situation that this test is about did not arise, because ${misses[0]}.`);
   }
   return { runs, failure: null, notes };

@@ -1,6 +1,6 @@
 /** The defaults of an assignment file, and helpers for its steps. */
 import type { CommandAction } from '../engine/protocol';
-import type { AssignmentTest, TestStep } from './types';
+import type { AssignmentTest, ClusterSettings, TestStep } from './types';
 
 export const DEFAULT_NODES = 5;
 export const DEFAULT_SEEDS = 3;
@@ -11,9 +11,33 @@ export const DEFAULT_SEARCH = { runs: 600, maxEvents: 150_000 } as const;
 export const isCommandStep = (step: TestStep): step is CommandAction =>
   'do' in step && !['wait', 'delayAll', 'deliverAll'].includes(step.do);
 
-/** Returns a test's steps, followed by its other steps. */
+/** One of a test's lists of steps. */
+export interface Script {
+  /** Where the test has the steps. */
+  readonly path: readonly ['steps' | 'otherSteps'] | readonly ['otherRuns', number, 'steps'];
+  /** What differs from the assignment's cluster. */
+  readonly cluster: ClusterSettings;
+  readonly steps: readonly TestStep[];
+}
+
+/** A search has one script, without steps. */
+export function listScripts(test: AssignmentTest): readonly Script[] {
+  const { scenario: cluster = {} } = test;
+  if ('search' in test) return [{ path: ['steps'], cluster, steps: [] }];
+  const { steps, otherSteps, otherRuns = [] } = test;
+  return [
+    { path: ['steps'], cluster, steps },
+    ...(otherSteps ? [{ path: ['otherSteps'] as const, cluster, steps: otherSteps }] : []),
+    ...otherRuns.map((run, index): Script => ({
+      path: ['otherRuns', index, 'steps'],
+      cluster: { ...cluster, ...run.scenario },
+      steps: run.steps,
+    })),
+  ];
+}
+
 export const listSteps = (test: AssignmentTest): readonly TestStep[] =>
-  'steps' in test ? [...test.steps, ...(test.otherSteps ?? [])] : [];
+  listScripts(test).flatMap(({ steps }) => steps);
 
 /** Splits steps into phases: some commands, and the waits and expectations that follow them. */
 export function splitIntoPhases(steps: readonly TestStep[]): readonly (readonly TestStep[])[] {

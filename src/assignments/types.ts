@@ -79,6 +79,13 @@ interface TestBase {
   readonly scenario?: ClusterSettings;
 }
 
+/** Steps that are performed once, in a run of their own. */
+export interface OtherRun {
+  /** Each key replaces the same key of the test's cluster. */
+  readonly scenario?: ClusterSettings;
+  readonly steps: readonly TestStep[];
+}
+
 export interface ScriptedTest extends TestBase {
   readonly steps: readonly TestStep[];
   /** The steps are performed this many times in one run. */
@@ -87,6 +94,10 @@ export interface ScriptedTest extends TestBase {
   readonly seeds?: number;
   /** Performed once, in one more run. */
   readonly otherSteps?: readonly TestStep[];
+  /** Further runs, for situations that only some solutions can get into. */
+  readonly otherRuns?: readonly OtherRun[];
+  /** Checks that a node that does not lead would start an election if it were cut off. */
+  readonly everyNodeCampaigns?: boolean;
   /** Checks that nodes learn IDs from messages, not from `node.all` or `node.peers`. */
   readonly idsFromMessages?: boolean;
 }

@@ -35,13 +35,21 @@ function countItems(value: unknown): number {
   return Object.values(value).reduce((sum: number, item) => sum + countItems(item), 0);
 }
 
+/** A number may be a set, with a bit for each node. */
+function addsBit(before: number, after: number): boolean {
+  const bit = after - before;
+  return bit > 0 && (before | bit) === after && (bit & (bit - 1)) === 0;
+}
+
 /** Returns 1 or -1 if the call counted its message up or down in this variable, and otherwise 0. */
 function getCountDirection(call: HandlerCall, name: string): number {
   const [before, after] = [call.before.get(name), call.after.get(name)];
   if (call.received === null || typeof before !== typeof after || before === null) return 0;
   const change =
     typeof before === 'number'
-      ? Number(after) - before
+      ? addsBit(before, Number(after))
+        ? 1
+        : Number(after) - before
       : Math.sign(countItems(after) - countItems(before));
   return Math.abs(change) === 1 && !call.resets(name) ? change : 0;
 }
@@ -78,8 +86,16 @@ function findTally(call: HandlerCall, name: string, round: string | null): Tally
 
 /** Lists the counts on which the call acted. */
 export function listTallies(call: HandlerCall, round: string | null): readonly Tally[] {
-  return call.inputs
-    .filter((name) => name !== round && name !== 'leader' && name !== 'parent')
+  const tallies = call.inputs
+    .filter(
+      (name) => name !== round && name !== 'leader' && name !== 'parent' && !call.holdsTerm(name),
+    )
     .map((name) => findTally(call, name, round))
     .filter(({ counted }) => counted.length > 0);
+  // A count that decides something is usually read again after it has grown. One for statistics is not.
+  const tested = tallies.filter(({ name }) => {
+    const reads = call.accesses?.filter((one) => one.kind === 'read' && one.name === name) ?? [];
+    return reads.length > Number(call.changed.includes(name));
+  });
+  return tested.length > 0 ? tested : tallies;
 }

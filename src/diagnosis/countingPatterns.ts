@@ -24,6 +24,10 @@ function listContributions(decisions: readonly HandlerCall[], round: string | nu
   return [...found];
 }
 
+/** False for a table, which may rightly keep a count for each round, or each node's answer. */
+const isSingleCount = (call: HandlerCall, name: string): boolean =>
+  !/[[{].*[[{]|(:|=>) (?!true)/.test(nameValue(call, name));
+
 function findStaleMessage(call: HandlerCall, round: string | null): Finding | null {
   const { received, changed } = call;
   if (round === null || received === null || changed.length === 0) return null;
@@ -35,8 +39,11 @@ function findStaleMessage(call: HandlerCall, round: string | null): Finding | nu
   const request = received.sender.received?.sender;
   const isCurrentReply = request?.node === call.node && request.term === own;
   if (isCurrentReply && theirs < own && Number(call.term) >= own && !call.leads) return null;
+  const tally = listTallies(call, round).find(({ counted }) => counted.includes(call))?.name;
   return {
     pattern: 'staleMessage',
+    isBug: call.isMilestone || (tally !== undefined && isSingleCount(call, tally)),
+    subject: { variable: tally ?? (call.changesLeader ? 'leader' : changed[0]) },
     decisive: call,
     clause: clause`${nameNode(call)} acted on ${theirs < own ? 'an outdated' : 'a'} message in ${call}: ${nameMessage(received)} changed ${formatNameList(changed.map(nameVariable))}, although the sender's ${nameVariable(round)} was ${theirs} and the receiver's was ${own}.`,
   };
@@ -52,6 +59,8 @@ function findCountedRefusal({ name, counted }: Tally): Finding | null {
   if (!call?.received) return null;
   return {
     pattern: 'countedRefusal',
+    isBug: isSingleCount(call, name),
+    subject: { variable: name },
     decisive: call,
     clause: clause`${nameNode(call)} counted a refusal: in ${call}, ${nameMessage(call.received)} changed ${nameVariable(name)} to ${nameValue(call, name)}.`,
   };
@@ -71,6 +80,9 @@ function findCountedTwice({ name, counted }: Tally, round: string | null): Findi
     if (round === null && !isCopy) continue;
     return {
       pattern: 'countedTwice',
+      // Two different messages may be the sender's mistake.
+      isBug: isCopy && (first.received?.isCopy === true || second.received?.isCopy === true),
+      subject: { variable: name },
       decisive: second,
       clause: clause`${nameNode(second)} counted ${nameNode(from)} twice in ${nameVariable(name)}: in ${first} and again in ${second}${isCopy ? ', for two copies of one message' : ''}.`,
     };
@@ -103,6 +115,8 @@ function findCountNotReset(
     return null;
   return {
     pattern: 'countNotReset',
+    isBug: isSingleCount(call, name),
+    subject: { variable: round },
     decisive: change,
     clause: clause`${nameNode(call)} did not reset ${nameVariable(name)} when ${nameVariable(round)} became ${nameValue(call, round)} in ${change}. So in ${call}, it still included the message of ${old}, which was counted with ${nameVariable(round)} at ${formatValue(old.after.get(round))}.`,
   };

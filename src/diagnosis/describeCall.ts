@@ -3,6 +3,7 @@ import type { MessageDeliveryStatus, NodeId } from '../engine/protocol';
 import { capitalizeNodeName, formatNodeNames } from '../lib/nodeNames';
 import type { Access } from '../programs/callObserver';
 import { nameMessage, nameNode } from './finding';
+import type { Finding } from './finding';
 import { formatMessage, formatName, formatTime, formatValue } from './formatValues';
 import type { HandlerCall } from './handlerCall';
 import type { RecordedRun } from './recordRun';
@@ -158,11 +159,27 @@ function countRepeats(call: HandlerCall, numbers: StepNumbers): ExplainedStep['r
   return count < MIN_REPEATS ? null : { count, sinceMs: first.us / 1000 };
 }
 
+/** Returns the line of the finding's subject, or else the first line of its handler. */
+export function locateFinding(
+  run: RecordedRun,
+  { decisive, subject }: Pick<Finding, 'decisive' | 'subject'>,
+): number | null {
+  if (decisive === null) return null;
+  const findStored = (name = ''): string =>
+    (name === 'term' && decisive.changed.find((one) => decisive.holdsTerm(one))) || name;
+  const line =
+    subject &&
+    ('variable' in subject
+      ? findLastChange(run, decisive, findStored(subject.variable))
+      : listEffects(run, decisive).findLast(({ name }) => name === subject.effect)?.line);
+  return line ?? findHandlerLines(run, decisive.handler)?.from ?? null;
+}
+
 export function describeCall(
   run: RecordedRun,
   call: HandlerCall,
   numbers: StepNumbers,
-  isDecisive: boolean,
+  findings: readonly Finding[],
 ): ExplainedStep {
   const { event, node, received, handler } = call;
   const { type = '', ...fields } = received?.message ?? {};
@@ -176,7 +193,9 @@ export function describeCall(
     text:
       capitalizeNodeName(describeTrigger(call, numbers)) +
       (call.hasFailed ? ' The handler fails.' : ''),
-    isDecisive,
+    isDecisive: findings.some(({ decisive }) => decisive === call),
+    // What the later findings show may only follow from the first.
+    isBug: call.hasFailed || (findings[0]?.decisive === call && findings[0].isBug === true),
     causes: listCauses(call)
       .flatMap((cause) => numbers.get(cause) ?? [])
       .sort((a, b) => a - b),

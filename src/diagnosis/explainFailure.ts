@@ -7,7 +7,7 @@ import { capitalizeNodeName } from '../lib/nodeNames';
 import type { Scenario } from '../scenario/types';
 import { findRoundVariable } from './counting';
 import { findCountingPatterns } from './countingPatterns';
-import { describeCall, listVariables } from './describeCall';
+import { describeCall, listVariables, locateFinding } from './describeCall';
 import type { StepNumbers } from './describeCall';
 import type { Finding } from './finding';
 import { HandlerCall } from './handlerCall';
@@ -18,8 +18,12 @@ import type { RecordedRun } from './recordRun';
 import { findFrequentMessage } from './repetitionPatterns';
 import { selectCalls } from './selectCalls';
 import { findStall, listMembers } from './stall';
-import { findStallPatterns } from './stallPatterns';
-import { findFormerLeadersTimer, findTimeoutPatterns } from './timerPatterns';
+import { findIdleCause, findStallPatterns } from './stallPatterns';
+import {
+  findFormerLeadersTimer,
+  findStoppedHeartbeats,
+  findTimeoutPatterns,
+} from './timerPatterns';
 import { translateToPython } from './translateToPython';
 import type { Conclusion, Explanation, Failure, FinalNodeState } from './types';
 import { findDoubleVote, findKeptLeadership, findLostTerm, findRivalClaim } from './votePatterns';
@@ -33,6 +37,8 @@ interface Diagnosis {
   /** The calls that constitute the failure. */
   readonly roots: readonly HandlerCall[];
   readonly findings: readonly (Finding | null)[];
+  /** The call in which a property was violated. */
+  readonly failing?: HandlerCall;
   readonly finalCalls?: readonly HandlerCall[];
 }
 
@@ -87,6 +93,7 @@ function diagnoseDeadline(run: RecordedRun): Diagnosis {
   );
   const findings = [
     ...(timeout ? findTimeoutPatterns(run, timeout, null) : []),
+    leader?.leads ? findStoppedHeartbeats(run, leader) : null,
     ...findStallPatterns(run, stall, findRoundVariable(run)),
   ];
   const choices = [stuck[0], leader?.leads ? leader : null].flatMap(findLastChoice);
@@ -100,14 +107,16 @@ function diagnoseDeadline(run: RecordedRun): Diagnosis {
   };
 }
 
-function diagnose(run: RecordedRun, { kind, event }: Failure): Diagnosis {
+function diagnose(run: RecordedRun, { kind, event, idleNode }: Failure): Diagnosis {
+  const idle = run.latest.get(idleNode ?? '');
+  if (idle) return { roots: [idle], findings: [findIdleCause(idle)], finalCalls: [idle] };
   if (kind === 'messages') return { roots: [], findings: [findFrequentMessage(run)] };
   // A step that waited for a disk write shows its result only in the event that completes the write.
   const call = run.latest.get(run.trace.event(Math.min(event, run.trace.length - 1)).actor ?? '');
   if (call && (call.hasFailed || kind === 'known')) return { roots: [call], findings: [] };
   const isChange = call?.us === run.endUs && call.changesLeader;
   const isStep = kind === undefined || (kind === 'liveness' && isChange);
-  return isStep && call ? diagnoseStep(run, call) : diagnoseDeadline(run);
+  return isStep && call ? { ...diagnoseStep(run, call), failing: call } : diagnoseDeadline(run);
 }
 
 const listNamedCalls = ({ clause }: Finding): HandlerCall[] =>
@@ -144,7 +153,7 @@ export function explainFailure(
   failure: Failure,
 ): Explanation {
   const run = recordRun(scenario, algorithm, failure);
-  const { roots, findings: found, finalCalls = [] } = diagnose(run, failure);
+  const { roots, findings: found, finalCalls = [], failing = null } = diagnose(run, failure);
   const nearby = [...roots, ...found.flatMap((one) => (one === null ? [] : listNamedCalls(one)))];
   const leftovers = selectCalls(nearby).calls.toReversed().map(findFormerLeadersTimer);
   const findings = [...leftovers, ...found]
@@ -161,10 +170,18 @@ export function explainFailure(
   const faults = listFaults(run, calls);
   const events = [...calls, ...faults].map(({ event }) => event).sort((a, b) => a - b);
   const numbers = new Map(calls.map((call) => [call, events.indexOf(call.event) + 1]));
-  const steps = calls.map((call) => describeCall(run, call, numbers, decisive.includes(call)));
+  const steps = calls.map((call) => describeCall(run, call, numbers, findings));
+  // Without a pattern, the step that went wrong is the best lead. An error has a line of its own.
+  const violation = {
+    decisive: failing,
+    subject: failing?.changesLeader
+      ? { variable: 'leader' }
+      : { effect: failing?.sent[0]?.message.type },
+  };
   const explanation = {
     nodes: describeNodes(run),
     conclusions: findings.map((finding) => formatConclusion(finding, numbers)),
+    line: locateFinding(run, findings.find((one) => one.decisive !== null) ?? violation),
     steps: [...steps, ...faults].sort((a, b) => a.event - b.event),
     isAbridged,
     finalStates: finalCalls.map((call) => describeFinalState(run, call)),

@@ -13,6 +13,12 @@ export interface Finding {
   readonly clause: Clause;
   /** The call in which the mistake most likely is. */
   readonly decisive: HandlerCall | null;
+  /** What the pattern is about in that call: a variable that it changed, or a timer or message type of its effects. */
+  readonly subject?:
+    | { readonly variable: string | undefined }
+    | { readonly effect: string | undefined };
+  /** True if that call itself breaks a requirement, whatever the rest of the program does. */
+  readonly isBug?: boolean;
   /** Calls that show the pattern, although the sentence does not name them. */
   readonly evidence?: readonly HandlerCall[];
 }

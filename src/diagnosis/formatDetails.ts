@@ -84,6 +84,9 @@ export function formatFinalState({ node, variables, timers }: FinalNodeState): s
   return `${capitalizeNodeName(formatNodeNames(node))}: ${formatVariables(variables)}. ${running}.`;
 }
 
+/** Only the first conclusion is the cause. */
+export const labelConclusion = (index: number): string => (index === 0 ? 'Cause' : 'Observed');
+
 /** Returns the conclusions for a place that does not list the steps: each step is named by its time. */
 export function listStandaloneConclusions({ conclusions, steps }: Explanation): string[] {
   return conclusions.map(({ text }) =>

@@ -132,7 +132,16 @@ export class HandlerCall {
 
   get after(): Variables {
     if (this.observed === null) return this.before;
-    return (this.memo.after ??= new Map(Object.entries(JSON.parse(this.observed.result.json))));
+    if (this.memo.after !== undefined) return this.memo.after;
+    const variables = new Map(Object.entries(JSON.parse(this.observed.result.json)));
+    // In Python, `term` may be a property, which is not stored.
+    if (this.term !== null) variables.set('term', this.term);
+    return (this.memo.after = variables);
+  }
+
+  /** True for `term`, and for the variable behind a property of that name. */
+  holdsTerm(name: string): boolean {
+    return this.term !== null && this.findLast((one) => one.after.get(name) !== one.term) === null;
   }
 
   get changed(): readonly string[] {

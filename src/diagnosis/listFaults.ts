@@ -58,6 +58,7 @@ export function listFaults(
       kind: REPAIRS.includes(fact.action.do) ? 'repair' : 'fault',
       text: `${capitalizeCommand(describeCommandOutcome(run, { command: fact.action, outcome: fact }))}.`,
       isDecisive: false,
+      isBug: false,
       causes: [],
       message: null,
       handler: null,

@@ -11,7 +11,10 @@ import type { Stall } from './stall';
 /** Something that happens this often counts as repetition. */
 const MIN_REPEATS = 3;
 
-export function findPostponedTimer({ recent }: Stall, { node }: HandlerCall): Finding | null {
+export function findPostponedTimer(
+  { recent, leader }: Stall,
+  { node }: HandlerCall,
+): Finding | null {
   const own = recent.filter((call) => call.node === node);
   const fired = new Set(own.map((call) => call.fired?.name));
   const isCanceled = (name: string): boolean =>
@@ -28,8 +31,11 @@ export function findPostponedTimer({ recent }: Stall, { node }: HandlerCall): Fi
   const count = set.filter(({ name }) => name === last?.name).length;
   if (last === undefined || count < MIN_REPEATS) return null;
   const { received } = last.setter;
+  // The leader's heartbeats rightly postpone a timeout.
+  if (leader?.leads && received?.sender.node === leader.node) return null;
   return {
     pattern: 'timerPostponed',
+    subject: { effect: last.name },
     decisive: last.setter,
     clause: clause`${nameNode(node)} set its timer ${last.name} ${countTimes(count)} since ${formatTime(own[0]?.us ?? 0)}, so it never fired. The last time was in ${last.setter}${received ? `, on ${nameMessage(received)}` : ''}.`,
   };
@@ -89,7 +95,15 @@ export function findEndlessElections({ members, recent }: Stall): readonly Findi
     attempts.every((one) => one.timerOrigin === one.fired?.setter);
   if (!isFixed || example.fired === null) return [found];
   const text = clause`The timer ${example.fired.name} ran for exactly ${formatTime(example.fired.durationUs)} each time, on every node that timed out.`;
-  return [found, { pattern: 'fixedTimeout', decisive: example, clause: text }];
+  return [
+    found,
+    {
+      pattern: 'fixedTimeout',
+      decisive: example,
+      subject: { effect: example.fired.name },
+      clause: text,
+    },
+  ];
 }
 
 const countSent = (group: readonly HandlerCall[]): number =>
@@ -127,6 +141,7 @@ export function findFrequentMessage({ calls }: RecordedRun): Finding | null {
   return {
     pattern: 'frequentMessage',
     decisive: typical,
+    subject: { effect: typical.fired?.name ?? typical.sent[0]?.message.type },
     clause: clause`From ${formatTime(first.us)} to ${formatTime(last.us)}, the handler ${last.handler} sent messages ${countTimes(counted.length)}${countSent(counted) > counted.length ? ` (${countSent(counted)} messages in all)` : ''}, such as ${nameSentTypes(typical)} in ${typical}.${cause}`,
   };
 }

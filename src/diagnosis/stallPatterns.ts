@@ -11,6 +11,7 @@ import {
 } from './repetitionPatterns';
 import { MAX_CALLS_READ } from './stall';
 import type { Stall } from './stall';
+import { describeLapse } from './timerPatterns';
 
 function findSilence({ world, calls }: RecordedRun): Finding | null {
   const last = calls.at(-1);
@@ -31,17 +32,50 @@ function findMissingTimer(last: HandlerCall): Finding | null {
   const end = last.findLast(
     ({ isStart, previous }) => isStart || (previous?.runningTimers.length ?? 0) > 0,
   ) as HandlerCall;
+  const change = last.findLast(({ isMilestone }) => isMilestone) as HandlerCall;
+  // A leader's timer rightly runs out once the node no longer leads.
+  const stepDown = last.findLast(({ previous, isStart }) => isStart || previous?.leads === true);
+  if (
+    stepDown &&
+    !stepDown.isStart &&
+    (end.event <= stepDown.event || (end !== change && end.fired?.setter.leads))
+  )
+    return {
+      pattern: 'noTimer',
+      decisive: stepDown,
+      subject: { variable: 'leader' },
+      clause: clause`${nameNode(last)} stopped being the leader in ${stepDown}, which left it without an election timer.${end.event > stepDown.event ? clause` Its last timer ran out in ${end}.` : ''}`,
+    };
   const how =
     end.fired !== null
-      ? `its timer ${end.fired.name} fired and it set no other`
+      ? clause`its ${describeLapse(end)}`
       : end.isStart
-        ? 'it started without setting one'
-        : 'it canceled its last timer';
+        ? clause`it started in ${end} without setting one`
+        : clause`it canceled the last one in ${end}`;
   return {
     pattern: 'noTimer',
     decisive: end,
-    clause: clause`${nameNode(last)} has had no timer running since ${end}, where ${how}.`,
+    subject: { effect: end.previous?.runningTimers[0] },
+    clause: clause`${nameNode(last)} has no timer running: ${how}.`,
   };
+}
+
+/** Says why a node that heard nothing started no election. */
+export function findIdleCause(last: HandlerCall): Finding {
+  const change = last.findLast(({ isMilestone }) => isMilestone) as HandlerCall;
+  const what = change.isStart
+    ? 'started'
+    : change.previous?.leads
+      ? 'stopped being the leader'
+      : 'last changed its role, term or leader';
+  return (
+    findMissingTimer(last) ?? {
+      pattern: 'noTimer',
+      decisive: change,
+      subject: { variable: change.isStart ? undefined : 'leader' },
+      clause: clause`${nameNode(last)} ${what} in ${change}. Since then, none of its running timers (${last.runningTimers.join(', ')}) has started an election.`,
+    }
+  );
 }
 
 function findWrongLeader(
@@ -65,12 +99,14 @@ function findWrongLeader(
     return {
       pattern: 'wrongLeader',
       decisive: last.runningTimers.length === 0 && claim.event < choice.event ? claim : choice,
+      subject: { variable: 'leader' },
       clause: clause`${nameNode(last)} should win, but has followed ${nameNode(claim)} since ${choice}. ${nameNode(claim)} named itself the leader in ${claim}.`,
     };
   if (claim?.leads && world.node(claim.node).up)
     return {
       pattern: 'wrongLeader',
       decisive: claim,
+      subject: { variable: 'leader' },
       clause: clause`${nameNode(claim)} has named itself the leader since ${claim}${leader ? `, although ${nameNode(leader)} ${leader.leads ? 'leads too' : 'should win'}` : ''}.`,
     };
   const earlier = choice.previous?.leader;
@@ -85,6 +121,7 @@ function findWrongLeader(
   return {
     pattern: 'wrongLeader',
     decisive: world.node(last.leader).up ? choice : null,
+    subject: { variable: 'leader' },
     clause: clause`${nameNode(last)} has followed ${nameNode(last.leader)} since ${choice}${replaced}, but ${nameNode(last.leader)} ${world.node(last.leader).up ? 'does not name itself the leader' : 'is down'}.${late}`,
   };
 }
@@ -140,7 +177,9 @@ function findMissedNews(
     : [];
   return {
     pattern: 'leaderSilent',
-    decisive: other && kinds.size === 0 ? claim : (other?.sender ?? null),
+    // A reply could have carried the news. A heartbeat need not.
+    decisive: other?.sender.received && kinds.size > 0 ? other.sender : claim,
+    subject: { effect: announcements[0]?.message.type },
     clause: clause`${nameNode(leader)} has led since ${claim}, but no ${types === '' ? '' : `${types} `}message that announces this has reached ${nameNode(last)}${since === claim ? '' : clause` after ${since}`}.${instead}`,
   };
 }
@@ -202,10 +241,11 @@ export function findStallPatterns(
   );
   const news = findMissedNews(run, stall, first);
   const elections = findEndlessElections(stall);
+  const belief = findWrongLeader(run, stall, first);
+  const timer = hasTimers ? findMissingTimer(first) : null;
   return [
-    findWrongLeader(run, stall, first),
-    hasTimers ? findMissingTimer(first) : null,
-    // A leader's heartbeats rightly postpone a timeout.
+    // Following a leader that has crashed is only the result of a missing timer.
+    ...(belief?.decisive ? [belief, timer] : [timer, belief]),
     news?.pattern === 'messageIgnored' ? null : findPostponedTimer(stall, first),
     findIgnoredMessage(run, round),
     !hasTimers && source ? findDeadEnd(source) : null,

@@ -1,7 +1,7 @@
 /** Patterns behind a timer that fired although it should not have. */
 import type { NodeId } from '../engine/protocol';
-import { clause, nameMessage, nameNode, nameSentTypes } from './finding';
-import type { Finding } from './finding';
+import { clause, countTimes, nameMessage, nameNode, nameSentTypes } from './finding';
+import type { Clause, Finding } from './finding';
 import { formatMessage, formatTime } from './formatValues';
 import type { HandlerCall, SentMessage } from './handlerCall';
 import type { RecordedRun } from './recordRun';
@@ -10,6 +10,37 @@ import type { RecordedRun } from './recordRun';
 function findLastSent(from: HandlerCall | null | undefined, to: NodeId): SentMessage | null {
   const isMatch = (sent: SentMessage): boolean => sent.to === to;
   return from?.findLast(({ sent }) => sent.some(isMatch))?.sent.findLast(isMatch) ?? null;
+}
+
+/** Lists the calls since the node's start in which a timer fired for the last time without a change of role, the latest first. */
+function listLapses(last: HandlerCall): readonly HandlerCall[] {
+  const lapses: HandlerCall[] = [];
+  const setLater = new Set<string>();
+  for (const call of last.history()) {
+    for (const { name } of call.timers) setLater.add(name);
+    if (call.fired && !call.isMilestone && !setLater.has(call.fired.name)) lapses.push(call);
+    if (call.isStart) break;
+  }
+  return lapses;
+}
+
+/** Says that the timer of this call was not set again. */
+export function describeLapse(call: HandlerCall): Clause {
+  let count = 1;
+  for (let one = call; one.fired?.setter.handler === call.handler; one = one.fired.setter) count++;
+  return clause`timer ${call.fired?.name ?? ''} fired ${countTimes(count)}, ${count === 1 ? '' : 'last '}in ${call}, and was not set again`;
+}
+
+/** Finds the call in which a leader's heartbeat timer ran out: one that sent to `follower`, or else one that only its start had set. */
+function findHeartbeatLapse(last: HandlerCall, follower: NodeId): HandlerCall | undefined {
+  const lapses = listLapses(last);
+  return (
+    lapses.find(({ leads, sent }) => leads && sent.some(({ to }) => to === follower)) ??
+    lapses.find(
+      ({ leads, sent, changed, timerOrigin }) =>
+        !leads && sent.length + changed.length === 0 && timerOrigin?.isStart,
+    )
+  );
 }
 
 /** A former leader's timer keeps sending. */
@@ -23,6 +54,7 @@ export function findFormerLeadersTimer(call: HandlerCall): Finding | null {
     (win && describeRunningTimer(end, win, 'became the leader')) ?? {
       pattern: 'timerLeftRunning',
       decisive: end,
+      subject: { variable: 'leader' },
       clause: clause`${nameNode(call)} stopped being the leader in ${end}, but the timer ${call.fired?.name ?? ''}, which it had started as the leader, kept running. It sent ${nameSentTypes(call)} in ${call}.`,
     }
   );
@@ -36,6 +68,7 @@ function describeRunningTimer(call: HandlerCall, news: HandlerCall, what: string
   return {
     pattern: 'timerLeftRunning',
     decisive: news,
+    subject: { variable: news.changesLeader ? 'leader' : undefined },
     clause: clause`${nameNode(call)} ${what} in ${news}, but neither canceled nor restarted its timer ${call.fired.name}, which then fired in ${call}.`,
   };
 }
@@ -63,6 +96,12 @@ function findMissingHeartbeat(run: RecordedRun, call: HandlerCall, leader: NodeI
   const silence = clause`${nameNode(leader)} was still the leader in ${call}, but had sent nothing to ${nameNode(call)} since its ${sent.message.type} in ${sent.sender}`;
   const timeout = clause`${nameNode(call)} gave up on ${nameNode(leader)} ${formatTime(call.us - heard.us)} after receiving that ${sent.message.type}.`;
   const timers = last.runningTimers;
+  const lapse = findHeartbeatLapse(last, call.node);
+  const next = sent.sender.timers.find(({ name }) => timers.includes(name));
+  if (lapse !== undefined && next === undefined) {
+    const text = clause`Heartbeats stopped: on ${nameNode(leader)}, the ${describeLapse(lapse)}. ${nameNode(call)} gave up on its leader in ${call}.`;
+    return { pattern: 'heartbeatsStopped', decisive: lapse, clause: text };
+  }
   if (timers.length === 0) {
     const decisive = last.findLast(
       (one) => one.changesLeader || one.previous?.runningTimers.length !== 0,
@@ -77,7 +116,6 @@ function findMissingHeartbeat(run: RecordedRun, call: HandlerCall, leader: NodeI
     const text = clause`A heartbeat is missing: ${silence}. Its timer ${idle.fired.name} fired in ${idle}, but sent nothing to ${nameNode(call)}. ${timeout}`;
     return { pattern: 'heartbeatsStopped', decisive: idle, clause: text };
   }
-  const next = sent.sender.timers.find(({ name }) => timers.includes(name));
   const interval = next
     ? `, where it set its timer ${next.name} to ${formatTime(next.durationUs)}`
     : '';
@@ -85,7 +123,25 @@ function findMissingHeartbeat(run: RecordedRun, call: HandlerCall, leader: NodeI
     last.findLast((one) => one.timers.some(({ name }) => name === next?.name)) ?? sent.sender;
   const again = reset === sent.sender ? '' : clause` It set that timer again in ${reset}.`;
   const text = clause`No heartbeat came in time: ${silence}${interval}.${again} ${timeout}`;
-  return { pattern: 'heartbeatTooLate', decisive: reset, clause: text };
+  return {
+    pattern: 'heartbeatTooLate',
+    decisive: reset,
+    subject: { effect: next?.name },
+    clause: text,
+  };
+}
+
+/** The followers may have given up on a leader long before the deadline. `leader` is its last call. */
+export function findStoppedHeartbeats(run: RecordedRun, leader: HandlerCall): Finding | null {
+  const timeout = run.calls.findLast(
+    (one) =>
+      one.fired &&
+      one.changesLeader &&
+      one.node !== leader.node &&
+      one.previous?.leader === leader.node,
+  );
+  const found = timeout && findMissingHeartbeat(run, timeout, leader.node);
+  return found?.pattern === 'heartbeatsStopped' ? found : null;
 }
 
 /** A node named itself the leader although `higher` was up. */
@@ -128,6 +184,7 @@ function findMissingAnswer(call: HandlerCall, higher: NodeId): Finding | null {
   return {
     pattern: 'answerTooLate',
     decisive: request.sender,
+    subject: { effect: call.fired?.name },
     clause: clause`${asked}, and stopped waiting in ${call}, only ${waited}. The ${answer ? clause`answer from ${answer.sender}` : 'request'} was still in flight.`,
   };
 }

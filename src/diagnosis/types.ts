@@ -11,6 +11,8 @@ export interface Failure {
    * If the cause is `known`, the failure's own text names it, and no pattern is sought.
    */
   readonly kind?: 'deadline' | 'messages' | 'liveness' | 'known' | undefined;
+  /** Set if the deadline was for this node to start an election. */
+  readonly idleNode?: NodeId | undefined;
 }
 
 /** Values are formatted for reading, and long ones are cut off. */
@@ -46,6 +48,8 @@ export interface ExplainedStep {
   readonly text: string;
   /** True if a conclusion singles out this step. */
   readonly isDecisive: boolean;
+  /** True if the step itself breaks a requirement. Any other decisive step is an observation, and may be correct. */
+  readonly isBug: boolean;
   /** The numbers of the steps on which this one directly depends, counting from 1. */
   readonly causes: readonly number[];
   /** The message that was received. `step` is the number of the step that sent it, if that is listed. */
@@ -122,8 +126,10 @@ export interface Explanation {
     readonly id: number;
     readonly neighbors: readonly NodeId[] | null;
   }[];
-  /** The patterns that the run shows, the most specific first. There may be none. */
+  /** The patterns that the run shows, if any. The first is the cause, and the others are observations. */
   readonly conclusions: readonly Conclusion[];
+  /** The line to look at first. If something is missing, it is a line nearby. */
+  readonly line: number | null;
   readonly steps: readonly ExplainedStep[];
   /** True if the steps have more remote causes, which are not listed. */
   readonly isAbridged: boolean;

@@ -39,7 +39,7 @@ function listSupport({ world }: RecordedRun, claim: HandlerCall): readonly Suppo
     candidate,
     variable: [...call.after.keys()].find(
       (name) =>
-        name !== 'term' &&
+        !call.holdsTerm(name) &&
         name !== 'leader' &&
         call.after.get(name) === id &&
         // A count of votes may equal the ID by chance, but it is never null.
@@ -93,6 +93,13 @@ function explainSecondVote(first: Support, second: Support): [Clause, HandlerCal
   const name = first.variable;
   if (name === undefined) {
     const other = second.variable;
+    // The vote may be inside an object, where it cannot be followed.
+    const { changed, after } = first.call;
+    const restart = second.call.findLast(({ isStart }) => isStart) as HandlerCall;
+    if (other === undefined && changed.some((one) => after.get(one) instanceof Object))
+      return restart.event > first.call.event
+        ? [clause`In between, it restarted in ${restart}.`, restart]
+        : [clause`It did not restart in between.`, second.call];
     const text =
       other === undefined
         ? clause`No variable held the ID of the first candidate after ${first.call}.`
@@ -147,6 +154,8 @@ export function findDoubleVote(
   const [reason, decisive] = explainSecondVote(first, second);
   return {
     pattern: 'votedTwice',
+    isBug: (first.variable ?? second.variable) !== undefined || decisive === second.call,
+    subject: { variable: first.variable },
     decisive,
     clause: clause`${nameNode(first.call)} voted twice in term ${claim.term ?? 0}: for ${a ?? ''} in ${first.call}, and for ${b ?? ''} in ${second.call}. ${reason}`,
   };
@@ -160,6 +169,8 @@ export function findKeptLeadership(claim: HandlerCall): Finding | null {
     return null;
   return {
     pattern: 'keptLeadership',
+    isBug: true,
+    subject: { variable: 'term' },
     decisive: claim,
     clause: clause`${nameNode(claim)} became the leader in ${win}. It entered term ${claim.term ?? 0} in ${claim}, but \`state.leader\` still held its own ID.`,
   };
@@ -168,15 +179,19 @@ export function findKeptLeadership(claim: HandlerCall): Finding | null {
 export function findLostTerm(call: HandlerCall): Finding | null {
   if (!call.isStart || (call.term ?? 0) >= (call.previous?.term ?? 0)) return null;
   const change = call.previous?.findLast((one) => one.term !== one.previous?.term);
-  // In Python, `term` may be a property that reads another variable.
-  const names = change?.changed.filter((one) => change.after.get(one) === change.term) ?? [];
-  const name = names.includes('term') ? 'term' : names[0];
+  const name = change?.changed.find((one) => change.holdsTerm(one));
   if (!change || name === undefined) return null;
-  // A saved vote may equal the term by chance, so the key must match too.
+  // A saved vote may equal the term by chance, so the key must match too, if there are keys.
   const saved = call.trigger.kind === 'restart' ? call.trigger.saved : '';
-  const isSaved = saved !== '' && JSON.parse(saved)?.term === change.term;
+  const disk: unknown = JSON.parse(saved || 'null');
+  const isSaved = Array.isArray(disk)
+    ? wasSaved(change, call, [change.term]) &&
+      call.previous?.findLast((one) => one.persisted !== undefined)?.persisted === saved
+    : [name, 'term'].some((key) => Reflect.get(Object(disk), key) === change.term);
   return {
     pattern: 'lostInRestart',
+    isBug: true,
+    subject: { variable: name },
     decisive: isSaved ? call : change,
     clause: clause`${nameNode(call)} entered term ${change.term ?? 0} in ${change}. ${describeLoss(call, name)}`,
   };

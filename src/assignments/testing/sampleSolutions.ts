@@ -7,6 +7,7 @@ import { ASSIGNMENT_IDS } from '../assignmentCatalog';
 import { ECHO_BUGS, ECHO_SOLUTIONS } from './echoSolutions';
 import { edit } from './editProgram';
 import FIRST_ATTEMPT_BUGS from './firstAttemptBugs.json';
+import { RAFT_BUGS } from './raftBugs';
 import SOLUTION_BUGS from './solutionBugs.json';
 
 const { 'chang-roberts': RING, bully: BULLY, 'raft-election': RAFT } = PROGRAM_EXAMPLES;
@@ -256,6 +257,7 @@ export const PLANTED_BUGS: readonly (readonly [
     ),
   ],
   ...SOLUTION_BUGS.map(applyMistake),
+  ...RAFT_BUGS.map((bug) => ['raft-election', ...bug] as const),
   ...ECHO_BUGS.map((bug) => ['echo-election', ...bug] as const),
 ];
 

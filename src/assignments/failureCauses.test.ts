@@ -1,0 +1,102 @@
+/**
+ * Tests that a failed test names the right cause and line, and calls only a wrong step a bug.
+ *
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../programs/examples';
+import { findAssignment } from './assignmentCatalog';
+import { runAssignmentTest } from './runAssignment';
+import { edit } from './testing/editProgram';
+
+const { bully: BULLY, 'raft-election': RAFT } = PROGRAM_EXAMPLES;
+
+async function explain(id: string, name: string, program: string) {
+  const assignment = findAssignment(id)!;
+  const test = assignment.tests.findIndex((one) => one.name === name);
+  const result = await runAssignmentTest({ assignment, program, test });
+  if (result.passed || result.cause === undefined) throw new Error('Expected a cause');
+  const { conclusions, line, steps } = result.cause;
+  return {
+    patterns: conclusions.map(({ pattern }) => pattern),
+    text: conclusions[0]?.text,
+    code: program.split('\n')[Number(line) - 1],
+    bugs: steps.filter(({ isBug }) => isBug).map(({ message }) => message?.type),
+  };
+}
+
+it.each([
+  ['self.epoch', ''],
+  ['self.disk["epoch"]', 'self.disk = {}'],
+])('finds a late vote if `term` is a property that reads %s', async (variable, setup) => {
+  const program = edit(
+    PYTHON_EXAMPLES['raft-election'],
+    ['term == self.term and granted', 'granted'],
+    ['self.term', variable],
+  ).replace(
+    / {4}def on_start.*\n/,
+    `    term = property(lambda self: ${variable})\n$&        ${setup}\n`,
+  );
+  expect(await explain('raft-election', 'A late vote', program)).toMatchObject({
+    patterns: ['staleMessage'],
+    code: expect.stringContaining('self.votes.'),
+    bugs: ['Vote'],
+  });
+});
+
+it('does not blame a counter that decides nothing', async () => {
+  const program = edit(
+    RAFT,
+    ['...saved,', '...saved, replies: 0,'],
+    ['{ term, granted }, from) {', '{ term, granted }, from) { state.replies++;'],
+    [', votes: [] });', ' });'],
+  );
+  const { text } = await explain('raft-election', 'A late vote', program);
+  expect(text).toContain('did not reset `votes`');
+});
+
+it('points to where a leader steps down, not to its heartbeat timer that runs out', async () => {
+  const program = edit(
+    RAFT,
+    ["if (state.role === 'leader') resetElectionTimer(state, node);", ''],
+    ["node.cancelTimer('heartbeat');", ''],
+    [
+      'heartbeat: sendHeartbeat',
+      "heartbeat(s, n) { if (s.role === 'leader') sendHeartbeat(s, n); }",
+    ],
+  );
+  expect(await explain('raft-election', 'Re-election after a disconnect', program)).toMatchObject({
+    text: expect.stringContaining('without an election timer'),
+    code: expect.stringContaining("{ term, votedFor: null, role: 'follower'"),
+  });
+});
+
+it('says that a heartbeat timer fired once, and calls no handler a bug', async () => {
+  const handler = "heartbeat(state, node) { node.broadcast('COORDINATOR'); }";
+  const program = edit(BULLY, ['heartbeat: announce', handler]);
+  expect(await explain('bully', 'Initial election', program)).toMatchObject({
+    text: expect.stringMatching(/timer heartbeat fired once, in step \d+, and was not set again/),
+    code: expect.stringContaining(handler),
+    bugs: [],
+  });
+});
+
+it('blames a leader that announces itself once, not the timer that its heartbeats restart', async () => {
+  const program = edit(
+    BULLY,
+    ['heartbeat: announce', "heartbeat(s, n) { n.broadcast('UP'); n.setTimer('heartbeat', 100); }"],
+    ['    OK(', "    UP(s, n) { n.setTimer('leaderTimeout', 400); },\n    OK("],
+  );
+  expect(await explain('bully', 'A follower restarts', program)).toMatchObject({
+    patterns: ['leaderSilent'],
+    bugs: [],
+  });
+});
+
+it('points to the line that broke a property if no pattern applies', async () => {
+  const program = edit(RAFT, ['* 2 <= node', '* 2 < node']);
+  expect(await explain('raft-election', 'No leader without a quorum', program)).toMatchObject({
+    patterns: [],
+    code: '  state.leader = node.id;',
+  });
+});
