@@ -69,7 +69,9 @@ it(
     expect((await runTest('class/Ada_1_assignsubmission_file/src/main.js')).code).toBe(0);
     const { code, output } = await runTest('class/wrong.js', '--format', 'text');
     expect(code).toBe(17);
-    expect(output).toMatch(/FAIL {2}First election\n +Expected: .*Actual: .*Replay: +#s=/s);
+    expect(output).toMatch(
+      /FAIL {2}First election\n +Cause: .*Expected: .*Actual: .*Replay: +#s=/s,
+    );
   },
   TIMEOUT_MS,
 );

@@ -38,6 +38,8 @@ test(
     await editor.showFailedRun('Three nodes');
     await expect(failed).toContainText('before it could have heard from');
     await expect(editor.handlerLines.first()).toContainText('ELECTION(state');
+    await expect(editor.causeLine).toContainText('state.leader = id;');
+    await expect(failed.getByRole('button', { name: 'Go to line 7' })).toBeVisible();
     await expect(editor.stateChanges).toHaveText(/^n(ode )?\d+ · leader: – → \d$/);
     await editor.runPane.getByText('How did this happen?').click();
     await expect(editor.runPane).toContainText(

@@ -22,6 +22,7 @@ export class ProgramEditorPage {
   readonly error: Locator;
   /** The lines of the handler that ran last. */
   readonly handlerLines: Locator;
+  readonly causeLine: Locator;
   readonly warnings: Locator;
   readonly warningLines: Locator;
   readonly runTests: Locator;
@@ -42,6 +43,7 @@ export class ProgramEditorPage {
     this.openInSimulate = this.panel.getByRole('button', { name: 'Open in Simulate' });
     this.code = this.panel.getByRole('textbox', { name: 'Source code' });
     this.error = this.panel.locator('.editor__error');
+    this.causeLine = this.panel.locator('.cm-cause');
     this.handlerLines = this.panel.locator('.cm-handler');
     this.warnings = this.panel.getByRole('listitem').filter({ hasText: /^Warning:/ });
     this.warningLines = this.panel.locator('.cm-warning');

@@ -23,7 +23,7 @@ import type { Session } from '../../session/types';
 import { parseJobsOption } from '../options/batchOptions';
 import { EXIT_CODES } from '../exitCodesAndErrors';
 import type { ExitCode } from '../exitCodesAndErrors';
-import { formatExplanation } from '../output/formatExplanation';
+import { formatCause, formatExplanation } from '../output/formatExplanation';
 import { buildFuzzReport } from '../output/fuzzReport';
 import type { FuzzReport } from '../output/fuzzReport';
 import { loadScenarioInput } from '../input/loadInput';
@@ -105,6 +105,7 @@ function summarize(result: FuzzReport, target: SearchTarget, width: number): rea
     property === ERROR_PROPERTY ? 'an error' : `${VERDICT_LABELS[verdict]} of ${property}`;
   return [
     `Found ${what} ${result.systematic?.found === true ? 'with the systematic search' : `after ${runs}`}.`,
+    ...(result.cause === undefined ? [] : formatCause(result.cause, width)),
     `Property: ${result.claim}`,
     ...(assumption === null ? [] : [`Broken assumption: ${assumption}.`]),
     '',

@@ -4,6 +4,7 @@ import {
   formatCluster,
   formatFinalState,
   formatFinalStatesHeading,
+  labelConclusion,
   listStepDetails,
 } from '../../diagnosis/formatDetails';
 import { formatTime } from '../../diagnosis/formatValues';
@@ -15,7 +16,11 @@ function formatSteps(explanation: Explanation, width: number): string[] {
   const lines = steps.flatMap((step, index) => {
     const prefix = `${step.isDecisive ? '>' : ' '}${String(index + 1).padStart(3)}. `;
     return [
-      ...wrapText(`At ${formatTime(step.atMs * 1000)}: ${step.text}`, width, prefix),
+      ...wrapText(
+        `At ${formatTime(step.atMs * 1000)}: ${step.text}${step.isBug ? ' [Bug]' : step.isDecisive ? ' [Observation]' : ''}`,
+        width,
+        prefix,
+      ),
       ...listStepDetails(step).flatMap((detail) =>
         wrapText(detail, width - 10).map((line, at) => ' '.repeat(at === 0 ? 8 : 10) + line),
       ),
@@ -35,6 +40,16 @@ function formatCode(code: Explanation['code']): string[] {
   ]);
 }
 
+/** Formats the cause, its line and the observations, with which a report begins. */
+export function formatCause({ conclusions, line, code }: Explanation, width: number): string[] {
+  const [cause = [], ...observations] = conclusions.map(({ text }, index) =>
+    wrapText(text, width, `${labelConclusion(index)}:`.padEnd(10)),
+  );
+  const source = code.find((one) => one.line === line)?.text.trim();
+  const place = line === null ? [] : [`Look at:  line ${line}${source ? `: ${source}` : ''}`];
+  return [...cause, ...place, ...observations.flat()];
+}
+
 /** `quoted` holds the lines of code that the report has already shown, and is extended. */
 export function formatExplanation(
   explanation: Explanation,
@@ -43,16 +58,13 @@ export function formatExplanation(
 ): string[] {
   const code = explanation.code.filter(({ line }) => !quoted.has(line));
   for (const { line } of code) quoted.add(line);
-  const { conclusions, steps, finalStates } = explanation;
+  const { steps, finalStates } = explanation;
   const section = (heading: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [heading, ...lines];
   const hasMarks = steps.some(({ isDecisive }) => isDecisive);
   return [
-    ...conclusions.flatMap(({ text }, index) =>
-      wrapText(text, width, index === 0 ? 'Cause:    ' : 'Also:     '),
-    ),
     ...section(
-      `How it happened${hasMarks ? ' (> marks a decisive step)' : ''}:`,
+      `How it happened${hasMarks ? ' (> marks a step to look at)' : ''}:`,
       formatSteps(explanation, width),
     ),
     ...section(

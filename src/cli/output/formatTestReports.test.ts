@@ -2,9 +2,10 @@
 import { expect, it } from 'vitest';
 import { findAssignment } from '../../assignments/assignmentCatalog';
 import { runAssignment } from '../../assignments/runAssignment';
-import type { Assignment } from '../../assignments/types';
+import type { Assignment, TestFailure } from '../../assignments/types';
 import { PROGRAM_EXAMPLES } from '../../programs/examples';
 import { formatGradesCsv } from '../../grading/programs/gradedSubmissions';
+import { describeFailedTest } from '../../grading/programs/toClassGrades';
 import { buildReport, failWithoutRun } from '../../assignments/testResults';
 import { formatGradesTable, formatTestReport } from './formatTestReports';
 
@@ -40,6 +41,14 @@ it('prints the cause, the steps and the notes of a failure, and quotes its code 
   );
   expect(text).toMatch(
     /> {2}2\. At .* Node 9 receives ELECTION from node 4.*\n +Runs onMessage\.ELECTION \(line 24\)/,
+  );
+  expect(text).toMatch(
+    /FAIL {2}Small\n +Cause: .*\n +Look at: {2}line 24: ELECTION\(.*\n +Expected: /,
+  );
+  expect(text).toContain('[Observation]');
+  expect(text).not.toContain('[Bug]');
+  expect(describeFailedTest(graded.tests[0] as TestFailure).join(' ')).toMatch(
+    /^Cause: .* Look at line 24\. Expected: /,
   );
   expect(text.match(/ 24 \| +ELECTION\(/g)).toHaveLength(1);
   expect(text).toContain('Note:     Unusual.');

@@ -4,14 +4,14 @@ import { countPassed, findFirstFailure, listNotes } from '../../grading/programs
 import { isUngraded } from '../../assignments/testResults';
 import type { AssignmentReport, TestFailure, TestResult } from '../../assignments/types';
 import { listStandaloneConclusions } from '../../diagnosis/formatDetails';
-import { formatExplanation } from './formatExplanation';
+import { formatCause, formatExplanation } from './formatExplanation';
 import { formatMs, formatTable, wrapText } from './terminalFormatting';
 
 const INDENT = ' '.repeat(6);
 
-/** What happened and why, for a table cell. */
+/** The cause and what happened, for a table cell. */
 const summarizeFailure = ({ actual, cause }: TestFailure): string =>
-  [actual, cause ? listStandaloneConclusions(cause).slice(0, 1) : []].flat().join(' ');
+  [cause ? listStandaloneConclusions(cause).slice(0, 1) : [], actual].flat().join(' ');
 
 /** Returns the indented lines below a test's name. `quoted` collects the lines of code that were already shown. */
 export function formatTestDetails(
@@ -27,9 +27,13 @@ export function formatTestDetails(
   const { expected, actual, event, atMs, link, scenario, shrinking, cause } = test;
   if (isUngraded(test)) return [...wrapText(actual, width, INDENT)];
   const replay = link ?? 'The program is too long for a link. Use `scenario` from the JSON report.';
-  return [
+  const why = cause ? formatCause(cause, width - INDENT.length).map((line) => INDENT + line) : [];
+  const what = [
     ...wrapText(expected, width, '      Expected: '),
     ...wrapText(actual, width, '      Actual:   '),
+  ];
+  return [
+    ...(cause?.conclusions.length ? [...why, ...what] : [...what, ...why]),
     ...(cause === undefined
       ? []
       : formatExplanation(cause, width - INDENT.length, quoted).map((line) => INDENT + line)),

@@ -1,5 +1,5 @@
 /** Puts the results of programs into the form that the gradebook files of homework are written from. */
-import { listStandaloneConclusions } from '../../diagnosis/formatDetails';
+import { labelConclusion, listStandaloneConclusions } from '../../diagnosis/formatDetails';
 import type { ClassGrades, Flag, StudentGrade } from '../gradeTypes';
 import { explainAnonymity, flagMismatch, noteGroup, warnOfAnonymity } from '../rosters/lmsAccounts';
 import type { Roster } from '../rosters/roster';
@@ -15,13 +15,19 @@ export const describeFailedTest = ({
   expected,
   cause,
   shrinking = '',
-}: Pick<TestFailure, 'actual' | 'expected' | 'cause' | 'shrinking'>): string[] =>
-  [
+}: Pick<TestFailure, 'actual' | 'expected' | 'cause' | 'shrinking'>): string[] => {
+  const [first = '', ...observations] = (cause ? listStandaloneConclusions(cause) : []).map(
+    (text, index) => `${labelConclusion(index)}: ${text}`,
+  );
+  return [
+    first,
     actual,
+    cause?.line ? `Look at line ${cause.line}.` : '',
     expected && `Expected: ${expected}`,
-    cause?.conclusions.length ? `Cause: ${listStandaloneConclusions(cause).join(' ')}` : '',
+    ...observations,
     shrinking,
   ].filter(Boolean);
+};
 
 function getGradeStatus(tested: TestedProgram): StudentGrade['status'] {
   if (tested.name === '') return 'missing';

@@ -47,7 +47,7 @@ export const assignmentTexts = {
   'assignment.status.failed': 'Failed',
   'assignment.status.running': 'Running',
   'assignment.status.waiting': 'Not run',
-  'assignment.why': 'Why it failed',
+  'assignment.details': 'More about this failure',
   'assignment.expected': 'Expected',
   'assignment.showRun': 'Show the run',
   'assignment.replay': 'Replay with the current code',

@@ -1,5 +1,4 @@
 /** Texts around the steps that explain a program's failure. */
 export const programStepsTexts = {
-  'violation.cause': 'Cause',
   'violation.code': 'Code of the main steps',
 } as const;

@@ -62,6 +62,7 @@ export const counterexampleTexts = {
   'story.toChecks': 'Back to Checks',
   'story.steps': 'Steps',
   'story.bug': 'Bug',
+  'story.observation': 'Observation',
   'story.fault': 'Fault',
   'story.violation': 'Violation',
   'story.noViolation': 'No violation',

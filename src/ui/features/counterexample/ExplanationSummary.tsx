@@ -40,12 +40,12 @@ export function ExplanationSummary({
   return (
     <div className="violation__summary">
       <h3 data-long={heading.length > LONG_HEADING_LENGTH}>{heading}</h3>
+      {cause && <Conclusions cause={cause} />}
       <p className="violation__aside">
         {violation && <GlossaryText text={t('violation.property', { ...violation })} />}{' '}
         {original && t('violation.sameCommands')}
       </p>
       {violation && <Verdict violation={violation} />}
-      {cause && <Conclusions cause={cause} />}
     </div>
   );
 }

@@ -5,6 +5,7 @@ import {
   ABRIDGED_NOTE,
   formatFinalState,
   formatFinalStatesHeading,
+  labelConclusion,
 } from '../../../diagnosis/formatDetails';
 import type { Explanation } from '../../../diagnosis/types';
 import { programStepsTexts } from '../../../i18n/en/code/programSteps';
@@ -18,12 +19,19 @@ interface CauseProps {
   readonly cause: Explanation;
 }
 
-export function Conclusions({ cause }: CauseProps): ReactNode {
-  return cause.conclusions.map(({ pattern, text }) => (
-    <p key={pattern}>
-      <TextWithCode text={text} />
-    </p>
-  ));
+/** Shows the cause and the observations, or `only` one of the two. */
+export function Conclusions({
+  cause,
+  only,
+}: CauseProps & { readonly only?: 'cause' | 'observations' }): ReactNode {
+  return cause.conclusions.map(
+    ({ pattern, text }, index) =>
+      only !== (index === 0 ? 'observations' : 'cause') && (
+        <p key={pattern}>
+          <b>{labelConclusion(index)}:</b> <TextWithCode text={text} />
+        </p>
+      ),
+  );
 }
 
 export function ProgramAppendix({ cause }: CauseProps): ReactNode {

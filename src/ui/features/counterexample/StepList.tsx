@@ -1,5 +1,5 @@
 /** The numbered steps of a story, beside their sequence diagram. Each moves the playhead to its event. */
-import { Bug, Zap } from 'lucide-react';
+import { Bug, Eye, Zap } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,6 +19,8 @@ registerUiTranslations(counterexampleTexts);
 /** The width of a character of a lane's name. */
 const CHARACTER_PX = 8.5;
 
+const ICONS = { bug: Bug, observation: Eye, fault: Zap } as const;
+
 function StepText({ text, node, kind }: StoryStep): ReactNode {
   const { t } = useTranslation();
   const name = node === null ? '' : capitalizeNodeName(formatNodeNames(node));
@@ -28,7 +30,7 @@ function StepText({ text, node, kind }: StoryStep): ReactNode {
       <b>{subject}</b>
       {text.slice(subject.length)}{' '}
       {kind !== 'protocol' && (
-        <Chip tone={kind === 'bug' ? 'bad' : 'plain'} icon={kind === 'bug' ? Bug : Zap}>
+        <Chip tone={kind === 'bug' ? 'bad' : 'plain'} icon={ICONS[kind]}>
           {t(`story.${kind}`)}
         </Chip>
       )}
@@ -74,7 +76,7 @@ export function StepList({ story, current, goTo, children }: StepListProps): Rea
       <div className="story-steps__details">
         {step?.note !== undefined && <p>{step.note}</p>}
         {step?.details?.map((detail, at) => (
-          <p key={at} hidden={index !== current && step.kind !== 'bug'}>
+          <p key={at} hidden={index !== current && step.kind === 'protocol'}>
             {detail}
           </p>
         ))}

@@ -18,8 +18,8 @@ interface Moment {
 export interface StoryStep extends Moment {
   /** Null for a fault of the network. */
   readonly node: NodeId | null;
-  /** `bug` is a step in which a What if? switch acts, or the decisive step of a program. */
-  readonly kind: 'fault' | 'bug' | 'protocol';
+  /** `bug` is a step in which a What if? switch acts, or in which a program breaks a requirement. An `observation` may be correct. */
+  readonly kind: 'fault' | 'bug' | 'observation' | 'protocol';
   /** What a program's handler did. */
   readonly details?: readonly string[];
   /** What the step means, where its text cannot say so. */
@@ -58,7 +58,13 @@ export const listProgramSteps = ({ steps }: Explanation): readonly StoryStep[] =
     us: toMicros(step.atMs),
     text: step.text,
     node: step.node,
-    kind: step.isDecisive ? 'bug' : step.kind === 'fault' ? 'fault' : 'protocol',
+    kind: step.isBug
+      ? 'bug'
+      : step.isDecisive
+        ? 'observation'
+        : step.kind === 'fault'
+          ? 'fault'
+          : 'protocol',
     details: listStepDetails(step),
   }));
 

@@ -18,6 +18,7 @@ import { getLoadedProperties } from '../../../properties/registry';
 import type { Session } from '../../../session/types';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { causeLineStore } from './causeLineStore';
 import type { BuggyOriginal } from './correctedRun';
 import { simulateBuggyOriginal, useBuggyAlgorithm } from './correctedRun';
 import type { Story, StoryOutcome } from './story';
@@ -102,5 +103,10 @@ export function useExplanation(): RunExplanation | null {
       explainRun(session, property, original, t, (phrase) => formatPhrase(phrase, translate)),
     );
   }, [session, property, revision, scenario, buggy, t, i18n]);
+  const line = explanation?.cause?.line ?? null;
+  useLayoutEffect(() => {
+    causeLineStore.setState({ line });
+    return () => causeLineStore.setState({ line: null });
+  }, [line]);
   return explanation;
 }

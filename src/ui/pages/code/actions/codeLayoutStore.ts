@@ -9,15 +9,21 @@ interface CodeLayout {
   readonly pane: PaneId;
   readonly instructionsTab: InstructionsTab;
   readonly runTab: RunTab;
+  /** A line that the editor has yet to go to. */
+  readonly requestedLine: number | null;
 }
 
 export const codeLayoutStore = createStore<CodeLayout>(() => ({
   pane: 'instructions',
   instructionsTab: 'task',
   runTab: 'run',
+  requestedLine: null,
 }));
 
 export const showPane = (pane: PaneId): void => codeLayoutStore.setState({ pane });
+
+export const showLine = (requestedLine: number): void =>
+  codeLayoutStore.setState({ pane: 'code', requestedLine });
 
 export const showInstructions = (instructionsTab: InstructionsTab): void =>
   codeLayoutStore.setState({ pane: 'instructions', instructionsTab });

@@ -89,7 +89,7 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     current.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 24 }) });
   }, [marksJson, revealsMarks, draftId]);
 
-  const errorLine = marks.find(({ kind }) => kind === 'error')?.from;
+  const errorLine = marks.findLast(({ kind }) => kind === 'error' || kind === 'cause')?.from;
   useEffect(() => {
     const { current } = view;
     if (current === null || errorLine === undefined) return;

@@ -13,6 +13,9 @@ import { localizeKeyNames } from '../../../lib/keyboardShortcuts';
 import { isSmallPage } from '../../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { preloadSandbox } from '../../../state/programs/tryProgram';
+import { causeLineStore } from '../../../features/counterexample/causeLineStore';
+import { codeLayoutStore } from '../actions/codeLayoutStore';
+import { useOpenedFailure } from '../actions/openFailure';
 import { assignmentStore } from '../drafts/assignmentStore';
 import { CodeEditor, syntaxStore } from './CodeEditor';
 import type { CodeEditorHandle } from './CodeEditor';
@@ -66,10 +69,23 @@ export function EditorPane(): ReactNode {
     if (!isSmallPage()) code.current?.focus();
   }, []);
 
+  const requestedLine = useStore(codeLayoutStore, (state) => state.requestedLine);
+  useEffect(() => {
+    if (requestedLine === null) return;
+    code.current?.focus(requestedLine);
+    codeLayoutStore.setState({ requestedLine: null });
+  }, [requestedLine]);
+  const failure = useOpenedFailure();
+  const causeLine = useStore(causeLineStore).line ?? failure?.cause?.line;
+
   const goToLine = (line: number, column?: number): void => code.current?.focus(line, column);
   const isCurrent = program === draft.source;
-  const { event } = session.playhead;
-  const handlers = isCurrent && event > 0 ? getProgramHandlers(session, event - 1) : [];
+  const { event, us } = session.playhead;
+  const isAtFailure = failure?.atMs === us / 1000;
+  // The last handler before a deadline has nothing to do with the failure.
+  const isAtDeadline = isAtFailure && Boolean(failure.cause?.finalStates.length);
+  const handlers =
+    isCurrent && event > 0 && !isAtDeadline ? getProgramHandlers(session, event - 1) : [];
   const marks: LineMark[] = [
     ...warnings.flatMap(({ line }): LineMark[] =>
       line === undefined || areWarningsStale ? [] : [{ kind: 'warning', from: line, to: line }],
@@ -78,6 +94,8 @@ export function EditorPane(): ReactNode {
       sourceLines === undefined ? [] : [{ kind: 'handler', ...sourceLines }],
     ),
   ];
+  // It comes first, so that stepping through the run still scrolls to each handler.
+  if (isCurrent && causeLine) marks.unshift({ kind: 'cause', from: causeLine, to: causeLine });
   if (error?.line !== undefined && !isStale)
     marks.push({ kind: 'error', from: error.line, to: error.line });
   const isBuiltIn = choice !== null && ASSIGNMENT_IDS.includes(choice.key);
@@ -106,7 +124,11 @@ export function EditorPane(): ReactNode {
           </Button>
         </div>
       )}
-      <CodeEditor ref={code} marks={marks} revealsMarks={!isPlaying} />
+      <CodeEditor
+        ref={code}
+        marks={marks}
+        revealsMarks={!isPlaying && !(isAtFailure && causeLine)}
+      />
       <p className="editor__keys">{localizeKeyNames(t('editor.keys'))}</p>
       {error !== null && <ErrorReport error={error} onGoToLine={goToLine} />}
       <WarningList warnings={warnings} onGoToLine={goToLine} />

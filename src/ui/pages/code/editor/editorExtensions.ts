@@ -1,4 +1,4 @@
-/** Configures CodeMirror: the language, keys, syntax errors, and the marks for the handler that ran, warnings and an error. */
+/** Configures CodeMirror: the language, keys, syntax errors, and the marks for the handler that ran, warnings, a failure's cause and an error. */
 import {
   acceptCompletion,
   autocompletion,
@@ -25,7 +25,7 @@ import { pythonSupport } from './pythonSupport';
 
 /** A range of lines, starting at 1. */
 export interface LineMark {
-  readonly kind: 'handler' | 'warning' | 'error';
+  readonly kind: 'handler' | 'warning' | 'cause' | 'error';
   readonly from: number;
   readonly to: number;
 }

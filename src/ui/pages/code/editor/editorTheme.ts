@@ -28,7 +28,10 @@ const theme = EditorView.theme({
   },
   '.cm-line.cm-handler': { borderColor: 'var(--lead)', backgroundColor: 'var(--lead-soft)' },
   '.cm-line.cm-warning': { borderLeft: '3px dotted var(--ink)', backgroundColor: 'var(--raised)' },
-  '.cm-line.cm-error': { borderColor: 'var(--alarm)', backgroundColor: 'var(--alarm-soft)' },
+  '.cm-line.cm-error, .cm-line.cm-cause': {
+    borderColor: 'var(--alarm)',
+    backgroundColor: 'var(--alarm-soft)',
+  },
   // The default underline is a data URL, which the Content Security Policy blocks.
   '.cm-lintRange.cm-lintRange-error': {
     backgroundImage: 'none',

@@ -10,7 +10,7 @@ import { ProgressBar } from '../../../components/ProgressBar';
 import { TextWithCode } from '../../../components/TextWithCode';
 import { useApp } from '../../../state/context/appContext';
 import { Conclusions } from '../../../features/counterexample/ProgramSteps';
-import { showRunTab } from '../actions/codeLayoutStore';
+import { showLine, showRunTab } from '../actions/codeLayoutStore';
 import { openFailure, replayFailure } from '../actions/openFailure';
 import { chooseTest, testRunStore } from '../actions/testRunStore';
 import type { TestRun, TestStatus } from '../actions/testRunStore';
@@ -23,6 +23,7 @@ function FailureDetails({ failure, run }: { failure: TestFailure; run: TestRun }
   const app = useApp();
   const { isOutdated } = useTestRun();
   const { cause } = failure;
+  const line = isOutdated ? null : cause?.line;
   const showCluster = (hasOpened: boolean): void => {
     if (!hasOpened) return;
     showRunTab('run');
@@ -36,21 +37,21 @@ function FailureDetails({ failure, run }: { failure: TestFailure; run: TestRun }
   );
   return (
     <>
+      {cause && <Conclusions cause={cause} only="cause" />}
       <p>
         <TextWithCode text={failure.actual} />
       </p>
-      {failure.shrinking && <p className="tests__about">{failure.shrinking}</p>}
       <details className="disclosure">
-        <summary>{t('assignment.why')}</summary>
+        <summary>{t('assignment.details')}</summary>
+        {cause && <Conclusions cause={cause} only="observations" />}
         <h4>{t('assignment.expected')}</h4>
         <Markdown text={failure.expected} />
-        {cause !== undefined && cause.conclusions.length > 0 && (
-          <>
-            <h4>{t('violation.cause')}</h4>
-            <Conclusions cause={cause} />
-          </>
-        )}
       </details>
+      {line && (
+        <Button variant="outlined" onPress={() => showLine(line)}>
+          {t('editor.goToLine', { line })}
+        </Button>
+      )}
       {failure.scenario !== null && (
         <>
           {renderButton(t('assignment.showRun'), () => openFailure(app, failure, run))}
@@ -92,7 +93,8 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
       )}
       {isChosen && (
         <div className="tests__details">
-          {[test.about, ...notes].map(
+          {run !== null && failure !== null && <FailureDetails failure={failure} run={run} />}
+          {[test.about, failure?.shrinking, ...notes].map(
             (note) =>
               note && (
                 <p key={note} className="tests__about">
@@ -100,7 +102,6 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
                 </p>
               ),
           )}
-          {run !== null && failure !== null && <FailureDetails failure={failure} run={run} />}
         </div>
       )}
     </li>

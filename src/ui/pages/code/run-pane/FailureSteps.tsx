@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { TestFailure } from '../../../../assignments/types';
 import type { Explanation } from '../../../../diagnosis/types';
 import { useApp } from '../../../state/context/appContext';
-import { ProgramAppendix } from '../../../features/counterexample/ProgramSteps';
+import { Conclusions, ProgramAppendix } from '../../../features/counterexample/ProgramSteps';
 import { StepControls } from '../../../features/counterexample/StepControls';
 import { StepList } from '../../../features/counterexample/StepList';
 import {
@@ -49,6 +49,7 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
         <summary>{t('assignment.steps')}</summary>
         <div className="card run-pane__explanation" data-scrolls>
           <div className="violation">
+            <Conclusions cause={cause} />
             <StepList {...position} />
             <ProgramAppendix cause={cause} />
           </div>
