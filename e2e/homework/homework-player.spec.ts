@@ -197,6 +197,10 @@ test.describe('on a phone', () => {
       await practice.number.fill('0');
       await check.click();
       await expect(panel).toContainText('1 of 2 correct');
+      await expect(practice.verdict).toContainText('Try once more.');
+      await expect(panel).not.toContainText('Correct answer');
+      await check.click();
+      await expect(panel).toContainText('Correct answer');
       await page.reload();
       await expect(panel).toContainText('1 of 2 correct');
       await expect(panel).toContainText('Your answer: 0');

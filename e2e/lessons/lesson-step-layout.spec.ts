@@ -12,7 +12,6 @@ import type {
   PlayedScene,
 } from '../../src/ui/features/lesson/testing/playLessonScene';
 import { playLessonScene } from '../../src/ui/features/lesson/testing/playLessonScene';
-import { dropFile } from '../support/dropFile';
 import type { Box } from '../support/geometry';
 import { getOverflow } from '../support/geometry';
 import type { MinTextAndTargetSizes } from '../support/layoutChecks';
@@ -26,10 +25,17 @@ test.use(PAUSED);
 // In one worker, the tests share the simulated scenes.
 test.describe.configure({ mode: 'default' });
 
-const allScenes: PlayedScene[] = [];
+type BuiltInScene = PlayedScene & { readonly lessonId: string };
+
+const allScenes: BuiltInScene[] = [];
 test.beforeAll(async () => {
-  for (const { load } of await loadLessonCatalog())
-    allScenes.push(...(await load()).scenes.map(playLessonScene));
+  for (const { id, load } of await loadLessonCatalog())
+    allScenes.push(
+      ...(await load()).scenes.map((one, at, all) => ({
+        ...playLessonScene(one, at, all),
+        lessonId: id,
+      })),
+    );
 });
 test.afterAll(() => void allScenes.splice(0));
 
@@ -40,19 +46,26 @@ const LINE_WIDTH_EM = 24;
 
 const measureText = (text = ''): number => estimateTextWidth(text, 1);
 
-function countLines({ title, say, ask, task }: LessonScene): number {
-  return [title, say, ask?.text, task?.text, ...(ask?.options ?? []).map(({ text }) => text)]
+function countLines({ title, say, ask, task, rules = [] }: LessonScene): number {
+  return [
+    title,
+    say,
+    ...rules,
+    ask?.text,
+    task?.text,
+    ...(ask?.options ?? []).map(({ text }) => text),
+  ]
     .map((text) => Math.ceil(measureText(text) / LINE_WIDTH_EM))
     .reduce((sum, lines) => sum + lines);
 }
 
 /** Returns the scenes with the most text for each layout of the panel, the caption and the picture. */
-function findFullestScenes(screen: LessonScreen): readonly PlayedScene[] {
-  const fullest = new Map<string, { readonly size: number; readonly played: PlayedScene }>();
+function findFullestScenes(screen: LessonScreen): readonly BuiltInScene[] {
+  const fullest = new Map<string, { readonly size: number; readonly played: BuiltInScene }>();
   for (const played of allScenes) {
     const { scene, scenario, algorithm, moments } = played;
     const { layout, card, centerText } = algorithm.presentation;
-    const kind = scene.task ? 'task' : scene.ask ? 'question' : 'text';
+    const kind = scene.task ? 'task' : scene.ask ? 'question' : scene.rules ? 'rules' : 'text';
     const parts = [scenario.workload, played.hasLogGrid, card, centerText].map(Boolean).join();
     const sizes = {
       [`panel ${kind} ${scene.ask?.options?.length} ${scenario.timing}`]: countLines(scene),
@@ -65,7 +78,8 @@ function findFullestScenes(screen: LessonScreen): readonly PlayedScene[] {
     for (const [name, size] of Object.entries(sizes))
       if (size > (fullest.get(name)?.size ?? 0)) fullest.set(name, { size, played });
   }
-  return [...new Set([...fullest.values()].map(({ played }) => played))];
+  const chosen = new Set([...fullest.values()].map(({ played }) => played));
+  return allScenes.filter((played) => chosen.has(played));
 }
 
 /** Also proves that the pictures checked in Node are those of the page. Returns the cluster view's box. */
@@ -86,17 +100,6 @@ async function checkPage(page: Page, picture: StageScene, where: string): Promis
   return frame;
 }
 
-/** The scenes come from several lessons, so each "See why" needs a new target. */
-function joinScenes(scenes: readonly LessonScene[]): readonly LessonScene[] {
-  return scenes.map((scene, index): LessonScene => {
-    const { ask } = scene;
-    if (ask?.options === undefined) return scene;
-    const see = scenes.at(index - 1)!.title;
-    const options = ask.options.map((one) => (one.see === undefined ? one : { ...one, see }));
-    return { ...scene, ask: { ...ask, options } };
-  });
-}
-
 for (const [screen, device] of [
   ['phone', TOUCH_PHONE],
   ['laptop', { viewport: LAPTOP }],
@@ -108,14 +111,12 @@ for (const [screen, device] of [
       test.slow();
       const fullest = findFullestScenes(screen);
       const lesson = new LessonPage(await openRun(page));
-      await dropFile(page, {
-        v: 1,
-        title: 'Layouts',
-        scenes: joinScenes(fullest.map(({ scene }) => scene)),
-      });
       const framesByBanner = new Map<boolean, Box>();
-      for (const { scene, scenario, moments } of fullest) {
+      for (const { scene, scenario, moments, lessonId } of fullest) {
         const { title } = scene;
+        if (!page.url().endsWith(`#learn=${lessonId}`))
+          await lesson.conclave.openWithFullLoad(`#learn=${lessonId}`);
+        await lesson.goToScene(title);
         const [start, end] = [moments[0]!.draw(screen), moments[1]?.draw(screen)];
         await lesson.expectScene(scene);
         const hasBanner = scenario.bug !== undefined;
@@ -128,8 +129,10 @@ for (const [screen, device] of [
           await lesson.finishScene(scene);
           expect.soft(await checkPage(page, end, `${title}, at its end`), title).toEqual(frame);
         }
-        await lesson.leaveScene();
       }
+      await lesson.sceneList.click();
+      await page.getByRole('menuitemradio').last().click();
+      await lesson.leaveScene();
       await expect(lesson.title).toHaveText(LESSON_END_HEADING);
       await expect(lesson.nextActivities.first()).toBeVisible();
     });

@@ -118,7 +118,7 @@ export class LessonPage {
   /** Waits until the scene's text and picture have loaded. */
   async expectScene({ title, scenario }: LessonScene): Promise<void> {
     await expect(this.title).toHaveText(title);
-    await expect(this.body.locator('#lesson-say, .lesson__ask').first()).toBeVisible();
+    await expect(this.body.locator('#lesson-say, .lesson__ask, .rules-card').first()).toBeVisible();
     // The banner loads on first use.
     if (typeof scenario === 'object' && scenario.bug !== undefined)
       await expect(this.bugBanner).toBeVisible();

@@ -1,7 +1,14 @@
 /** Tests scenes that continue a run, still scenes and rules. */
 import { expect, it } from 'vitest';
-import { encodeLessonLink, finishSceneDryRun, instantiateLesson, readLessonLink } from '.';
+import {
+  encodeLessonLink,
+  finishSceneDryRun,
+  instantiateLesson,
+  loadLessonCatalog,
+  readLessonLink,
+} from '.';
 import type { LoadedLesson } from '.';
+import { detachStep } from './detachStep';
 import { createLessonSceneCheckReport } from './sceneCheckReport';
 import { ask, listProblems, loadScenes, unwrap } from './testing/loadTestLesson';
 
@@ -62,4 +69,15 @@ it.each<[string, object[]]>([
   ['must end after it starts', [{ from: { atMs: 1 }, until: { atMs: 1 }, ...TASK }]],
 ])('refuses: %s', async (problem, scenes) => {
   expect(await listProblems(...scenes)).toContain(problem);
+});
+
+it('detaches every built-in step without moving its start or end', { tags: ['full'] }, async () => {
+  const lessons = await Promise.all((await loadLessonCatalog()).map(({ load }) => load()));
+  const steps = lessons.flatMap(({ scenes }) => scenes.filter(({ continued }) => continued));
+  expect(steps.length).toBeGreaterThan(30);
+  for (const step of steps) {
+    const { from, until } = finishSceneDryRun(step);
+    const alone = finishSceneDryRun({ ...step, scene: detachStep(step), continued: [] });
+    expect.soft([alone.from, alone.until], step.scene.title).toEqual([from, until]);
+  }
 });

@@ -26,6 +26,17 @@ export function listContinuedScenes<Scene extends Pick<LessonScene, 'continues'>
   return scenes.slice(Math.max(0, first), at);
 }
 
+/** A scene without view settings keeps those of the scenes that it continues. */
+export function getSceneView({
+  scene,
+  continued = [],
+}: {
+  readonly scene: LessonScene;
+  readonly continued?: readonly LessonScene[];
+}): LessonScene['show'] {
+  return [...continued, scene].findLast(({ show }) => show)?.show;
+}
+
 /** True if a scene's own text tells what happens, so that it needs neither captions nor givens. */
 export function isNarratedStep(scenes: readonly LessonScene[], at: number): boolean {
   const scene = scenes[at];

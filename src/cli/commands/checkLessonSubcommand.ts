@@ -57,6 +57,10 @@ function summarizeScene(
     title,
     pool,
     givens,
+    continues,
+    from,
+    until,
+    rules = [],
     question,
     options = [],
     answer,
@@ -69,6 +73,9 @@ function summarizeScene(
   width: number,
 ): string[] {
   const details = pool === undefined ? [] : [`Pool: ${pool}`];
+  if (continues && from && until && rules.length === 0)
+    details.push(`Continues from ${from.atMs} to ${until.atMs} ms.`);
+  details.push(...rules.map((rule, at) => `Rule ${at + 1}: ${rule.replaceAll('**', '')}`));
   if (template !== undefined)
     details.push(...summarizeTemplate(template), ...warnings.map((text) => `Warning: ${text}`));
   if (givens?.length) details.push(`${template ? 'Example' : 'Given'}: ${givens.join(' ')}`);

@@ -162,7 +162,8 @@ export async function buildExamProblems(
     const { title, sameRunAs, say = '', ask, task } = one.scene;
     const introducesOthers = scenes.some(({ scene }) => scene.sameRunAs === title);
     if (ask === undefined && task === undefined && !introducesOthers) {
-      leaveOut(title);
+      // One warning stands for all steps of a run.
+      if (!one.scene.continues) leaveOut(title);
       continue;
     }
     const run = createSession(one.scenario, one.algorithm);

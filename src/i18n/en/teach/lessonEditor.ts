@@ -170,6 +170,13 @@ export const lessonEditorTexts = {
   'writing.notGraded': 'no question yet',
   'writing.addPart': 'Add another question about this run',
   'writing.partTitle': '{{title}}, part {{number}}',
+  'writing.addStep': 'Add the next step of this run',
+  'writing.continues': 'Continue where the previous scene stops',
+  'writing.isStep': 'Continues the previous scene',
+  'writing.stepStart': 'This scene starts where the previous scene stops.',
+  'writing.rulesCard': 'Rules card',
+  'writing.rules': 'Rules, one per line (at most {{most}})',
+  'writing.rulesHint': 'The scene becomes a still picture, and later scenes can reopen its rules.',
   'writing.sameRun': 'Same run as scene {{number}}',
 
   'writing.variants': 'Variants',

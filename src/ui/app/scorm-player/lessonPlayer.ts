@@ -5,6 +5,8 @@ import { instantiateLesson, readLessonText } from '../../../lessons';
 import { sumPoints } from '../../../lessons/sumPoints';
 import { downloadText, toFileName } from '../../lib/download';
 import { requireValue } from '../../lib/labels/formatProblems';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
+import { movedScenes } from '../../state/catalog/movedScenes.precomputed';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';
@@ -17,6 +19,27 @@ interface Progress
   /** The indexes of the scenes whose task was solved. */
   readonly solved: readonly number[];
   readonly furthest: number;
+  /** The number of scenes. Version 0.3 did not save it. */
+  readonly of?: number;
+}
+
+/** A lecturer can replace a built-in lesson's package with a new export, in which scenes and options have moved. */
+function followMovedScenes(saved: Progress, { title, scenes }: Lesson): Progress {
+  const editions = movedScenes[builtInLessons.find((one) => one.title === title)?.id ?? ''];
+  const indexes = editions?.find(({ length }) => saved.of === undefined || length === saved.of + 1);
+  if (indexes?.at(-1) !== scenes.length || saved.of === scenes.length) return saved;
+  const move = (at: number): number => indexes[at] ?? scenes.length;
+  return {
+    ...saved,
+    at: move(saved.at),
+    furthest: move(saved.furthest),
+    solved: saved.solved.map(move),
+    tried: Object.fromEntries(
+      Object.entries(saved.tried).map(([at, right]) => [move(Number(at)), right]),
+    ),
+    responses: {},
+    of: scenes.length,
+  };
 }
 
 function assessLesson({ scenes }: Lesson, { tried, solved, furthest }: Progress): Assessment {
@@ -54,7 +77,8 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
   const template = requireValue(await readLessonText(context.text));
   const { title } = template.lesson;
   const purpose = kind === 'practice' ? kind : 'lesson';
-  const fresh = {
+  const fresh: Progress = {
+    of: template.scenes.length,
     key: student.id,
     at: 0,
     tried: {},
@@ -64,6 +88,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
     furthest: 0,
   };
   let progress = (context.saved ?? fresh) as Progress;
+  if (purpose === 'lesson') progress = followMovedScenes(progress, template.lesson);
   let { lesson } = requireValue(await instantiateLesson(template, progress.key));
   app.stores.lesson.subscribe(({ active }) => {
     if (!active?.instance) return;
@@ -80,6 +105,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
     const isSolved = phase === 'seen' && lesson.scenes[at]?.task !== undefined;
     const solved = isSolved ? [...new Set([...progress.solved, at])] : progress.solved;
     progress = {
+      of: template.scenes.length,
       key: key ?? progress.key,
       at,
       tried,

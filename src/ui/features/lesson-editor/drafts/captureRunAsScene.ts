@@ -4,6 +4,7 @@
  */
 import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../../lessons';
 import { convertUserCommandsToScript } from '../../../../lessons';
+import { detachStep } from '../../../../lessons/detachStep';
 import { findEquivalentLibraryEntry } from '../../../../scenario/library/scenarioLibrary';
 import type { RunInShareLink, Scenario } from '../../../../scenario/types';
 import { addVersionsToScenario } from '../../../../scenario/versions/simulatorVersions';
@@ -70,11 +71,11 @@ export function shouldCaptureEntireRun({ session, stores }: App): boolean {
  * can be copied as is.
  */
 export function getUnmodifiedLessonScene({ session, stores }: App): LessonScene | null {
-  const { run = null, phase } = stores.lesson.getState().active ?? {};
+  const { run = null, phase, isNarrated } = stores.lesson.getState().active ?? {};
   const from = run?.from;
-  if (run === null || !from || phase !== 'stands') return null;
+  if (run === null || !from) return null;
   const { playhead, commands } = session;
   const isUntouched = !commands.some(({ origin }) => origin === 'hand');
-  const isAtStart = playhead.event === from.event && playhead.us === from.us;
-  return isAtStart && isUntouched ? run.scene.scene : null;
+  const isAtStart = phase === 'stands' && playhead.event === from.event && playhead.us === from.us;
+  return (isAtStart || isNarrated) && isUntouched ? detachStep(run.scene) : null;
 }

@@ -10,6 +10,8 @@ export type DraftSceneChange = {
   readonly [K in Exclude<keyof DraftScene, 'key'>]?: DraftScene[K] | undefined;
 };
 
+type Chain = readonly [DraftScene, ...DraftScene[]];
+
 function applySceneChange(scene: DraftScene, change: DraftSceneChange): DraftScene {
   const entries = Object.entries({ ...scene, ...change });
   return Object.fromEntries(
@@ -26,15 +28,30 @@ function updateScene(key: string, getChange: (scene: DraftScene) => DraftSceneCh
   });
 }
 
-/** A new scenario also applies to the scenes that share this scene's run. */
+/** Splits scenes into chains: a scene, followed by those that continue it. */
+function listChains(scenes: readonly DraftScene[]): readonly Chain[] {
+  const chains: [DraftScene, ...DraftScene[]][] = [];
+  for (const scene of scenes) {
+    const last = chains.at(-1);
+    if (scene.continues && last) last.push(scene);
+    else chains.push([scene]);
+  }
+  return chains;
+}
+
+export const findChain = ({ scenes }: LessonDraft, key: string): readonly DraftScene[] =>
+  listChains(scenes).find((chain) => chain.some((scene) => scene.key === key)) ?? [];
+
+/** A new scenario also applies to the scenes that share or continue this scene's run. */
 export function editDraftScene(key: string, change: DraftSceneChange) {
   return (draft: LessonDraft): LessonDraft => {
     const edited = updateScene(key, () => change)(draft);
     const { scenario } = change;
     if (scenario === undefined) return edited;
-    const source = draft.scenes.find((scene) => scene.key === key)?.sourceKey ?? key;
-    const scenes = edited.scenes.map((scene) =>
-      (scene.sourceKey ?? scene.key) === source ? { ...scene, scenario } : scene,
+    const getSource = ([first]: readonly DraftScene[]) => first?.sourceKey ?? first?.key;
+    const source = getSource(findChain(edited, key));
+    const scenes = listChains(edited.scenes).flatMap((chain) =>
+      getSource(chain) === source ? chain.map((scene) => ({ ...scene, scenario })) : chain,
     );
     return { ...edited, scenes };
   };
@@ -84,28 +101,35 @@ export function renameDraftScene(key: string, title: string) {
 
 /**
  * Moves a lesson scene up or down the list by `by` positions. A part stays after its source: it stops
- * there on the way up, and the source takes it along on the way down.
+ * there on the way up, and the source takes it along on the way down. The steps of a run move together.
  */
 export function moveDraftScene(key: string, by: number) {
   return (draft: LessonDraft): LessonDraft => {
-    const at = draft.scenes.findIndex((scene) => scene.key === key);
-    const scene = draft.scenes[at];
-    if (scene === undefined) return draft;
-    const others = draft.scenes.filter((one) => one !== scene);
-    const first = others.findIndex((one) => one.key === scene.sourceKey) + 1;
-    const isPart = ({ sourceKey }: DraftScene): boolean => sourceKey === key;
+    const chains = listChains(draft.scenes);
+    const index = draft.scenes.findIndex((scene) => scene.key === key);
+    if (index < 0 || by === 0) return draft;
+    const chainIndexes = chains.flatMap((one, at) => one.map(() => at));
+    const at = chainIndexes[index]!;
+    const chain = chains[at]!;
+    const target = chainIndexes[Math.max(0, index + by)] ?? chains.length;
+    const others = chains.filter((one) => one !== chain);
+    const first = others.findIndex(([one]) => one.key === chain[0].sourceKey) + 1;
+    const isPart = ([{ sourceKey }]: Chain): boolean => sourceKey === chain[0].key;
     // A step down must get past a scene that is not one of this scene's own parts.
     const least =
-      by > 0 ? others.findIndex((one, index) => index >= at && !isPart(one)) + 1 : first;
-    const to = Math.max(least, Math.min(others.length, at + by));
+      by > 0 ? others.findIndex((one, place) => place >= at && !isPart(one)) + 1 : first;
+    const to = Math.max(
+      least,
+      Math.min(others.length, target === at ? at + Math.sign(by) : target),
+    );
     if (to === at || (by > 0 && least === 0)) return draft;
     const above = others.slice(0, to);
     const scenes = [
       ...above.filter((one) => !isPart(one)),
-      scene,
+      chain,
       ...above.filter(isPart),
       ...others.slice(to),
-    ];
+    ].flat();
     return { ...draft, scenes };
   };
 }

@@ -177,6 +177,8 @@ export function draftToLesson(
   names: DefaultLessonTitles,
 ): Lesson {
   const titles = getUniqueSceneTitles(draft, names);
+  const plain: TextTransform = (text) =>
+    escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), []);
   const scenes = draft.scenes.map(
     (
       {
@@ -190,6 +192,8 @@ export function draftToLesson(
         ask,
         task,
         part,
+        rules = [],
+        until,
         ...scene
       },
       at,
@@ -199,6 +203,7 @@ export function draftToLesson(
         escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), known);
       const question = ask && finalizeQuestion(ask, prose);
       const finalTask = task && finalizeTask(task, prose);
+      const finalRules = rules.map(plain).filter(Boolean);
       const sameRunAs = titles[draft.scenes.findIndex((one) => one.key === sourceKey)];
       const withValidReferences =
         question?.options === undefined
@@ -216,6 +221,8 @@ export function draftToLesson(
         ...(sameRunAs !== undefined && { sameRunAs }),
         ...nonEmpty({ part }, sanitizeLabel),
         ...nonEmpty({ say, shortSay }, prose),
+        // A scene with rules does not play. The draft keeps its end, in case they are removed.
+        ...(finalRules.length > 0 ? { rules: finalRules } : until && { until }),
         ...(withValidReferences && { ask: withValidReferences }),
         ...(finalTask && { task: finalTask }),
         ...nonEmpty({ notes }, (text) =>
@@ -224,8 +231,6 @@ export function draftToLesson(
       };
     },
   );
-  const plain: TextTransform = (text) =>
-    escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), []);
   const { about, end, mode, seed, variants } = draft;
   return {
     v: 1,

@@ -9,7 +9,7 @@ import { findDefinition } from '../../../../scenario/exercise/definitions';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { truncateWithEllipsis } from '../../../../scenario/validation/validationProblems';
 import { generateRandomId } from '../../../lib/randomId';
-import { editDraftScene, renameDraftScene } from './draftEdits';
+import { editDraftScene, findChain, renameDraftScene } from './draftEdits';
 import type { DraftScene, LessonDraft } from './lessonDraft';
 import { makeUniqueTitle, sanitizeSingleLineText } from './lessonDraft';
 
@@ -29,6 +29,10 @@ export function listRunGroup({ scenes }: LessonDraft, scene: DraftScene): readon
   const source = scene.sourceKey ?? scene.key;
   return scenes.filter(({ key, sourceKey = key }) => sourceKey === source);
 }
+
+/** All students get the same run where it is told in steps, so it cannot vary or have alternatives. */
+export const hasSteps = (draft: LessonDraft, scene: DraftScene): boolean =>
+  listRunGroup(draft, scene).some(({ key }) => findChain(draft, key).length > 1);
 
 /** Returns the scene and its alternatives, in order. */
 export function listPool({ scenes }: LessonDraft, scene: DraftScene): readonly DraftScene[] {
@@ -68,7 +72,7 @@ export const retitleScene = (key: string, title: string): DraftEdit =>
   keepPoolsNamed(renameDraftScene(key, title));
 
 function insertPart(draft: LessonDraft, source: DraftScene, part: DraftScene): LessonDraft {
-  const last = listRunGroup(draft, source).at(-1)?.key;
+  const last = findChain(draft, (listRunGroup(draft, source).at(-1) ?? source).key).at(-1)?.key;
   const at = draft.scenes.findIndex(({ key }) => key === last) + 1;
   const { vary: _, ...rest } = part;
   const title = makeUniqueTitle(part.title, listNames(draft));
@@ -118,7 +122,7 @@ function dissolvePools(draft: LessonDraft, former: readonly DraftScene[]): Lesso
   );
 }
 
-/** Deletes a scene. If it has parts, the first of them takes over its run. */
+/** Deletes a scene. If it has parts, the first of them takes over its run. So does its next step. */
 export function deleteDraftScene(key: string): DraftEdit {
   return keepPoolsNamed((draft) => {
     const scene = findScene(draft, key);
@@ -130,6 +134,13 @@ export function deleteDraftScene(key: string): DraftEdit {
         at === 0 ? { sourceKey: undefined, vary: scene.vary } : { sourceKey: parts[0]?.key },
       ),
     );
+    const [first, next] = findChain(draft, key);
+    if (first === scene && next !== undefined) {
+      const { from, beside, show } = scene;
+      edits.push(
+        editDraftScene(next.key, { continues: undefined, from, beside, show: next.show ?? show }),
+      );
+    }
     const scenes = draft.scenes.filter((one) => one !== scene);
     return dissolvePools(applyEdits({ ...draft, scenes }, edits), [scene]);
   });
@@ -177,7 +188,9 @@ export function joinPool(key: string, targetKey: string): DraftEdit {
       ];
     });
     const rest = draft.scenes.filter((one) => !group.includes(one));
-    const pooled = listPool(draft, target).flatMap((one) => listRunGroup(draft, one));
+    const pooled = listPool(draft, target)
+      .flatMap((one) => listRunGroup(draft, one))
+      .flatMap((one) => findChain(draft, one.key));
     const at = rest.findLastIndex((one) => pooled.includes(one)) + 1;
     return applyEdits({ ...draft, scenes: rest.toSpliced(at, 0, ...group) }, edits);
   });

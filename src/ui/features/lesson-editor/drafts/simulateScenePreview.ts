@@ -2,7 +2,7 @@
  * Simulates a lesson scene in a separate session to find its start, its end and the events in
  * between. The lesson editor bases its suggestions on the result.
  */
-import type { LessonScene, UnreachedSceneBoundary } from '../../../../lessons';
+import type { LessonScene, PlayableScene, UnreachedSceneBoundary } from '../../../../lessons';
 import { loadLessonSceneScenario, startSceneDryRun } from '../../../../lessons';
 import type { Problem, Result, Scenario } from '../../../../scenario/types';
 import { loadProperties } from '../../../../properties/registry';
@@ -23,6 +23,7 @@ export interface LessonScenePreview {
   readonly scenario: Scenario;
   /** The lesson scene's run, simulated to some time after the scene starts. */
   readonly run: Session;
+  readonly continued: readonly LessonScene[];
   readonly from: Playhead;
   /** The position at which the lesson scene ends, or null if its end condition is never met. */
   readonly until: Playhead | null;
@@ -40,7 +41,8 @@ function hasLeader({ facts, frontier, commands }: Session, from: Playhead | null
 }
 
 /** The fields of a lesson scene that determine what is simulated: its scenario, start and end. */
-export type SceneScenarioAndRange = Pick<LessonScene, 'scenario' | 'from' | 'until'>;
+export type SceneScenarioAndRange = Pick<LessonScene, 'scenario' | 'from' | 'until' | 'rules'> &
+  Pick<PlayableScene, 'continued'>;
 
 /**
  * Computes a run up to `us` without moving its playhead. Stops early when `isWanted` returns false.
@@ -68,7 +70,7 @@ export async function createLessonSceneSession(
 export async function simulateLessonScenePreview(
   range: SceneScenarioAndRange,
 ): Promise<LessonScenePreview | readonly Problem[]> {
-  const { scenario: given, from, until } = range;
+  const { scenario: given, from, until, rules, continued = [] } = range;
   const loaded = await createLessonSceneSession(given);
   if (!loaded.ok) return loaded.problems;
   const run = loaded.value;
@@ -78,8 +80,9 @@ export async function simulateLessonScenePreview(
     scenario: given,
     ...(from && { from }),
     ...(until && { until }),
+    ...(rules && { rules }),
   };
-  const dryRun = startSceneDryRun({ scene, scenario, algorithm }, run);
+  const dryRun = startSceneDryRun({ scene, scenario, algorithm, continued }, run);
   await runInTimeSlices(() => dryRun.advance());
   if (dryRun.from === null) {
     const why = dryRun.missing?.why ?? '';
@@ -93,5 +96,5 @@ export async function simulateLessonScenePreview(
       run.ended !== null,
   );
   const { from: start, until: end, missing } = dryRun;
-  return { scenario, run, from: start, until: end, missing };
+  return { scenario, run, continued, from: start, until: end, missing };
 }

@@ -6,12 +6,13 @@ import { useStore } from 'zustand';
 import { Button } from '../../../components/Button';
 import { draftStore } from '../drafts/draftStoreInstance';
 import type { DraftScene } from '../drafts/lessonDraft';
+import { hasSteps } from '../drafts/sceneGroupEdits';
 import { openPicker } from '../drafts/pickerStore';
 
 export function AddAlternativeButton({ scene }: { readonly scene: DraftScene }): ReactNode {
   const { t } = useTranslation();
-  const isHomework = useStore(draftStore.store, ({ draft }) => draft.mode === 'homework');
-  if (!isHomework || scene.ask === undefined) return null;
+  const draft = useStore(draftStore.store, (state) => state.draft);
+  if (draft.mode !== 'homework' || hasSteps(draft, scene) || scene.ask === undefined) return null;
   return (
     <Button
       className="scene__alternative"

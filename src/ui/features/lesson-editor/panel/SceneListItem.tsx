@@ -105,10 +105,12 @@ function SceneRelations({ scene }: Pick<Props, 'scene'>): ReactNode {
   const pool = listPool(draft, scene);
   return (
     <>
-      {source !== undefined && (
+      {(source !== undefined || scene.continues) && (
         <p className="row row--nowrap row--tight scene__relation">
           <CornerDownRight size={14} aria-hidden />{' '}
-          {t('writing.sameRun', { number: getQuestionNumber(draft, source) })}
+          {source
+            ? t('writing.sameRun', { number: getQuestionNumber(draft, source) })
+            : t('writing.isStep')}
         </p>
       )}
       {pool.length > 1 && (

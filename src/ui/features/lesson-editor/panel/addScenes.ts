@@ -1,6 +1,7 @@
 /** Adds scenes to the draft lesson from the open run, the scenario library or another lesson. */
 import type { LessonScene } from '../../../../lessons';
 import { loadBuiltInLesson } from '../../../../lessons';
+import { detachStep } from '../../../../lessons/detachStep';
 import type { Scenario } from '../../../../scenario/types';
 import { showNotice } from '../../../state/stores/noticeStore';
 import type { App } from '../../../state/context/appContext';
@@ -96,8 +97,8 @@ export function addLibraryScenarioToLesson({
 /** Adds scene `at` of a built-in lesson, including its text and exercise. */
 export function addSceneToLesson(lessonId: string, at: number): Promise<void> {
   return enqueue(async () => {
-    const { lesson } = await loadBuiltInLesson(lessonId);
-    appendScene({ ...detachScene(lesson.scenes[at]!), key: generateRandomId() });
+    const { scenes } = await loadBuiltInLesson(lessonId);
+    appendScene({ ...detachScene(detachStep(scenes[at]!)), key: generateRandomId() });
   });
 }
 

@@ -3,25 +3,25 @@ import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '../../../components/Button';
 import { draftStore } from '../drafts/draftStoreInstance';
-import { deleteDraftScene } from '../drafts/sceneGroupEdits';
+import { prepareDeletion } from '../drafts/stepEdits';
 import { useEditorTexts } from './useEditorTexts';
 
 /**
  * Removes a scene from the draft lesson and focuses an adjacent scene, so that the undo shortcut
  * still applies to the editor.
  */
-function removeScene(key: string): void {
+async function removeScene(key: string): Promise<void> {
   const item = document.querySelector(`[data-key="${key}"]`);
   const next =
     item?.nextElementSibling ?? item?.previousElementSibling ?? item?.closest('.writing');
-  draftStore.change(deleteDraftScene(key));
+  draftStore.change(await prepareDeletion(draftStore.store.getState().draft, key));
   if (next instanceof HTMLElement) requestAnimationFrame(() => next.focus());
 }
 
 export function DeleteSceneButton({ sceneKey }: { readonly sceneKey: string }): ReactNode {
   const { t } = useEditorTexts();
   return (
-    <Button icon={Trash2} onPress={() => removeScene(sceneKey)}>
+    <Button icon={Trash2} onPress={() => void removeScene(sceneKey)}>
       {t('writing.delete')}
     </Button>
   );

@@ -15,12 +15,12 @@ interface Props {
   readonly preview: LessonScenePreview;
 }
 
-export function GivensPreview({ scene, preview: { scenario, run } }: Props): ReactNode {
+export function GivensPreview({ scene, preview: { scenario, run, continued } }: Props): ReactNode {
   const { t } = useEditorTexts();
   const { from, until, ask, task } = scene;
   const [hasQuestion, hasTask] = [ask !== undefined, task !== undefined];
   const givens = useMemo(
-    () => describeInstance({ scene, scenario, algorithm: run.algorithm }).join(' '),
+    () => describeInstance({ scene, scenario, continued, algorithm: run.algorithm }).join(' '),
     // Typing a text must not simulate the scene again.
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- these are the parts of `scene` that matter
     [scenario, run, from, until, ask?.answer, hasQuestion, hasTask],

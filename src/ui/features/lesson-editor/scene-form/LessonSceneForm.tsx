@@ -9,7 +9,11 @@ import { Button } from '../../../components/Button';
 import { generateRandomId } from '../../../lib/randomId';
 import type { DraftCheck } from '../drafts/checkDraft';
 import { usePreviewInstance } from '../drafts/previewInstance';
-import { addPart, listRunGroup } from '../drafts/sceneGroupEdits';
+import { isNarratedStep } from '../../../../lessons/sceneSteps';
+import { editDraftScene } from '../drafts/draftEdits';
+import { findOwnStart, getSceneRange, hasRules } from '../drafts/stepEdits';
+import { RulesField, StepControls } from './StepFields';
+import { addPart, hasSteps, listRunGroup } from '../drafts/sceneGroupEdits';
 import { VariantsSection } from './VariantsSection';
 import { DeleteSceneButton } from './DeleteSceneButton';
 import { QuestionForm } from './QuestionForm';
@@ -42,7 +46,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
   const [source = scene] = listRunGroup(draft, scene);
   const isHomework = draft.mode === 'homework';
   const varies = source.vary !== undefined;
-  const preview = useScenePreview(scene);
+  const preview = useScenePreview(getSceneRange(draft, scene));
   const instance = usePreviewInstance(check, key);
   const played = instance?.ok === true ? instance.value : null;
   const specs = useMemo(() => {
@@ -50,6 +54,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
     const range = { title: '', scenario, ...(from && { from }), ...(until && { until }) };
     return listAnswerSpecs({
       scene: range,
+      continued: preview.continued,
       scenario: preview.scenario,
       algorithm: preview.run.algorithm,
     });
@@ -73,9 +78,12 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         onType={(text) => updateDraftScene(key, { say: text }, 'say')}
       />
       <PlaceholderPreview text={say} preview={preview} instance={played} />
-      {isPreviewReady(preview) && preview.scenario.timing === 'textbook' && !varies && (
-        <GivensPreview scene={scene} preview={preview} />
-      )}
+      {isPreviewReady(preview) &&
+        preview.scenario.timing === 'textbook' &&
+        !varies &&
+        !isNarratedStep(draft.scenes, draft.scenes.indexOf(scene)) && (
+          <GivensPreview scene={scene} preview={preview} />
+        )}
       <LessonTextField
         label={t('writing.notes')}
         value={notes}
@@ -84,7 +92,13 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
       />
     </>
   );
-  const range = <SceneRangeSection scene={scene} preview={preview} />;
+  const range = (
+    <>
+      {(scene.rules || (!ask && !task)) && <RulesField scene={scene} />}
+      <SceneRangeSection scene={scene} preview={preview} />
+      <StepControls scene={scene} endUs={isPreviewReady(preview) ? preview.until?.us : undefined} />
+    </>
+  );
   return (
     <div className="stack stack--loose scene__form">
       {!isHomework && texts}
@@ -99,27 +113,29 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         />
       )}
       {task !== undefined && <LessonTaskForm scene={key} task={task} preview={preview} />}
-      {ask === undefined && task === undefined ? (
+      {ask === undefined && task === undefined && !hasRules(scene) && (
         <ExerciseSuggestions
           scene={key}
           preview={preview}
           specs={specs}
           prefersComputed={isHomework || varies}
         />
-      ) : (
+      )}
+      {(ask || task) && !scene.continues && (
         <Button className="writing__wrapping" icon={Plus} onPress={addQuestion}>
           {t('writing.addPart')}
         </Button>
       )}
-      {isPreviewReady(preview) && (
-        <VariantsSection
-          scene={scene}
-          source={source}
-          preview={preview}
-          check={check}
-          instance={instance}
-        />
-      )}
+      {isPreviewReady(preview) &&
+        (varies || scene.pool !== undefined || !hasSteps(draft, scene)) && (
+          <VariantsSection
+            scene={scene}
+            source={source}
+            preview={preview}
+            check={check}
+            instance={instance}
+          />
+        )}
       {isHomework ? (
         <details className="disclosure writing__topic">
           <summary>{t('writing.textAndRange')}</summary>
@@ -137,8 +153,9 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
             reason={null}
             lesson={async () => {
               const { pool: _, ...alone } = { ...scene, ...(source.vary && { vary: source.vary }) };
+              const detach = editDraftScene(key, await findOwnStart(draft, scene));
               return omitTeacherNotes(
-                await buildLessonDocument({ title: scene.title, scenes: [alone] }),
+                await buildLessonDocument(detach({ title: scene.title, scenes: [alone] })),
               );
             }}
           />

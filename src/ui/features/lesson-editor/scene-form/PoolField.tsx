@@ -10,6 +10,7 @@ import type { DraftScene } from '../drafts/lessonDraft';
 import { sanitizeSingleLineText } from '../drafts/lessonDraft';
 import {
   getQuestionNumber,
+  hasSteps,
   joinPool,
   leavePool,
   listPool,
@@ -28,7 +29,8 @@ export function PoolField({ scene }: { readonly scene: DraftScene }): ReactNode 
     listPool(draft, one).filter((member) => member !== scene);
   // A pool is listed once, by its first scene.
   const others = draft.scenes.filter(
-    (one) => one.sourceKey === undefined && listAlternatives(one)[0] === one,
+    (one) =>
+      one.sourceKey === undefined && !hasSteps(draft, one) && listAlternatives(one)[0] === one,
   );
   const targets = others.filter(
     (one) =>

@@ -4,6 +4,7 @@ import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
 import { isDraftSceneOnStage, moveSceneBoundaryToPlayhead } from './openSceneOnStage';
 import type { DraftScene } from '../drafts/lessonDraft';
+import { hasRules } from '../drafts/stepEdits';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 import { useEditorTexts } from './useEditorTexts';
@@ -30,8 +31,11 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
   const isSceneOnStage = isDraftSceneOnStage(app, scene.key);
   const { us } = app.session.playhead;
   const notOnStageReason = isSceneOnStage ? null : t('writing.notOnStage');
-  const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
-  const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
+  // A scene without a question or a task may end where it starts, as a still picture.
+  const leastUs = scene.ask || scene.task ? 1 : 0;
+  const isTooLate = until !== null && !hasRules(scene) && until.us - us < leastUs;
+  const tooLateReason = isTooLate ? t('writing.tooLate') : null;
+  const tooEarlyReason = us - from.us < leastUs ? t('writing.tooEarly') : null;
   const formatPosition = (place: { readonly us: number }): string =>
     getTimeFormatter(preview.scenario).instant(place.us);
   return (
@@ -39,7 +43,9 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
       <p>{t('writing.opens', { time: formatPosition(from) })}</p>
       <Button
         variant="outlined"
-        disabledReason={notOnStageReason ?? tooLateReason}
+        disabledReason={
+          scene.continues ? t('writing.stepStart') : (notOnStageReason ?? tooLateReason)
+        }
         onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'from')}
       >
         {t('writing.opensHere')}
@@ -62,7 +68,9 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
       )}
       <Button
         variant="outlined"
-        disabledReason={notOnStageReason ?? tooEarlyReason}
+        disabledReason={
+          hasRules(scene) ? t('writing.rulesHint') : (notOnStageReason ?? tooEarlyReason)
+        }
         onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'until')}
       >
         {t('writing.endsHere')}

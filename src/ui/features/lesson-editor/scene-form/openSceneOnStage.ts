@@ -13,7 +13,10 @@ import {
   captureSceneScenario,
 } from '../drafts/captureRunAsScene';
 import type { DraftScene } from '../drafts/lessonDraft';
-import { updateDraftScene } from '../drafts/draftStoreInstance';
+import { getSceneView } from '../../../../lessons/sceneSteps';
+import { editDraftScene, findChain } from '../drafts/draftEdits';
+import { getSceneRange } from '../drafts/stepEdits';
+import { draftStore } from '../drafts/draftStoreInstance';
 
 /** Maps each scenario to the key of the draft lesson scene that it belongs to. */
 const sceneKeyByScenario = new WeakMap<Scenario, string>();
@@ -31,14 +34,17 @@ export function isDraftSceneOnStage({ session }: App, key: string): boolean {
 }
 
 /** Opens a draft lesson scene's run in the cluster view, at the scene's start time. */
-export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene): Promise<void> {
-  const preview = await simulateLessonScenePreview(scene);
+export async function openSceneOnStage(app: App, scene: DraftScene): Promise<void> {
+  const range = getSceneRange(draftStore.store.getState().draft, scene);
+  const [{ beside = [] } = scene] = range.continued;
+  const view = getSceneView({ scene, continued: range.continued });
+  const preview = await simulateLessonScenePreview(range);
   if (!('run' in preview)) return;
   const { scenario, from } = preview;
-  const shown = { ...scenario, ...(scene.show && { view: scene.show }) };
-  associateScenarioWithDraftScene(shown, key);
+  const shown = { ...scenario, ...(view && { view }) };
+  associateScenarioWithDraftScene(shown, scene.key);
   const first = { scenario, algorithm: preview.run.algorithm };
-  const others = await loadSceneComparisonClusters(scene.beside ?? [], first, 'beside', 'file');
+  const others = await loadSceneComparisonClusters(beside, first, 'beside', 'file');
   await app.runAccess.openAtPosition(shown, from, 'push', others.ok ? others.value : []);
 }
 
@@ -54,12 +60,15 @@ export async function moveSceneBoundaryToPlayhead(
   const place: SceneBoundary = playheadToSceneBoundary(app.session.playhead) ?? { atMs: 0 };
   const scenario = await captureSceneScenario(app);
   const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;
-  updateDraftScene(key, {
+  const beside = captureComparedScenarios(app);
+  const move = editDraftScene(key, {
     scenario,
-    beside: captureComparedScenarios(app),
     [edge]: isStart ? undefined : place,
     // The author has now chosen the end time, so removing the question must not restore the old
     // one.
     ...(edge === 'until' && { previousEnd: undefined }),
   });
+  draftStore.change((draft) =>
+    editDraftScene(findChain(draft, key)[0]?.key ?? key, { beside })(move(draft)),
+  );
 }

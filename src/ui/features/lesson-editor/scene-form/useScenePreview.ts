@@ -3,25 +3,26 @@
  * time range changes.
  */
 import { useEffect, useMemo, useState } from 'react';
-import type { LessonQuestion, LessonScene } from '../../../../lessons';
+import type { LessonQuestion } from '../../../../lessons';
 import { evaluateAnswerOptions } from '../../../../lessons';
 import type { Problem } from '../../../../scenario/types';
-import type { LessonScenePreview } from '../drafts/simulateScenePreview';
+import type { LessonScenePreview, SceneScenarioAndRange } from '../drafts/simulateScenePreview';
 import { simulateLessonScenePreview } from '../drafts/simulateScenePreview';
 
 export type ScenePreviewResult = LessonScenePreview | readonly Problem[];
 
 /** Returns null until the first preview has been computed. */
-export function useScenePreview({ scenario, from, until }: LessonScene): ScenePreviewResult | null {
+export function useScenePreview(range: SceneScenarioAndRange): ScenePreviewResult | null {
   const [preview, setPreview] = useState<ScenePreviewResult | null>(null);
+  const signature = JSON.stringify(range);
   useEffect(() => {
     let isWanted = true;
-    const range = { scenario, ...(from && { from }), ...(until && { until }) };
     void simulateLessonScenePreview(range).then((result) => isWanted && setPreview(result));
     return () => {
       isWanted = false;
     };
-  }, [scenario, from, until]);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `signature` stands for `range`
+  }, [signature]);
   return preview;
 }
 

@@ -1,6 +1,7 @@
 /** Puts a scene's run into the cluster view, and plays a step. */
 import type { Command } from '../../../../engine/protocol';
 import type { LoadedLesson, SceneDryRun } from '../../../../lessons';
+import { getSceneView } from '../../../../lessons/sceneSteps';
 import { paceMove } from '../../../../narration/pacing/movePacing';
 import type { Scenario } from '../../../../scenario/types';
 import type { Playhead } from '../../../../session/types';
@@ -22,10 +23,10 @@ export async function loadSceneRun(
   entry: 'push' | 'keep',
   userCommands: readonly Command[] = [],
 ): Promise<boolean> {
-  const { scene, scenario, beside, continued = [] } = activeLesson.run.scene;
+  const { scenario, beside } = activeLesson.run.scene;
   const commands = [...(scenario.commands ?? []), ...userCommands];
   const attempt = userCommands.length === 0 ? scenario : { ...scenario, commands };
-  const { show } = [...continued, scene].findLast((one) => one.show) ?? {};
+  const show = getSceneView(activeLesson.run.scene);
   const onStage = buildLessonSceneScenario(attempt, show, end);
   stores.lesson.setState({ active: { ...activeLesson, onStage } });
   stores.view.setState({ messages: 'focus' });

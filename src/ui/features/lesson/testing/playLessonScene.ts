@@ -4,6 +4,7 @@ import { stageTexts } from '../../../../i18n/en/clusterView';
 import { initTranslations } from '../../../../i18n/initTranslations';
 import type { LoadedLessonScene } from '../../../../lessons';
 import { seekSessionToPosition, startSceneDryRun } from '../../../../lessons';
+import { getSceneView, isNarratedStep } from '../../../../lessons/sceneSteps';
 import {
   formatCaptionText,
   getCurrentCaption,
@@ -41,7 +42,15 @@ export interface PlayedScene extends LoadedLessonScene {
   readonly hasLogGrid: boolean;
 }
 
-export function playLessonScene(loaded: LoadedLessonScene): PlayedScene {
+export function playLessonScene(
+  loaded: LoadedLessonScene,
+  at: number,
+  all: readonly LoadedLessonScene[],
+): PlayedScene {
+  const isNarrated = isNarratedStep(
+    all.map(({ scene }) => scene),
+    at,
+  );
   initTranslations(stageTexts, narrationTexts);
   const { scene, scenario, algorithm } = loaded;
   const session = createSession(scenario, algorithm);
@@ -52,7 +61,7 @@ export function playLessonScene(loaded: LoadedLessonScene): PlayedScene {
   const createMoment = (position: Playhead, hasCaption: boolean): SceneMoment => {
     const getCaption = (screen: LessonScreen): string => {
       seekSessionToPosition(session, position);
-      const caption = hasCaption ? getCurrentCaption(session, false, 'auto') : null;
+      const caption = hasCaption && !isNarrated ? getCurrentCaption(session, false, 'auto') : null;
       if (caption === null) return '';
       const { captionChars } = LESSON_SCREENS[screen];
       return formatCaptionText(
@@ -64,12 +73,14 @@ export function playLessonScene(loaded: LoadedLessonScene): PlayedScene {
     };
     const draw = (screen: LessonScreen): StageScene => {
       const { width, height, heightWithBug } = LESSON_SCREENS[screen];
-      const captionWords = new Set(getCaption(screen).split(/\W+/));
+      const captionWords = new Set(
+        (getCaption(screen) || (isNarrated && scene.say) || '').split(/\W+/),
+      );
       const view = createTestViewOptions({
         width,
         height: scenario.bug === undefined ? height : heightWithBug,
-        messages: scene.show?.messages ?? 'focus',
-        selected: scene.show?.select ?? null,
+        messages: getSceneView(loaded)?.messages ?? 'focus',
+        selected: getSceneView(loaded)?.select ?? null,
         named: [...captionWords].filter((word) => session.world.ids.includes(word)),
         chooseLayout: chooseLessonNodeLayout,
         words: createAlgorithmTranslator(i18next.t, () => session.algorithm),
