@@ -308,6 +308,8 @@ test.describe('on a small phone', () => {
       await lesson.seeWhy.tap();
       await expect(lesson.panel).toContainText('Make two servers lead at once.');
       await lesson.backToQuestion.tap();
+      await expect(lesson.verdict).toContainText('Your answer: The side with two');
+      await lesson.retry.tap();
       await lesson.option('The side with three').tap();
       await expect(lesson.panel).toContainText('Correct.', PLAYBACK);
       await lesson.exit.tap();

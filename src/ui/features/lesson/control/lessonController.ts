@@ -181,7 +181,7 @@ async function openScene(
   const { active } = lesson.getState();
   if (active?.run !== run) return;
   const now = last === null ? 'stands' : 'seen';
-  const revealed = last !== null || response !== null;
+  const revealed = scene.scene.ask !== undefined && (last !== null || response !== null);
   lesson.setState({
     active: { ...active, phase: didOpen ? now : 'failed', response, revealed, end: last },
   });

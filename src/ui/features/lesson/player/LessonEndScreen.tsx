@@ -29,19 +29,20 @@ export function LessonEndScreen({
   return (
     <>
       <div className="lesson__body" data-scrolls>
-        <Recap activeLesson={activeLesson} />
-        <EarlierRules activeLesson={activeLesson} />
-        {!isScormPackage &&
-          activeLesson.instance === null &&
-          !isBuiltInLesson(id) &&
-          activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
-            <Button variant="outlined" onPress={() => openGradingPage(app)}>
-              {t('key.answers')}
-            </Button>
-          )}
-        <Button variant="outlined" onPress={() => restartLesson(app)}>
-          {t('lesson.restart')}
-        </Button>
+        <Recap activeLesson={activeLesson}>
+          {' '}
+          {!isScormPackage &&
+            activeLesson.instance === null &&
+            !isBuiltInLesson(id) &&
+            activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
+              <Button variant="outlined" onPress={() => openGradingPage(app)}>
+                {t('key.answers')}
+              </Button>
+            )}
+          <Button variant="outlined" onPress={() => restartLesson(app)}>
+            {t('lesson.restart')}
+          </Button>
+        </Recap>
       </div>
       {isScormPackage ? (
         <Button variant="primary" onPress={() => pageStore.setState({ dialog: 'submit' })}>
@@ -70,19 +71,22 @@ export function LessonEndScreen({
 
 /** The lesson's closing text and the learner's score. */
 function Recap({
-  activeLesson: { loaded, tried },
+  activeLesson,
+  children,
 }: {
+  readonly children: ReactNode;
   readonly activeLesson: ActiveLesson;
 }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
+  const { loaded, tried } = activeLesson;
   const { title, end, scenes } = loaded.lesson;
   const points = end?.split('\n').filter((one) => one.trim()) ?? [];
   const asked = scenes.flatMap(({ ask, title: name }, at) => (ask ? [{ name, at }] : []));
   const missed = asked.filter(({ at }) => tried[at] !== true);
   const skipped = asked.filter(({ at }) => !(at in tried)).length;
   return (
-    <>
+    <div className="lesson__end">
       {asked.length > 0 && (
         <div className="lesson__score">
           <p className="lesson__ask">
@@ -94,39 +98,46 @@ function Recap({
           />
         </div>
       )}
-      {points.length > 1 ? (
-        <div className="lesson__recap">
-          <h3>{t('lesson.recap')}</h3>
-          <ul>
-            {points.map((text, index) => (
-              <li dir="auto" key={index}>
-                <Check size={18} strokeWidth={3} aria-hidden />
-                <p>
-                  <LessonText text={text} />
-                </p>
-              </li>
-            ))}
-          </ul>
-        </div>
-      ) : (
-        <p dir="auto">
-          <LessonText text={points[0] ?? t('lesson.endSaid', { title })} />
-        </p>
-      )}
-      {missed.length > 0 && (
-        <div>
-          <p id="lesson-missed">{t('lesson.lookAgain')}</p>
-          <ul aria-labelledby="lesson-missed">
-            {missed.map(({ name, at }) => (
-              <li dir="auto" key={at}>
-                <Button variant="link" onPress={() => goToLessonScene(app, at, scenes.length)}>
-                  {name}
-                </Button>
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
-    </>
+      <div className="lesson__summary">
+        {' '}
+        {points.length > 1 ? (
+          <div className="lesson__recap">
+            <h3>{t('lesson.recap')}</h3>
+            <ul>
+              {points.map((text, index) => (
+                <li dir="auto" key={index}>
+                  <Check size={18} strokeWidth={3} aria-hidden />
+                  <p>
+                    <LessonText text={text} />
+                  </p>
+                </li>
+              ))}
+            </ul>
+          </div>
+        ) : (
+          <p dir="auto">
+            <LessonText text={points[0] ?? t('lesson.endSaid', { title })} />
+          </p>
+        )}
+        <EarlierRules activeLesson={activeLesson} />
+      </div>
+      <div className="lesson__results">
+        {missed.length > 0 && (
+          <div>
+            <p id="lesson-missed">{t('lesson.lookAgain')}</p>
+            <ul aria-labelledby="lesson-missed">
+              {missed.map(({ name, at }) => (
+                <li dir="auto" key={at}>
+                  <Button variant="link" onPress={() => goToLessonScene(app, at, scenes.length)}>
+                    {name}
+                  </Button>
+                </li>
+              ))}
+            </ul>
+          </div>
+        )}
+        {children}
+      </div>
+    </div>
   );
 }

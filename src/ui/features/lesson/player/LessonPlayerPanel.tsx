@@ -75,13 +75,18 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   const root = useFocusOnNext(activeLesson);
   const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
-  const isFullPage = isSheetShown(activeLesson);
+  const isFullPage = scene ? isSheetShown(activeLesson) : loaded.lesson.end !== undefined;
   const hasQuestion = scene?.ask !== undefined;
   useLayoutFlag('full-page-lesson', isFullPage);
   useLayoutFlag('task', scene?.task !== undefined);
   useLayoutFlag('question', hasQuestion);
   useLayoutFlag('unanswered-question', hasQuestion && activeLesson.phase === 'stands');
-  useLayoutFlag('narrated-step', activeLesson.isNarrated === true);
+  useLayoutFlag(
+    'lesson-without-caption',
+    activeLesson.isNarrated === true ||
+      (hasQuestion &&
+        (scene.task ? activeLesson.phase === 'stands' : activeLesson.phase !== 'plays')),
+  );
   useLayoutFlag('lesson-end', scene === undefined);
   return (
     <div
@@ -98,7 +103,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
         {isPractice(activeLesson) ? (
           <PracticeStatus activeLesson={activeLesson} />
         ) : (
-          !scene?.textOnly && <ExploreButton />
+          !(scene ? scene.textOnly : isFullPage) && <ExploreButton />
         )}
         {!isScormPackage && (
           <ActionButton action="present" className="lesson__present" iconSize={18} />
@@ -110,7 +115,12 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
         <>
           {/* The focus stays on Next between steps, so nothing else would read the new text aloud. */}
           <div className="lesson__live" aria-live={activeLesson.isNarrated ? 'polite' : undefined}>
-            <div key={`${at} ${activeLesson.instance?.key}`} className="lesson__body" data-scrolls>
+            <div
+              key={`${at} ${activeLesson.instance?.key}`}
+              className="lesson__body"
+              tabIndex={scene.rules && 0}
+              data-scrolls
+            >
               <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
               {isPracticeAnswered(activeLesson) && (
                 <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />

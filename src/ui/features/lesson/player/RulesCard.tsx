@@ -18,7 +18,7 @@ export function RulesCard({ rules, start = 1 }: Props): ReactNode {
     <ol className="rules-card" start={start} aria-label={t('lesson.rules')}>
       {rules.map((rule, index) => (
         <li dir="auto" key={start + index} data-number={start + index}>
-          <p data-has-trigger={/^\*\*[^*]+:\*\*/.test(rule)}>
+          <p>
             <LessonText noGlossary text={rule} />
           </p>
         </li>
