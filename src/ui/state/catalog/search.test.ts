@@ -40,7 +40,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['raft split vote', ['raft/split-vote'], /term:splitVote|lesson:raft|\/split-vote/],
   [
     'raft network split',
-    ['raft/old-leader'],
+    ['raft/old-leader', 'lesson:raft'],
     /register\/raft-split|^raft\/(?!split-vote)|term:partition|practice:raft-quorums/,
   ],
   ['two leaders bully', ['bully/two-leaders'], /bully/],
