@@ -151,19 +151,21 @@ export async function readLesson(
     await loadProperties(algorithm);
     validateLessonScene(shape.value, at, createSession(scenario, algorithm), found);
     const others = await loadSceneComparisonClusters(
-      opening.beside ?? [],
+      scene.beside ?? [],
       { scenario, algorithm },
       `scenes[${at}].beside`,
       mode,
     );
-    if (!others.ok) {
-      if (opening === scene) problems.push(...others.problems);
-    } else {
-      if (opening === scene) notes.push(...(others.notes ?? []));
-      const beside = others.value.map((one) => ({
-        ...one,
-        scenario: convertUserCommandsToScript(one.scenario),
-      }));
+    if (!others.ok) problems.push(...others.problems);
+    else {
+      notes.push(...(others.notes ?? []));
+      // Steps share one list of clusters, so that the player keeps their comparison open.
+      const beside =
+        (scene.continues && scenes.at(-1)?.beside) ||
+        others.value.map((one) => ({
+          ...one,
+          scenario: convertUserCommandsToScript(one.scenario),
+        }));
       scenes.push({
         scene,
         scenario,

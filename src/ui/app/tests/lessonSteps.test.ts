@@ -50,8 +50,11 @@ it('plays a step to its end when it opens, also after a reload and beside anothe
   expect(tab.app.session.playhead).toEqual(getLesson(tab).run?.until);
   tab = await tab.load();
   expect(getLesson(tab)).toMatchObject({ at: 2, phase: 'seen', end: tab.app.session.playhead });
+  await goToSceneTitled(tab, 'Pair');
+  const comparison = getActiveApp(tab.app);
+  expect(comparison).not.toBe(tab.app);
   await goToSceneTitled(tab, 'Pair goes on');
-  expect(getActiveApp(tab.app)).not.toBe(tab.app);
+  expect(getActiveApp(tab.app)).toBe(comparison);
   expect(getActiveApp(tab.app).session.playhead.us).toBe(400_000);
   expect(getLesson(tab).phase).toBe('seen');
 });

@@ -155,7 +155,8 @@ function showComparison(
       for (const [index, run] of together.runs.entries()) {
         run.open(given[index - 1]?.scenario ?? scenario, run.algorithm);
       }
-      seekSessionToPosition(together, place);
+      seekSessionToPosition(together.runs[0]!, place);
+      for (const run of together.runs.slice(1)) run.seekUs(place.us);
       front.controls.changed('moved');
       return true;
     },
