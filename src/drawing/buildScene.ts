@@ -13,6 +13,7 @@ import {
 import { cornerCardLayout } from './declared/cornerCardLayout';
 import { magnifyScene } from './declared/magnifyScene';
 import { panelLayout } from './declared/panels/panelLayout';
+import { replicaLayout } from './declared/store/replicaLayout';
 import { storeLayout } from './declared/store/storeLayout';
 import { supervisionLayout } from './declared/supervision/supervisionLayout';
 import type { DeclaredLayout, LayoutFrame } from './declared/types';
@@ -29,6 +30,7 @@ export { createStageSceneCache };
 const LAYOUTS: readonly DeclaredLayout[] = [
   supervisionLayout,
   panelLayout,
+  replicaLayout,
   storeLayout,
   cornerCardLayout,
 ];

@@ -22,6 +22,7 @@ import {
   multilineTextSchema,
   singleLineTextSchema,
   integerSchema,
+  booleanSchema,
   enumSchema,
 } from '../scenario/schema/valueSchemas';
 import { parseWithSchema } from '../scenario/schema/schemaErrors';
@@ -200,6 +201,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
       object({
         select: optionalKey(nodeIdSchema),
         messages: optionalKey(enumSchema(['focus', 'all'])),
+        replicas: optionalKey(booleanSchema),
         pace: optionalKey(numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED })),
       }),
     ),

@@ -218,6 +218,8 @@ export interface LessonTask {
 export interface SceneViewSettings {
   readonly select?: NodeId;
   readonly messages?: 'focus' | 'all';
+  /** Draws each server's log and table, if the algorithm describes them. */
+  readonly replicas?: boolean;
   /** Playback speed in virtual ms per wall-clock second. Defaults to Auto. */
   readonly pace?: number;
 }

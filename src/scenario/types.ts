@@ -109,6 +109,8 @@ export interface SavedViewSettings {
   /** Playback speed in virtual ms per wall-clock second, or `auto`. */
   readonly pace?: 'auto' | number;
   readonly messages?: 'focus' | 'all';
+  /** Draws each server's log and table, if the algorithm describes them. */
+  readonly replicas?: boolean;
   readonly select?: NodeId;
   /** The ID of a property. The page opens the explanation of its violation. */
   readonly explain?: string;

@@ -25,7 +25,7 @@ import { snapshotRules } from './presentation/rules/snapshots';
 import { transferRules } from './presentation/rules/transfer';
 import { getInitialTermAndVote } from './protocol/initialCluster';
 import { layer } from './protocol/layer';
-import { getEntry } from './protocol/log';
+import { getEntry, getLastIndex } from './protocol/log';
 import { MESSAGES } from './protocol/messages';
 import { resolveParams } from './protocol/params';
 import type { RaftParams, RaftState, Role } from './protocol/types';
@@ -142,6 +142,15 @@ export function findEmbeddedRaftLeader(
     if (best === null || leadership.attempt > best.attempt) best = leadership;
   }
   return best?.node ?? null;
+}
+
+/** Reads the host's commands in a server's log. A no-op's command is null. */
+export function readRaftLog(
+  world: WorldView,
+  node: NodeId,
+): { readonly lastIndex: number; readonly getCommand: (index: number) => string | null } {
+  const { log } = (world.part(node, 'raft') as RaftState).stable;
+  return { lastIndex: getLastIndex(log), getCommand: (index) => getEntry(log, index)!.command };
 }
 
 /**

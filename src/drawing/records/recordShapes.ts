@@ -39,3 +39,7 @@ export function buildRowCrownPath(center: Point, width: number, isStale: boolean
 /** A triangle with an exclamation mark, 16 px wide. The point is the middle of its left side. */
 export const buildWarningPath = ({ x, y }: Point): string =>
   `M${join(x, y + 7)}h16l-8 -14Zm8 -8.5v3m0 2.8v.1`;
+
+/** The point is the middle of the check mark's left side. */
+export const buildCheckPath = ({ x, y }: Point, width: number): string =>
+  `M${join(x, y)}l${join(0.35 * width, 0.35 * width, 0.65 * width, -0.75 * width)}`;

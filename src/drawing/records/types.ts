@@ -12,6 +12,7 @@ export interface RecordShapeMark {
     | 'alarm'
     | 'banner'
     | 'warning'
+    | 'check'
     | 'solid-crown'
     | 'stale-crown'
     | 'empty-bar';

@@ -9,7 +9,7 @@ import type { SidePanels } from './sidePanelTypes';
 import type { Supervision } from './supervisionTypes';
 import type { Json, Micros, NodeId } from './valueTypes';
 import type { Deadline, NodeDecoration } from './decorationTypes';
-import type { RecordCard, StorePanel } from './recordTypes';
+import type { RecordCard, Replica, StorePanel } from './recordTypes';
 import type { LogPresentation } from './logPresentationTypes';
 import type { Texts, TranslatablePhrase } from './textTypes';
 
@@ -375,6 +375,8 @@ export interface Presentation {
   readonly card?: (world: WorldView) => RecordCard;
   /** The service in which the candidates keep their records. `centerText` is then its heading. */
   readonly store?: (world: WorldView) => StorePanel;
+  /** A server of the `store`, for `view.replicas`. It needs the texts `replica.log`, `replica.table` and `replica.applied`. */
+  readonly replica?: (world: WorldView, node: NodeId) => Replica;
   /** A workload's panels beside the candidates. */
   readonly panels?: SidePanels;
   /** True if nodes have `countdown` decorations, so that the layout leaves room for their bars. */

@@ -62,3 +62,14 @@ export interface StorePanel extends Panel {
   /** The leading server, or null if there is none. */
   readonly leader: NodeId | null;
 }
+
+/** One server's copy of a replicated state machine. Entries are read on demand, because a log can have thousands. */
+export interface Replica {
+  readonly lastIndex: number;
+  /** Names the command at a 1-based index of the log. */
+  readonly describeEntry: (index: number) => RecordText;
+  /** The last index that the table reflects. */
+  readonly applied: number;
+  /** Every server has the same rows at all times. */
+  readonly table: readonly { readonly name: RecordText; readonly value: RecordText }[];
+}

@@ -197,6 +197,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
         at: optionalKey(integerSchema(0, MAX_EVENTS_PER_RUN)),
         pace: optionalKey(pace),
         messages: optionalKey(enumSchema(['focus', 'all'])),
+        replicas: optionalKey(booleanSchema),
         select: optionalKey(nodeIdSchema),
         explain: optionalKey(singleLineTextSchema()),
         withoutBug: optionalKey(singleLineTextSchema()),

@@ -46,7 +46,7 @@ function renumber(kept: readonly CommandRecord[], { trace }: RunView): readonly 
 export function branchRun(run: RunView): RunBranch {
   const { algorithm, commands, playhead } = run;
   const { name: _name, about: _about, notes: _notes, watch: _watch, ...untitled } = run.scenario;
-  const { point: _point, view: _view, counting: _counting, untilMs: _until, ...setup } = untitled;
+  const { point: _point, view, counting: _counting, untilMs: _until, ...setup } = untitled;
   const kept = commands.filter((record) => isKept(record, playhead.event));
   const [event, us] = [Math.max(playhead.event, kept.length), playhead.us];
   const actions: CommandAction[] = [];
@@ -64,6 +64,7 @@ export function branchRun(run: RunView): RunBranch {
   return {
     scenario: {
       ...setup,
+      ...(view?.replicas && { view: { replicas: true } }),
       commands: [...renumber(kept, run), ...added],
       branch: cutsScript ? { scriptEndMs: us / 1000 } : (setup.branch ?? {}),
     },

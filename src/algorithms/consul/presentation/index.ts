@@ -18,6 +18,7 @@ import { EMPTY_LOCK_KEY } from '../protocol/database';
 import { getRenewIntervalUs } from '../protocol/params';
 import { raft } from '../protocol/server';
 import type { ClientState, Database, Params, ServerState } from '../protocol/types';
+import { describeReplica } from './replica';
 import {
   describeStore,
   findLockDelay,
@@ -148,6 +149,7 @@ export const presentation: PresentationOptions = {
       ? raft.decorations(world, node)
       : getClientDecorations(state as ClientState, world, node),
   store: describeStore,
+  replica: describeReplica,
   centerText: STORE_RULE,
   lease: findSessionDeadlines,
   texts,

@@ -45,6 +45,19 @@ export const texts: Texts = {
   'belief.destroy': 'ends its session',
   'belief.retries': 'tries again in',
 
+  'replica.log': 'Log',
+  'replica.table': 'Table',
+  'replica.applied': 'applied',
+  'replica.noOp': 'no-op',
+  'replica.create': 'session {{of}}',
+  'replica.acquire': 'acquire {{of}}',
+  'replica.release': 'release {{of}}',
+  'replica.destroy': 'destroy {{of}}',
+  'replica.expire': 'expire {{of}}',
+  'replica.sessions': 'sessions',
+  'replica.lock': 'lock',
+  'replica.none': 'none',
+
   'action.release': 'Release the lock',
   'action.destroy': 'Destroy its session',
 

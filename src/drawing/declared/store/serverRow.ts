@@ -70,6 +70,23 @@ export function foldServers(
 export const getCrownRoom = ({ candidates }: WorldView, { nodes }: StorePanel): number =>
   nodes.length === 1 && nodes[0] === candidates[0] ? 7 : 0;
 
+/** `above` is the room for the arcs. */
+export function getServerCourse(
+  a: Point,
+  b: Point,
+  { radius, spacing, above }: Record<'radius' | 'spacing' | 'above', number>,
+): LinkCourse {
+  const steps = Math.round((b.x - a.x) / spacing);
+  const [start, end] = trimSegment(a, b, radius);
+  if (Math.abs(steps) < 2 || a.y !== b.y) return { start, end, isUnnamed: true };
+  return {
+    start: { x: a.x, y: a.y - radius },
+    end: { x: b.x, y: b.y - radius },
+    bow: Math.sign(steps) * above * (0.9 - 0.6 / Math.abs(steps)),
+    isUnnamed: true,
+  };
+}
+
 /** The title goes beside the servers if it fits, unless it `needsLine`. */
 export function layOutServerRow(
   servers: readonly NodeId[],
@@ -108,17 +125,7 @@ export function layOutServerRow(
     spacing,
     positions: new Map(servers.map((id) => [id, { x: getX(id), y: y + middle }])),
     folded: servers.filter((id) => !shown.includes(id)),
-    getCourse: (a, b) => {
-      const steps = Math.round((b.x - a.x) / spacing);
-      const [start, end] = trimSegment(a, b, radius);
-      if (Math.abs(steps) < 2 || a.y !== b.y) return { start, end, isUnnamed: true };
-      return {
-        start: { x: a.x, y: a.y - radius },
-        end: { x: b.x, y: b.y - radius },
-        bow: Math.sign(steps) * above * (0.9 - 0.6 / Math.abs(steps)),
-        isUnnamed: true,
-      };
-    },
+    getCourse: (a, b) => getServerCourse(a, b, { radius, spacing, above }),
   };
 }
 

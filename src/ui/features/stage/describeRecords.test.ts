@@ -72,3 +72,15 @@ it('says who supervises whom, and who is restarting', async () => {
     ]
   `);
 });
+
+it('reads each server’s log and table if the view shows them', async () => {
+  const scenario = { algorithm: 'consul', nodes: 1 };
+  const lines = [
+    's1 Log: 1 no-op applied, 2 session n1 applied, 3 acquire n1 applied',
+    's1 Table: sessions n1, lock n1',
+  ];
+  expect(await describeRun({ ...scenario, view: { replicas: true } }, 20_000)).toEqual(
+    expect.arrayContaining(lines),
+  );
+  expect(await describeRun(scenario, 20_000)).not.toContain(lines[0]);
+});

@@ -45,6 +45,22 @@ function describeCard(reader: Reader, card: RecordCard | undefined): readonly Li
   ];
 }
 
+const MAX_LOG_ENTRIES = 10;
+
+function describeReplica({ run, read }: Reader, id: NodeId): readonly Line[] {
+  const replica =
+    run.scenario.view?.replicas && run.algorithm.presentation.replica?.(run.world, id);
+  if (!replica) return [];
+  const { lastIndex, applied, describeEntry, table } = replica;
+  const entries: string[] = [];
+  for (let at = Math.max(1, lastIndex - MAX_LOG_ENTRIES + 1); at <= lastIndex; at++)
+    entries.push(read(String(at), describeEntry(at), at <= applied && { key: 'replica.applied' }));
+  return [
+    [read(id, { key: 'replica.log' }), ...entries],
+    [read(id, { key: 'replica.table' }), ...table.map(({ name, value }) => read(name, value))],
+  ];
+}
+
 function describeNode(reader: Reader, id: NodeId, rows: RecordCard['rows']): Line {
   const { run, t, words, read } = reader;
   const { up, state } = run.world.node(id);
@@ -109,6 +125,7 @@ export function describeRecords(
       [title, ...details],
       ...describeCard(reader, card),
     ]),
+    ...(store?.nodes ?? []).flatMap((id) => describeReplica(reader, id)),
     ...describeCard(reader, presentation.card?.(world)),
     ...world.ids.map((id) => describeNode(reader, id, store?.card.rows ?? [])),
     ...describeSupervision(reader),

@@ -77,7 +77,8 @@ function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly Ap
 /** Opens a lesson's scene as a branch without a fault, and without the scene's time limit. */
 export function openSceneAsBranch(app: App): void {
   openBranch(app, ({ session }) => {
-    const { untilMs: _end, ...scenario } = session.toScenario();
+    const { untilMs: _end, ...run } = session.toScenario();
+    const scenario = session.scenario.view?.replicas ? { ...run, view: { replicas: true } } : run;
     return { scenario, playhead: session.playhead, hasNoDetection: false };
   });
 }

@@ -32,10 +32,10 @@ export function revertScenarioViewSettings(
   if (view?.windowMs !== undefined) stores.view.setState({ timeline: false });
 }
 
-/** Returns the view settings that differ from the defaults, or null if none do. `withoutBug` comes from the open scenario. */
+/** Returns the view settings that differ from the defaults, or null if none do. `withoutBug` and `replicas` come from the open scenario. */
 export function getNonDefaultViewSettings(
   stores: RunStores,
-  { withoutBug }: SavedViewSettings = {},
+  { withoutBug, replicas }: SavedViewSettings = {},
 ): SavedViewSettings | null {
   const { messages, positions, panel, explained } = stores.view.getState();
   const { pace } = stores.player.getState();
@@ -44,6 +44,7 @@ export function getNonDefaultViewSettings(
   const hints: SavedViewSettings = {
     ...(pace !== 'auto' && { pace }),
     ...(messages !== 'focus' && { messages }),
+    ...(replicas && { replicas }),
     ...(node !== null && { select: node }),
     ...(panel === 'violation' && { explain: explained, ...(withoutBug && { withoutBug }) }),
     ...(windowMs !== null && { windowMs }),

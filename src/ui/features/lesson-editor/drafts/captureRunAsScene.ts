@@ -35,10 +35,11 @@ export const captureComparedScenarios = (app: App): readonly Scenario[] | undefi
  * Returns the current selection, message filter and playback speed, for storing in a lesson scene.
  */
 export function captureSceneViewSettings({ runAccess }: App): SceneViewSettings | null {
-  const { select, messages, pace } = runAccess.content(false).scenario.view ?? {};
+  const { select, messages, replicas, pace } = runAccess.content(false).scenario.view ?? {};
   const view: SceneViewSettings = {
     ...(select !== undefined && { select }),
     ...(messages !== undefined && { messages }),
+    ...(replicas && { replicas }),
     ...(typeof pace === 'number' && { pace }),
   };
   return Object.keys(view).length === 0 ? null : view;

@@ -39,13 +39,19 @@ export async function loadSceneRun(
  */
 export function buildLessonSceneScenario(
   scenario: Scenario,
-  { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
+  {
+    select,
+    messages,
+    replicas,
+    pace,
+  }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
   end: Playhead | null,
 ): Scenario {
   const { name: _, about: _about, watch: _watch, notes: _notes, view: _view, ...run } = scenario;
   const view = {
     ...(select !== undefined && { select }),
     ...(messages !== undefined && { messages }),
+    ...(replicas && { replicas }),
     ...(pace !== undefined && { pace }),
   };
   return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };

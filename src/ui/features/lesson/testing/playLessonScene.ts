@@ -53,7 +53,7 @@ export function playLessonScene(
   );
   initTranslations(stageTexts, narrationTexts);
   const { scene, scenario, algorithm } = loaded;
-  const session = createSession(scenario, algorithm);
+  const session = createSession({ ...scenario, view: getSceneView(loaded) ?? {} }, algorithm);
   const run = startSceneDryRun(loaded, session);
   while (!(scene.task && run.from) && !run.advance());
   const translate = createPhraseTranslator(i18next, session.algorithm);
