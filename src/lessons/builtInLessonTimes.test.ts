@@ -35,6 +35,9 @@ it('ZooKeeper’s partition states the outage and the overlap that follows it', 
 });
 
 it('the released times keep their values where the leader bar differs', async () => {
-  const dryRun = finishSceneDryRun((await loadBuiltInLesson('kubernetes')).scenes[2]!);
+  const { scenes } = await loadBuiltInLesson('kubernetes');
+  const dryRun = finishSceneDryRun(
+    scenes.find(({ scene }) => scene.title === 'Partitioned leader')!,
+  );
   expect(dryRun.fill('{{outageMs}}, {{downtimeMs}}, {{leaderlessMs}}')).toBe('3 s, 1 s, 1 s');
 });

@@ -140,7 +140,7 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
       { lesson: 'course/3-the-herd', summary: 'When every waiting client wakes up' },
       { lesson: 'chubby', summary: 'Google’s lock service', cover: 'A partitioned primary' },
       { lesson: 'etcd', summary: 'The oldest key leads', cover: 'Split brain after a pause' },
-      { lesson: 'consul', summary: 'A lock that is tied to a session' },
+      { lesson: 'consul', summary: 'A lock that is tied to a session', cover: 'Leader crash' },
       { lesson: 'kubernetes', summary: 'One record, renewed by its holder', cover: 'Leader crash' },
     ],
   },
@@ -157,6 +157,7 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
       {
         lesson: 'zookeeper-fle',
         summary: 'The server with the newest data wins',
+        cover: 'Adopting the better vote',
         textbook: 'zookeeper-fle/by-zxid',
       },
       {
@@ -164,7 +165,7 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         summary: 'Remove a rule and see what breaks',
         cover: 'Count each voter once',
       },
-      { lesson: 'omega', summary: 'Eventual leaders, and the FLP result' },
+      { lesson: 'omega', summary: 'Eventual leaders, and the FLP result', cover: 'A slow network' },
       {
         lesson: 'course/6-consensus-consistency-availability',
         summary: 'What users experience during a partition',
@@ -182,13 +183,14 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
     title: 'Other rings',
     summary: 'Fewer messages, and breaking symmetry',
     topics: [
-      { lesson: 'franklin', summary: 'O(n log n) on a two-way ring' },
+      { lesson: 'franklin', summary: 'O(n log n) on a two-way ring', cover: 'One phase' },
       {
         lesson: 'ring-hirschberg-sinclair',
         summary: 'Why n log n messages are needed',
+        cover: 'Doubling the distance',
         practice: 'ring-hirschberg-sinclair',
       },
-      { lesson: 'itai-rodeh', summary: 'What if the nodes have no IDs?' },
+      { lesson: 'itai-rodeh', summary: 'What if the nodes have no IDs?', cover: 'Identical nodes' },
     ],
   },
   {
@@ -196,14 +198,27 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
     title: 'General networks',
     summary: 'FloodMax, echo, trees and wireless',
     topics: [
-      { lesson: 'floodmax', summary: 'Flood the highest ID, round by round' },
+      {
+        lesson: 'floodmax',
+        summary: 'Flood the highest ID, round by round',
+        cover: 'One hop per round',
+      },
       {
         lesson: 'echo',
         summary: 'Competing waves, of which one returns',
+        cover: 'A wave and its echo',
         lab: { id: 'echo-election', minutes: 60 },
       },
-      { lesson: 'tree', summary: 'From the leaves to the middle and back' },
-      { lesson: 'wireless', summary: 'Elect the node with the best resources' },
+      {
+        lesson: 'tree',
+        summary: 'From the leaves to the middle and back',
+        cover: 'From the leaves inward',
+      },
+      {
+        lesson: 'wireless',
+        summary: 'Elect the node with the best resources',
+        cover: 'The best node wins',
+      },
     ],
   },
 ];
