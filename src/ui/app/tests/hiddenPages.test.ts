@@ -7,6 +7,7 @@ import { getTimeFormatter } from '../../../i18n/timeFormatter';
 import type { Scenario } from '../../../scenario/types';
 import { launchComparison } from '../../features/compare/comparisonLauncher';
 import '../../features/compare/ComparisonPage';
+import { openSceneAsBranch } from '../../state/actions/branchActions';
 import { openLessonEditorPanel } from '../../state/actions/editorActions';
 import { replaceRun } from '../../state/actions/replaceRun';
 import type { App } from '../../state/context/appContext';
@@ -17,6 +18,7 @@ import { noticeStore } from '../../state/stores/noticeStore';
 import { selectNode } from '../../state/stores/selectionStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { openLessonScene } from '../testing/openLessonScene';
 
 const EXERCISE: Scenario = { v: 2, algorithm: 'bully', nodes: 3, timing: 'textbook' };
 
@@ -50,6 +52,14 @@ it('changes neither the time unit nor the URL of the shown page', async () => {
   expect([showsUnitOf(DEFAULT_SCENARIO), tab.urls().at(-1)]).toEqual([true, '#assignment=ring']);
   await tab.goBack();
   expect(showsUnitOf(EXERCISE)).toBe(true);
+});
+
+it('shows no deviation notice in a lesson or its branch', async () => {
+  const { app } = await openLessonScene('consul', 'Lock-delay');
+  openSceneAsBranch(app);
+  await settle();
+  expect(app.router.apps.branch.session.deviations).not.toEqual([]);
+  expect(noticeStore.getState().notices).toEqual([]);
 });
 
 it('reports the model deviations of the shown run, and not those of a closed lesson', async () => {

@@ -15,8 +15,10 @@ export function watchModelDeviations(
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
-    // Do not show the notification during a lesson, where it could give away an answer.
-    if (stores.lesson.getState().active !== null || !isShown()) return;
+    // In a lesson or its branch, the notice could give away an answer, and covers a phone's controls.
+    const isInLesson =
+      stores.lesson.getState().active !== null || stores.branch.getState()?.origin === 'learn';
+    if (isInLesson || !isShown()) return;
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
       shown.add(key);
