@@ -1,5 +1,6 @@
 /** The selected tabs of the Code page, and the pane that it shows when there is no room for all three. */
 import { createStore } from 'zustand/vanilla';
+import { isSmallPage } from '../../../lib/pageWidth';
 
 export type PaneId = 'instructions' | 'code' | 'run';
 export type InstructionsTab = 'task' | 'tests' | 'api' | 'tutorial';
@@ -22,8 +23,9 @@ export const codeLayoutStore = createStore<CodeLayout>(() => ({
 
 export const showPane = (pane: PaneId): void => codeLayoutStore.setState({ pane });
 
+/** A larger page always shows the code, and keeps the pane beside it. */
 export const showLine = (requestedLine: number): void =>
-  codeLayoutStore.setState({ pane: 'code', requestedLine });
+  codeLayoutStore.setState({ requestedLine, ...(isSmallPage() && { pane: 'code' }) });
 
 export const showInstructions = (instructionsTab: InstructionsTab): void =>
   codeLayoutStore.setState({ pane: 'instructions', instructionsTab });
