@@ -72,6 +72,7 @@ export function ComparisonPage({
       data-panel="closed"
       data-present={present}
       data-lesson={hasLesson}
+      data-many={now.sides.length > MAX_LABELED_CLUSTERS}
     >
       <SectionBoundary name="title">
         <ComparisonToolbar now={now} />

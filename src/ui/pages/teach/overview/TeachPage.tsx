@@ -113,7 +113,7 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
   return (
     <PlanCard
       isLecture
-      cover={lessons[0]!.id}
+      cover={lessons.at(lecture === OVERVIEW ? -1 : 0)!.id}
       eyebrow={t(lecture === OVERVIEW ? 'teach.overview' : 'teach.lecture', { id, minutes })}
       title={
         <MaterialLink to={material} data-tip={t('teach.preview')}>
