@@ -12,6 +12,7 @@ import { LessonPage } from '../support/lessonPageObject';
 import { LearnPage } from '../support/learnPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
 import { PHONE, SMALL_PHONE, TOUCH_PHONE } from '../support/screens';
 import { SharePage } from '../support/sharePageObject';
 import { SuggestionsPage } from '../support/suggestionsPageObject';
@@ -257,6 +258,21 @@ test(
     await expect(lesson.panel).toContainText('Hint 2 of 3');
     await lesson.chooseTaskAction('Crash', 'n3');
     await expect(lesson.verdict).toContainText('Done.', PLAYBACK);
+  },
+);
+
+test(
+  'a presented task reports a failed attempt once the remote plays on',
+  FULL,
+  async ({ page }) => {
+    const lesson = new LessonPage(await openRun(page, '#learn=course/1-start-here'));
+    await lesson.goToScene('Safety and liveness');
+    await new PresentationPage(lesson.conclave).enter();
+    await lesson.chooseTaskAction('Crash', 'n4');
+    await lesson.conclave.expectCrashed('n4');
+    await expect(lesson.panel).not.toContainText('Not solved.');
+    await page.keyboard.press('PageDown');
+    await expect(lesson.panel).toContainText('Not solved.', PLAYBACK);
   },
 );
 

@@ -59,7 +59,7 @@ export const lessonPlayerTexts = {
   'task.link': '{{from}} – {{to}}',
   'task.noTarget': 'There is nothing to apply this action to right now.',
   'task.willSolve': 'That will work. Let the run play.',
-  'task.needsAction': 'Waiting will not help. You can still act.',
+  'task.needsAction': 'Waiting alone will not help. You can still act.',
   'task.failed': 'Not solved.',
   'task.undecided': 'Waiting will not help in the first {{time}} of this run.',
   'task.over': 'The scene has ended.',

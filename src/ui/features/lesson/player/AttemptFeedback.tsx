@@ -19,7 +19,11 @@ export function AttemptFeedback({ report }: { readonly report: AttemptReport }):
   const retry = useRef<HTMLButtonElement>(null);
   // The button that had the focus may just have disappeared. A presenter's keys must keep advancing.
   useEffect(() => {
-    if (hasFailed && document.activeElement === document.body && !pageStore.getState().present)
+    if (
+      hasFailed &&
+      document.activeElement?.contains(retry.current) &&
+      !pageStore.getState().present
+    )
       retry.current?.focus({ preventScroll: true });
   }, [hasFailed, canJump]);
   return (

@@ -1,7 +1,6 @@
 /** The actions of a presented task, and the feedback on an attempt that does not solve it. */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { useApp } from '../../../state/context/appContext';
 import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
@@ -14,13 +13,13 @@ export function PresentedTask({
 }: {
   readonly activeLesson: ActiveLesson;
 }): ReactNode {
-  const { session, stores } = useApp();
+  const { session } = useApp();
   const report = useAttemptReport(activeLesson);
-  const playing = useStore(stores.player, (state) => state.playing);
   // An action pauses the run for the class to predict, so the report waits until it plays on.
-  const [playedRevision, setPlayedRevision] = useState(-1);
-  const hasPlayed = playedRevision === session.revision;
-  if (!hasPlayed && (playing || isAtRunEnd(session))) setPlayedRevision(session.revision);
+  const { revision, playhead } = session;
+  const [acted, setActed] = useState({ revision, us: playhead.us });
+  if (acted.revision !== revision) setActed({ revision, us: playhead.us });
+  const hasPlayed = playhead.us > acted.us || isAtRunEnd(session);
   const { run, phase } = activeLesson;
   if (phase !== 'stands' && phase !== 'plays') return null;
   const actions = run?.scene.scene.task?.actions;

@@ -74,6 +74,14 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
     if ((isDone || verdict !== undefined) && status.current !== null)
       scrollLessonTo(status.current);
   }, [isDone, verdict]);
+  // On a phone, a long caption takes room from the lesson, which could hide Try again.
+  useEffect(() => {
+    const feedback = status.current;
+    if (verdict !== 'failed' || hintCount > 0 || !feedback?.parentElement) return undefined;
+    const observer = new ResizeObserver(() => scrollLessonTo(feedback));
+    observer.observe(feedback.parentElement);
+    return () => observer.disconnect();
+  }, [verdict, hintCount]);
   const showNextHint = (): void => {
     flushSync(() => setHintCount(hasMoreHints ? hintCount + 1 : 0));
     if (lastHint.current !== null) scrollLessonTo(lastHint.current);

@@ -1,0 +1,44 @@
+/** Solves every built-in task with the buttons of its card. */
+import { expect, it } from 'vitest';
+import { seekSessionToPosition, startSceneDryRun } from '../../../../lessons';
+import { loadLessonCatalog } from '../../../../lessons/lessonCatalog';
+import { listTaskHints } from '../../../../lessons/listTaskHints';
+import { startTaskForecast } from '../../../../lessons/taskForecast';
+import { loadBuiltInSolutions } from '../../../../lessons/testing/loadBuiltInSolutions';
+import { msToUs } from '../../../../scenario/buildRunSpec';
+import { createSession } from '../../../../session/createSession';
+import { listTaskActions } from '../control/taskActions';
+
+const lessons = (await loadLessonCatalog()).filter(({ scenes }) => scenes.some(({ task }) => task));
+
+it.each(lessons)('$id offers each model solution among other actions', async ({ id, load }) => {
+  const lesson = await load();
+  const solutions = await loadBuiltInSolutions(id, lesson);
+  for (const loaded of lesson.scenes) {
+    const { title, task } = loaded.scene;
+    if (task === undefined) continue;
+    expect(listTaskHints(task).length, title).toBeGreaterThan(1);
+    const dryRun = startSceneDryRun(loaded);
+    while (dryRun.from === null && !dryRun.advance());
+    const session = createSession(loaded.scenario, loaded.algorithm);
+    seekSessionToPosition(session, dryRun.from!);
+    const listCommands = () =>
+      listTaskActions(session, task.actions ?? []).flatMap(({ choices }) =>
+        choices.map(({ command }) => command),
+      );
+    const solution = solutions.get(title)!;
+    expect(
+      listCommands().some((one) => solution.every((step) => step.do !== one.do)),
+      title,
+    ).toBe(true);
+    for (const { atMs, origin: _, ...action } of solution) {
+      if (msToUs(Number(atMs)) > session.playhead.us) session.seekUs(msToUs(Number(atMs)));
+      expect(listCommands(), title).toContainEqual(action);
+      session.act(action);
+    }
+    const advance = startTaskForecast(session, loaded, task, dryRun.from!);
+    let forecast = advance();
+    while (forecast === null) forecast = advance();
+    expect(forecast.solved, title).toBe(true);
+  }
+});
