@@ -106,7 +106,10 @@ export class LessonPage {
 
   /** Uses the keyboard to choose an action on a task's card. */
   async chooseTaskAction(action: string, target: string): Promise<void> {
-    await this.panel.getByRole('button', { name: action, exact: true }).press('Enter');
+    const actions = this.panel.getByRole('group', { name: 'Actions' });
+    // In a presentation, Enter belongs to the remote until Tab has been pressed.
+    await this.conclave.page.keyboard.press('Tab');
+    await actions.getByRole('button', { name: action }).press('Enter');
     await this.conclave.page.getByRole('menuitem', { name: target, exact: true }).press('Enter');
   }
 

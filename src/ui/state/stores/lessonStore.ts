@@ -135,12 +135,12 @@ export async function reservePanelWhileLoading<T>(
 
 /**
  * True if captions must not warn that the cluster is stuck. In a lesson, the run is expected to
- * end, and the warning could give away an answer.
+ * end, and the warning could give away an answer, or the solution of a task that is still untried.
  */
 export function shouldHideStuckRunWarning({ active }: LessonState): boolean {
   if (active === null) return false;
   const { phase, loaded, at } = active;
-  return phase === 'opens' || loaded.lesson.scenes[at]?.task === undefined;
+  return phase === 'opens' || phase === 'stands' || loaded.lesson.scenes[at]?.task === undefined;
 }
 
 /** After these commands the user chooses the next event, so playback stays paused. */

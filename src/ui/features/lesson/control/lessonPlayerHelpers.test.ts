@@ -5,7 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { looksLikeLessonDocument } from '../../../../scenario/parsing/detectDocument';
 import { buildLessonSceneScenario } from './sceneRun';
-import { createLessonStore, shouldPlayAfterCommand } from '../../../state/stores/lessonStore';
+import {
+  createLessonStore,
+  shouldHideStuckRunWarning,
+  shouldPlayAfterCommand,
+} from '../../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
 import {
@@ -139,4 +143,14 @@ describe('lesson file detection', () => {
     expect(looksLikeLessonDocument('{ "v": 2, "algorithm": "raft" }')).toBe(false);
     expect(looksLikeLessonDocument('{ "scenes": [')).toBe(false);
   });
+});
+
+it('does not say why a task’s cluster is stuck before the learner has tried', () => {
+  const loaded = { lesson: { scenes: [{ task: {} }] } };
+  const isHidden = (phase: string): boolean =>
+    shouldHideStuckRunWarning({
+      ...createLessonStore().getState(),
+      active: { loaded, at: 0, phase } as never,
+    });
+  expect(['stands', 'plays'].map(isHidden)).toEqual([true, false]);
 });
