@@ -5,6 +5,7 @@ import {
   finishSceneDryRun,
   instantiateLesson,
   loadLessonCatalog,
+  readLesson,
   readLessonLink,
 } from '.';
 import type { LoadedLesson } from '.';
@@ -80,4 +81,11 @@ it('detaches every built-in step without moving its start or end', { tags: ['ful
     const alone = finishSceneDryRun({ ...step, scene: detachStep(step), continued: [] });
     expect.soft([alone.from, alone.until], step.scene.title).toEqual([from, until]);
   }
+});
+
+it('lets homework ask after a step, but not continue a question', async () => {
+  const isValid = async (...scenes: object[]): Promise<boolean> =>
+    (await readLesson({ ...(await loadScenes(...scenes)).lesson, mode: 'homework' })).ok;
+  expect(await isValid(...STEPS, { ...STEP, ...ask('node', 'leader') })).toBe(true);
+  expect(await isValid(ask('node', 'leader'), STEP)).toBe(false);
 });

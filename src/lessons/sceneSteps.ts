@@ -51,6 +51,8 @@ function findObstacle(lesson: Lesson, previous: LessonScene | undefined): string
   if (previous === undefined) return 'The first scene has no run to continue.';
   if (previous.textOnly) return 'A text-only question has no run to continue.';
   if (previous.task) return 'A task cannot be continued, because each student ends it differently.';
+  if (previous.ask && lesson.mode === 'homework')
+    return 'In homework, continuing a question would show its answer.';
   const [source = previous] = listScenesSharingRun(lesson, previous);
   return (source.vary ?? source.pool ?? previous.pool) === undefined
     ? null

@@ -188,6 +188,11 @@ export async function buildExamProblems(
       warnings.push(
         `“${title}” opens at another time than “${sameRunAs}”. Check that one figure does not give away the other answer.`,
       );
+    const continuedQuestion = one.continued?.findLast((scene) => scene.ask);
+    if (continuedQuestion !== undefined)
+      warnings.push(
+        `“${title}” continues “${continuedQuestion.title}”. Check that its figure does not give away that answer.`,
+      );
     const endEvent = (until ?? from).event;
     const introduction = dryRun.fill(say);
     const givens =

@@ -35,6 +35,7 @@ export function getSceneRange(
 }
 
 export function canBeContinued(draft: LessonDraft, scene: DraftScene): boolean {
+  if (scene.ask && draft.mode === 'homework') return false;
   const [source = scene] = listRunGroup(draft, scene);
   return (scene.task ?? scene.textOnly ?? scene.pool ?? source.pool ?? source.vary) === undefined;
 }
