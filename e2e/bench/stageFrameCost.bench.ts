@@ -1,7 +1,7 @@
 /** Measures the frame cost of the cluster view with 50 nodes and 500 messages. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
+import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { expect, test } from '../support/playwrightFixtures';
 import { openForPlayback, warmUpAndMeasure } from './frameTiming';
 import { measureReferenceFrameMs } from './references';
