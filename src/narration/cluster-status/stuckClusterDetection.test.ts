@@ -69,7 +69,7 @@ describe('findDeadEnd', () => {
     const scenario = { v: 2, algorithm: 'ring', nodes: 5, seed: '7', commands: [CRASH('leader')] };
     const run = new RecordedRun(scenario as Scenario, ring).runUntil(6e6);
     expect(formatDeadEnd(run)).toBe(
-      'The ring is broken at n5, so no election can finish until that node restarts.',
+      'The ring is broken at n5, so no election can finish.',
     );
     expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
     const back: Command = { atMs: 3000, do: 'restart', node: 'n5' };

@@ -35,7 +35,7 @@ const deadEndTemplates = {
   endServersCut: `No live client can reach a server, so ${NO_LEADER}`,
   endUntil: 'The scenario has ended.',
   endRingBroken:
-    'The ring is broken at {{node, node}}, so no election can finish until that node restarts.',
+    'The ring is broken at {{node, node}}, so no election can finish.',
   endAnswerLost: 'There is no leader. {{node, Node}} is down, and the other nodes do not retry.',
   endNoRetry:
     'There is no leader. {{node, Node}} is down, and this algorithm does not tolerate crashes.',

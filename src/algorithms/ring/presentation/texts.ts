@@ -68,7 +68,7 @@ export const texts: Texts = {
   'why.seated': 'the scenario starts with a coordinator in place',
 
   'stranded.gap':
-    '{{leader, Node}} believes it is the leader, but the ring is broken at {{gap, node}}. Until that node restarts, {{others, node}} cannot complete an election.',
+    '{{leader, Node}} believes it is the leader, but the ring is broken at {{gap, node}}. For now, {{others, node}} cannot complete an election.',
   'stranded.partitioned':
     '{{leader, Node}} believes it is the leader, but the ring is partitioned. Until it heals, {{others, node}} cannot complete an election.',
   'stranded.one':
