@@ -68,9 +68,7 @@ describe('findDeadEnd', () => {
   it('names the crashed node that breaks a ring and offers to restart it', () => {
     const scenario = { v: 2, algorithm: 'ring', nodes: 5, seed: '7', commands: [CRASH('leader')] };
     const run = new RecordedRun(scenario as Scenario, ring).runUntil(6e6);
-    expect(formatDeadEnd(run)).toBe(
-      'The ring is broken at n5, so no election can finish.',
-    );
+    expect(formatDeadEnd(run)).toBe('The ring is broken at n5, so no election can finish.');
     expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
     const back: Command = { atMs: 3000, do: 'restart', node: 'n5' };
     const repaired = { ...scenario, commands: [CRASH('leader'), back] } as Scenario;

@@ -34,8 +34,7 @@ const deadEndTemplates = {
   endMajorityCutLed: `No ${NO_SIDE}. ${NO_PROGRESS}`,
   endServersCut: `No live client can reach a server, so ${NO_LEADER}`,
   endUntil: 'The scenario has ended.',
-  endRingBroken:
-    'The ring is broken at {{node, node}}, so no election can finish.',
+  endRingBroken: 'The ring is broken at {{node, node}}, so no election can finish.',
   endAnswerLost: 'There is no leader. {{node, Node}} is down, and the other nodes do not retry.',
   endNoRetry:
     'There is no leader. {{node, Node}} is down, and this algorithm does not tolerate crashes.',

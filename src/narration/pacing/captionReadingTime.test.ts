@@ -10,8 +10,9 @@ function createKeyEvent(kind: KeyEventKind, event: number): KeyEvent {
 }
 
 describe('reading time', () => {
-  it('allows 150 words a minute', () => {
+  it('allows 150 words a minute, or 300 in silence', () => {
     expect(getReadingTimeMs('The network heals, and all links are up once again.')).toBe(4000);
+    expect(getReadingTimeMs('All links are up again.', 'silent')).toBe(1000);
     expect(getReadingTimeMs('')).toBe(0);
   });
 

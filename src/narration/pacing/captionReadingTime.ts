@@ -7,14 +7,13 @@ import { narrationTexts } from '../narrationTexts';
 import { NARRATION_NAMESPACE } from '../phraseFormat';
 import { PLACEHOLDER } from '../../lib/textFormats';
 
-/** A typical rate for reading aloud. */
-const WORDS_PER_MINUTE = 150;
+const WORDS_PER_MINUTE = { aloud: 150, silent: 300 };
 
-export function getReadingTimeMs(text: string): number {
-  return ((text.match(/\S+/g)?.length ?? 0) * 60_000) / WORDS_PER_MINUTE;
+export function getReadingTimeMs(text: string, reading: 'aloud' | 'silent' = 'aloud'): number {
+  return ((text.match(/\S+/g)?.length ?? 0) * 60_000) / WORDS_PER_MINUTE[reading];
 }
 
-/** Silent reading is about twice as fast. A placeholder counts as one word. */
+/** A placeholder counts as one word. */
 export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhrase): number {
   const [, shared] = key.split(`${NARRATION_NAMESPACE}:`);
   const texts = shared === undefined ? run.algorithm.presentation.texts.en : narrationTexts;
@@ -22,7 +21,7 @@ export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhr
   const words = template?.replaceAll(PLACEHOLDER, 'value');
   // The whole sentence of a violation, a highlight or a command is a value.
   const sentence = values?.['why'] ?? values?.['say'] ?? values?.['detail'] ?? '';
-  return getReadingTimeMs(`${words} ${sentence}`) / 2;
+  return getReadingTimeMs(`${words} ${sentence}`, 'silent');
 }
 
 /**

@@ -1,4 +1,4 @@
-/** In lessons and presentation mode, makes playback wait while a key event's caption is read aloud. */
+/** In lessons and presentation mode, makes playback wait while a key event's caption is read. */
 import { useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
@@ -29,12 +29,15 @@ export function useReadingPause({ text, keyEvent }: CaptionContent, isEnabled: b
   // the caption describes.
   useLayoutEffect(() => {
     if (!isEnabled || keyEvent === null || keyEvent.until <= startEvent.current) return;
-    if (!pageStore.getState().present && stores.lesson.getState().active === null) return;
+    const [{ present }, { active }] = [pageStore.getState(), stores.lesson.getState()];
+    if (!present && active === null) return;
     const { pace } = stores.player.getState();
     const isSpeedChosenByUser = pace !== 'auto' && pace !== session.scenario.view?.pace;
     if (isSpeedChosenByUser || !shouldWaitForCaption(keyEvent, previous.current)) return;
     previous.current = keyEvent;
-    stores.player.setState({ readingPause: { ms: getReadingTimeMs(text) } });
+    // A student who has answered is waiting for the result, and gets an explanation afterward.
+    const ms = getReadingTimeMs(text, !present && active?.response ? 'silent' : 'aloud');
+    stores.player.setState({ readingPause: { ms } });
   }, [session, stores, isEnabled, keyEvent, text]);
   return useStore(stores.player, ({ readingPause }) => readingPause?.ms ?? 0);
 }

@@ -30,7 +30,6 @@ export function LessonEndScreen({
     <>
       <div className="lesson__body" data-scrolls>
         <Recap activeLesson={activeLesson}>
-          {' '}
           {!isScormPackage &&
             activeLesson.instance === null &&
             !isBuiltInLesson(id) &&
@@ -99,7 +98,6 @@ function Recap({
         </div>
       )}
       <div className="lesson__summary">
-        {' '}
         {points.length > 1 ? (
           <div className="lesson__recap">
             <h3>{t('lesson.recap')}</h3>
