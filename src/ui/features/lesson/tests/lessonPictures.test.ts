@@ -5,7 +5,7 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
-import { loadLessonCatalog } from '../../../../lessons/lessonCatalog';
+import { loadBuiltInLesson, loadLessonCatalog } from '../../../../lessons/lessonCatalog';
 import { distance, isBoxWithinBounds } from '../../../../drawing/geometry';
 import { getNodeIdFontPx } from '../../../../drawing/layout/nodeSizes';
 import { getSceneBoundingBoxes } from '../../../../drawing/testing/boundingBoxes';
@@ -67,5 +67,16 @@ it.each(await loadLessonCatalog())('$id keeps a large, steady picture', async ({
       expect.soft(after, `${title}: at its end`).toEqual(before);
       centersByCluster.set(describeCluster(end), after);
     }
+  }
+});
+
+it('shows the logs that ZooKeeper’s question asks about', async () => {
+  const scenes = (await loadBuiltInLesson('zookeeper-fle')).scenes.map(playLessonScene);
+  const [start] = scenes.find(({ scene }) => scene.title === 'Unequal logs')!.moments;
+  for (const screen of ['phone', 'laptop'] as const) {
+    const lengths = start!
+      .draw(screen)
+      .logs?.rows.map(({ cells }) => cells.filter(({ kind }) => kind === 'entry').length);
+    expect(lengths, screen).toEqual([2, 3, 1, 1, 1]);
   }
 });
