@@ -44,6 +44,21 @@ it.each([
   });
 });
 
+it('points to the handler that did not save a vote inside an object', async () => {
+  const program = edit(
+    RAFT,
+    ['        save(state, node);', ''],
+    ['votedFor: null', 'ballot: { id: null }'],
+    ['votedFor: node.id', 'ballot: { id: node.id }'],
+    ['votedFor: state.votedFor', 'ballot: state.ballot'],
+    ['state.votedFor', 'state.ballot.id'],
+  );
+  expect(await explain('raft-election', 'Votes survive a restart', program)).toMatchObject({
+    text: expect.stringMatching(/voted twice.* it restarted/),
+    code: expect.stringContaining('RequestVote(state'),
+  });
+});
+
 it('does not blame a counter that decides nothing', async () => {
   const program = edit(
     RAFT,

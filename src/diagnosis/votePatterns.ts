@@ -20,6 +20,8 @@ interface Support {
   /** The supporter's reply, or the start of the candidate's own campaign. */
   readonly call: HandlerCall;
   readonly candidate: NodeId;
+  /** The candidate's ID in the program. */
+  readonly id: number;
   /** The variable in which the supporter recorded the candidate. */
   readonly variable: string | undefined;
 }
@@ -37,6 +39,7 @@ function listSupport({ world }: RecordedRun, claim: HandlerCall): readonly Suppo
   return [...(campaign === null ? [] : [campaign]), ...replies].map((call) => ({
     call,
     candidate,
+    id,
     variable: [...call.after.keys()].find(
       (name) =>
         !call.holdsTerm(name) &&
@@ -98,7 +101,10 @@ function explainSecondVote(first: Support, second: Support): [Clause, HandlerCal
     const restart = second.call.findLast(({ isStart }) => isStart) as HandlerCall;
     if (other === undefined && changed.some((one) => after.get(one) instanceof Object))
       return restart.event > first.call.event
-        ? [clause`In between, it restarted in ${restart}.`, restart]
+        ? [
+            clause`In between, it restarted in ${restart}.`,
+            wasSaved(first.call, restart, [first.call.term, first.id]) ? restart : first.call,
+          ]
         : [clause`It did not restart in between.`, second.call];
     const text =
       other === undefined
