@@ -6,7 +6,7 @@ import { sumPoints } from '../../../lessons/sumPoints';
 import { downloadText, toFileName } from '../../lib/download';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
-import { movedScenes } from '../../state/catalog/movedScenes.precomputed';
+import { movedScenes } from '../../state/stores/movedScenes.precomputed';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';

@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { QuestionResponse } from '../../../lessons/types';
-import { movedScenes } from '../catalog/movedScenes.precomputed';
+import { movedScenes } from './movedScenes.precomputed';
 import {
   requestPersistentStorage,
   readLocalStorage,
