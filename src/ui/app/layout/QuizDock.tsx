@@ -10,7 +10,7 @@ import { useApp } from '../../state/context/appContext';
 import { isPlainMode } from '../../state/modes/modeTransitions';
 import { closeQuiz, useIsQuizOpen } from '../../state/stores/quizStore';
 import { isScormPackage } from '../../lib/detectHosting';
-import { useIsFirstScreen } from '../../state/context/useIsFirstScreen';
+import { useIsFirstScreen } from '../../state/persistence/useIsFirstScreen';
 
 export function QuizTab(): ReactNode {
   const { t } = useTranslation();

@@ -2,7 +2,7 @@
 import { ArrowRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useIsFirstScreen } from '../../state/context/useIsFirstScreen';
+import { useIsFirstScreen } from '../../state/persistence/useIsFirstScreen';
 import { MaterialLink } from './MaterialLink';
 import './courseInvitation.css';
 

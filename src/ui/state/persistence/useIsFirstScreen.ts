@@ -1,8 +1,8 @@
 /** Recognizes a newcomer's first screen, which invites to the course instead of a quiz. */
 import { useStore } from 'zustand';
-import { DEFAULT_SCENARIO } from '../persistence/defaultScenario';
+import { DEFAULT_SCENARIO } from './defaultScenario';
 import { lessonProgressStore } from '../stores/lessonProgress';
-import { useApp } from './appContext';
+import { useApp } from '../context/appContext';
 
 export function useIsFirstScreen(): boolean {
   const { session, stores } = useApp();
