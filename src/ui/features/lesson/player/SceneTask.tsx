@@ -71,8 +71,9 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const status = useRef<HTMLDivElement>(null);
   const lastHint = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if ((isDone || verdict !== undefined) && status.current !== null)
-      scrollLessonTo(status.current);
+    // While the learner can still act, the card's buttons matter more than Try again.
+    const shown = verdict === 'needsAction' ? status.current?.querySelector('p') : status.current;
+    if ((isDone || verdict !== undefined) && shown) scrollLessonTo(shown);
   }, [isDone, verdict]);
   // On a phone, a long caption takes room from the lesson, which could hide Try again.
   useEffect(() => {
