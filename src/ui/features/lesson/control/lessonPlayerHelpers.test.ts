@@ -118,6 +118,7 @@ describe('after a command', () => {
     solved: null,
     revealed: false,
     tried: {},
+    responses: {},
     loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
   });
   const plays = (one: ActiveLesson | null, command: 'crash' | 'hold'): boolean =>
