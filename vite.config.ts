@@ -11,7 +11,7 @@ import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
 import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
 import { listFullTestFiles } from './scripts/lib/fullTestFiles.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
-import { createMeteredWasmPlugin } from './scripts/lib/meteredWasm.mjs';
+import { createPythonPlugin } from './scripts/lib/pythonPlugin.mjs';
 import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
 import { createScormPlugins } from './scripts/lib/scormBuild.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
@@ -112,7 +112,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
   appType: 'mpa',
   plugins: [
     react(),
-    createMeteredWasmPlugin(),
+    createPythonPlugin(),
     createPrecomputePlugin(),
     createLicensesPlugin(),
     createCspPlugin(),
@@ -133,13 +133,12 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     chunkSizeWarningLimit: 2500,
     rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },
   },
-  worker: { format: 'es', plugins: () => [createMeteredWasmPlugin(), scorm.worker] },
+  worker: { format: 'es', plugins: () => [createPythonPlugin(), scorm.worker] },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     exclude: process.env['CONCLAVE_TEST_SET'] === 'quick' ? listFullTestFiles() : [],
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
-    server: { deps: { inline: [/\?metered$/] } },
     // Test files share two threads and their module cache, so a test must restore any global state that it changes.
     pool: 'threads',
     isolate: false,
@@ -167,7 +166,7 @@ const createSingleFileConfig = (): ViteUserConfig => ({
   define: { 'import.meta.env.CONCLAVE_ONE_FILE': 'true' },
   plugins: [
     react(),
-    createMeteredWasmPlugin(),
+    createPythonPlugin(),
     createPrecomputePlugin(),
     createLicensesPlugin(),
     createSingleFilePlugin('conclave.html', { output: { codeSplitting: false } }),

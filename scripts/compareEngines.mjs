@@ -116,7 +116,7 @@ async function compareNodeWorker() {
 /** Builds the test page and its worker, and serves them on loopback. */
 async function servePage() {
   const { build } = await import('vite');
-  const { createMeteredWasmPlugin } = await import('./lib/meteredWasm.mjs');
+  const { createPythonPlugin } = await import('./lib/pythonPlugin.mjs');
   rmSync(PAGE_OUTPUT, { recursive: true, force: true });
   mkdirSync(PAGE_OUTPUT, { recursive: true });
   await build({
@@ -125,8 +125,8 @@ async function servePage() {
     base: './',
     logLevel: 'error',
     build: { outDir: PAGE_OUTPUT, emptyOutDir: true, modulePreload: { polyfill: false } },
-    plugins: [createMeteredWasmPlugin()],
-    worker: { format: 'es', plugins: () => [createMeteredWasmPlugin()] },
+    plugins: [createPythonPlugin()],
+    worker: { format: 'es', plugins: () => [createPythonPlugin()] },
   });
   const types = new Map([
     ['.html', 'text/html; charset=utf-8'],

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
-import { createMeteredWasmPlugin } from '../../scripts/lib/meteredWasm.mjs';
+import { createPythonPlugin } from '../../scripts/lib/pythonPlugin.mjs';
 import { parseNodeIdFromAriaLabel } from './conclavePageObject';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -20,8 +20,8 @@ export async function openTwoClusters(page: Page, folder: string): Promise<void>
     configFile: false,
     base: './',
     logLevel: 'error',
-    plugins: [createMeteredWasmPlugin()],
-    worker: { format: 'es', plugins: () => [createMeteredWasmPlugin()] },
+    plugins: [createPythonPlugin()],
+    worker: { format: 'es', plugins: () => [createPythonPlugin()] },
     build: { outDir: folder, emptyOutDir: true, modulePreload: { polyfill: false } },
   });
   await page.route('**/stages/**', async (route) => {

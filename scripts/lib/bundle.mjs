@@ -1,10 +1,10 @@
 /** Bundles entry points for Node. */
-import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { readdirSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { build } from 'vite';
 import { createLicensesPlugin } from './licenses.mjs';
-import { createMeteredWasmPlugin } from './meteredWasm.mjs';
-import { ROOT } from './project.mjs';
+import { createPythonPlugin } from './pythonPlugin.mjs';
+import { ROOT, writeAtomically } from './project.mjs';
 
 /**
  * @param {import('vite').Rolldown.RolldownOptions} rolldownOptions
@@ -15,7 +15,7 @@ async function buildInMemory(rolldownOptions, plugins = []) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [...plugins, createMeteredWasmPlugin()],
+    plugins: [...plugins, createPythonPlugin()],
     ssr: { noExternal: true },
     build: {
       ssr: true,
@@ -27,17 +27,6 @@ async function buildInMemory(rolldownOptions, plugins = []) {
     },
   });
   return /** @type {import('vite').Rolldown.RolldownOutput} */ (built).output;
-}
-
-/**
- * Writes and renames, so that a concurrent command never reads a partial file.
- * @param {string} file
- * @param {string | Uint8Array} contents
- */
-function writeAtomically(file, contents) {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(`${file}.${process.pid}`, contents);
-  renameSync(`${file}.${process.pid}`, file);
 }
 
 /**

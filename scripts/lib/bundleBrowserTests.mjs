@@ -5,7 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { createMeteredWasmPlugin } from './meteredWasm.mjs';
+import { createPythonPlugin } from './pythonPlugin.mjs';
 import { ROOT } from './project.mjs';
 
 export async function bundleBrowserTests() {
@@ -16,7 +16,7 @@ export async function bundleBrowserTests() {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createMeteredWasmPlugin()],
+    plugins: [createPythonPlugin()],
     ssr: { noExternal: true },
     build: {
       ssr: true,

@@ -1,6 +1,6 @@
 /** Helpers shared by the scripts: project paths, staleness checks and child processes. */
 import { spawn } from 'node:child_process';
-import { readdirSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -53,6 +53,17 @@ function findLatestChangeMs(path) {
 /** @param {string} path */
 function getModifiedMs(path) {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+}
+
+/**
+ * Writes and renames, so that a concurrent command never reads a partial file.
+ * @param {string} file
+ * @param {string | Uint8Array} contents
+ */
+export function writeAtomically(file, contents) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.${process.pid}`, contents);
+  renameSync(`${file}.${process.pid}`, file);
 }
 
 /**

@@ -9,7 +9,7 @@ import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { TRUSTED_TYPES_POLICY, hashReactAriaStyles } from './csp.mjs';
 import { LICENSES_FILE, appendLicenses, getLicenseText } from './licenses.mjs';
-import { createMeteredWasmPlugin } from './meteredWasm.mjs';
+import { createPythonPlugin } from './pythonPlugin.mjs';
 import { ROOT } from './project.mjs';
 
 const WORKER_QUERY = '?worker&url';
@@ -78,7 +78,7 @@ async function buildWorker(file, options) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createMeteredWasmPlugin()],
+    plugins: [createPythonPlugin()],
     build: {
       target: BROWSER_TARGETS,
       write: false,

@@ -1,0 +1,86 @@
+/** Downloads, unpacks and compiles CPython. */
+import { strToU8 } from 'fflate';
+import type { PythonBinary } from './pythonBinary';
+import { PYTHON_FILE } from './pythonFile';
+
+interface ByteStream {
+  getReader(): { read(): Promise<{ readonly value?: Uint8Array }> };
+}
+
+/** This module is compiled without the DOM's or Node's types. */
+declare const atob: (base64: string) => string;
+declare const fetch: (
+  url: string,
+  options: { cache: string },
+) => Promise<{ ok: boolean; status: number; body: ByteStream }>;
+declare const DecompressionStream: new (format: 'gzip') => {
+  readable: ByteStream;
+  writable: { getWriter(): { write(bytes: Uint8Array): Promise<void>; close(): Promise<void> } };
+};
+declare const WebAssembly: { compile(binary: Uint8Array): Promise<object> };
+
+type ProgressListener = (receivedBytes: number) => void;
+
+/** The browser may have cached a wrong response, such as a login page. */
+let hasFailed = false;
+
+async function readExactly(
+  stream: ByteStream,
+  length: number,
+  onProgress?: ProgressListener,
+): Promise<Uint8Array> {
+  const bytes = new Uint8Array(length);
+  const reader = stream.getReader();
+  for (let received = 0; ;) {
+    const { value } = await reader.read();
+    if (value === undefined && received === length) return bytes;
+    if (value === undefined || received + value.length > length)
+      throw new Error('the file has the wrong size');
+    bytes.set(value, received);
+    received += value.length;
+    onProgress?.(received);
+  }
+}
+
+async function download(
+  { url, packedBytes }: typeof PYTHON_FILE,
+  onProgress?: ProgressListener,
+): Promise<Uint8Array> {
+  if (url.startsWith('data:')) {
+    onProgress?.(packedBytes);
+    return strToU8(atob(url.slice(url.indexOf(',') + 1)), true);
+  }
+  const { ok, status, body } = await fetch(url, { cache: hasFailed ? 'reload' : 'default' });
+  if (!ok) throw new Error(`HTTP ${status}`);
+  return readExactly(body, packedBytes, onProgress);
+}
+
+async function unpack(packed: Uint8Array, length: number): Promise<Uint8Array> {
+  const { readable, writable } = new DecompressionStream('gzip');
+  const writer = writable.getWriter();
+  const [bytes] = await Promise.all([
+    readExactly(readable, length),
+    writer.write(packed),
+    writer.close(),
+  ]);
+  return bytes;
+}
+
+export async function readPythonFile(
+  onProgress?: ProgressListener,
+  file = PYTHON_FILE,
+): Promise<PythonBinary> {
+  const { wasmBytes, imageBytes } = file;
+  const bytes = await download(file, onProgress)
+    .then((packed) => unpack(packed, wasmBytes + imageBytes))
+    .catch((cause: Error) => {
+      hasFailed = true;
+      const message = `Python could not be downloaded (${cause.message}). Check your connection, and try again.`;
+      throw new Error(message, { cause });
+    });
+  const module = await WebAssembly.compile(bytes.subarray(0, wasmBytes)).catch((cause: Error) => {
+    const message = `Python could not be started (${cause.message}). It may need a newer browser, or more memory.`;
+    throw new Error(message, { cause });
+  });
+  return { module, image: bytes.slice(wasmBytes) };
+}
