@@ -77,7 +77,6 @@ const ALLOWED_IMPORTS = {
       '@jitl/quickjs-singlefile-browser-release-sync',
       'sucrase',
       '@lezer/javascript',
-      '@micropython/micropython-webassembly-pyscript',
       '@lezer/python',
       'fflate',
     ],

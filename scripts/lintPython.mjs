@@ -37,7 +37,6 @@ const problems = [
     lint([file], { lint: { select: RULES } }),
   ),
   ...lint(readPythonFiles('src/programs/python').reverse(), {
-    builtins: ['LIMITS', 'TAGS'],
     // Each file has its own docstring and imports, and the guest defines a name after the functions that use it.
     lint: { select: [...RULES, 'ANN'], ignore: ['E402', 'E721', 'B018'] },
   }),

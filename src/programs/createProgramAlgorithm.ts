@@ -20,7 +20,7 @@ import type { StepRunner } from './sandbox';
 import { meterWork } from './workBudget';
 
 /** Increment when the same program and scenario would give a different run. */
-const VERSION = 2;
+const VERSIONS = { javascript: 2, python: 3 } as const;
 const ALWAYS_CHECKED: readonly ElectionPropertyId[] = ['eventualLeader', 'agreement', 'stability'];
 
 export interface ProgramParts {
@@ -64,7 +64,7 @@ export function createProgramAlgorithm(
   const { recovers = manifest.timerNames.length > 0 } = options;
   const algorithm = defineAlgorithm({
     id: PROGRAM_ALGORITHM_ID,
-    version: VERSION,
+    version: VERSIONS[manifest.language],
     description: 'A custom algorithm, written as a program.',
     leadershipRule: options.leadershipRule ?? (usesMajority ? 'majority' : 'component'),
     topology: defineTopology({ requires: 'any' }),

@@ -10,14 +10,15 @@ export type GuestMisuse = readonly [
   ...details: readonly (string | readonly string[])[],
 ];
 
-export const MODULES: readonly string[] =
-  'abc collections conclave copy enum functools heapq itertools json math operator random re sys time typing'.split(
-    ' ',
-  );
-
-const RECORD_HINT = 'Use a dict, such as {"term": 1}, a tuple or a collections.namedtuple.';
 const VALUE_HINT =
-  'Use only numbers, strings, booleans, None, lists, tuples, sets, dicts and members of an Enum.';
+  'Use numbers, strings, booleans, None, lists, tuples, sets, dicts, enums, dataclasses and your own classes.';
+
+/** By the name of the type. */
+const VALUE_HINTS: readonly (readonly [RegExp, string])[] = [
+  [/^(o?dict_\w+|\w*iterator|generator|map|filter|zip|enumerate|reversed)$/, 'Convert it with list().'],
+  [/^(function|partial|method)$/, 'Use a function of the top level, or one that uses no local variable of the method around it.'],
+  [/^Random$/, 'Call the functions of the module random. Each node has its own numbers.'],
+];
 
 const IMPORT_HINTS: readonly (readonly [RegExp, string])[] = [
   [
@@ -28,14 +29,9 @@ const IMPORT_HINTS: readonly (readonly [RegExp, string])[] = [
     /^(socket|socketserver|select|selectors|http|urllib|requests|flask|grpc|xmlrpc|zmq)\b/,
     'Send with self.send(to, type, field=value), and receive in a method marked with @on_message(type).',
   ],
+  [/^(attrs?|pydantic)\b/, 'Use the module dataclasses.'],
   [
-    /^(dataclasses|attrs?|pydantic|types$|typing\.)/,
-    `${RECORD_HINT} A message's fields are keyword arguments of self.send().`,
-  ],
-  [/^(logging|pprint|traceback|warnings)\b/, 'Call print(). Its output is attached to the event.'],
-  [/^datetime\b/, "Read self.now, the node's clock in milliseconds."],
-  [
-    /^(os|io|pathlib|pickle|shelve|sqlite3)\b/,
+    /^(os|pathlib|pickle|shelve|sqlite3)\b/,
     'A program has no files. To survive a restart, call self.persist(value).',
   ],
   [
@@ -44,12 +40,12 @@ const IMPORT_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function describeImport(name: string): ProgramErrorDetails {
-  const meant = findClosestWord(name, MODULES);
+function describeImport(name: string, modules: readonly string[]): ProgramErrorDetails {
+  const meant = findClosestWord(name, modules);
   const hint =
     IMPORT_HINTS.find(([pattern]) => pattern.test(name))?.[1] ??
     (meant === null
-      ? `Keep the program in one file. It can import ${MODULES.join(', ')}.`
+      ? `Keep the program in one file. It can import ${modules.join(', ')}.`
       : `Did you mean \`${meant}\`?`);
   return { kind: 'import', message: `A program cannot import \`${name}\`.`, hint };
 }
@@ -58,16 +54,23 @@ function describeHiddenState(name: string, source: PythonSource): ProgramErrorDe
   const inClass = source.classAttributes.find((node) => source.getText(node) === name);
   const declaration =
     inClass ?? source.list('VariableName').find((node) => source.getText(node) === name);
+  const what = declaration?.parent?.name === 'ParamList' ? 'default argument' : 'global variable';
   return {
     kind: 'hiddenState',
     message:
       inClass === undefined
-        ? `A handler changes the global variable \`${name}\`, but nodes share no memory, so it is reset for every event.`
+        ? `A handler changes the ${what} \`${name}\`, but nodes share no memory, so it is reset for every event.`
         : `A handler changes the class attribute \`${name}\`, but that belongs to no node, so it is reset for every event.`,
     hint: `Move it into on_start, as in self.${name} = ...`,
     ...(declaration && { line: source.getLine(declaration) }),
   };
 }
+
+export const describeTopLevelRead = (what: string): ProgramErrorDetails => ({
+  kind: 'hiddenState',
+  message: `The top level of the program reads ${what}, but it runs only once for all nodes.`,
+  hint: 'Move this into on_start, and keep the value in an attribute of self.',
+});
 
 function describeMissingStart(source: PythonSource): ProgramErrorDetails {
   const similar = source.methods.find(({ name }) => findClosestWord(name, ['on_start', 'start']));
@@ -82,11 +85,12 @@ function describeMissingStart(source: PythonSource): ProgramErrorDetails {
 export function describeMisuse(
   [code, ...details]: GuestMisuse,
   source: PythonSource,
+  modules: readonly string[],
 ): ProgramErrorDetails {
   const [first = '', second = ''] = details.map((one) => [one].flat().join('.'));
   switch (code) {
     case 'import':
-      return describeImport(first);
+      return describeImport(first, modules);
     case 'hiddenState':
       return describeHiddenState(first, source);
     case 'iterator':
@@ -118,24 +122,26 @@ export function describeMisuse(
         hint: `Write @${name}("NAME").`,
       };
     }
-    case 'metaclass':
+    case 'localClass':
       return {
         kind: 'definition',
-        message: 'This Python has no metaclasses.',
-        hint: 'Remove the keyword argument of the class.',
+        message: `\`${first}\` cannot be stored or sent, because its class ${second} is defined inside a handler.`,
+        hint: 'Move the class to the top level of the file.',
       };
-    case 'notTopLevel':
+    case 'sentNode':
       return {
-        kind: 'definition',
-        message: `${first} cannot be defined inside a handler.`,
-        hint: 'Move it to the top level of the file.',
+        kind: 'notJson',
+        message: `\`${first}\` holds the node itself, but nodes share no memory.`,
+        hint: 'Send self.id instead.',
       };
-    case 'topLevel':
+    case 'logging':
       return {
         kind: 'hiddenState',
-        message: `The top level of the program reads ${first}, but it runs only once for all nodes.`,
-        hint: 'Move this into on_start, and keep the value in an attribute of self.',
+        message: 'A handler gives a logger a filter, a formatter or an output that cannot be kept for the next event.',
+        hint: 'Set up logging at the top level of the file.',
       };
+    case 'topLevel':
+      return describeTopLevelRead(first);
     case 'readOnly':
       return {
         kind: 'invalidState',
@@ -180,7 +186,7 @@ export function describeMisuse(
       return {
         kind: 'notJson',
         message: `\`${first}\` holds a value of the type ${second}, which cannot be stored or sent.`,
-        hint: `${/^(dict_view|range|generator|map|filter|zip|deque)$/.test(second) ? 'Convert it with list().' : RECORD_HINT} ${VALUE_HINT}`,
+        hint: VALUE_HINTS.find(([pattern]) => pattern.test(second))?.[1] ?? VALUE_HINT,
       };
     case 'depth':
       return {
@@ -199,7 +205,7 @@ export function findMisusedVariable([code, subject = '']: GuestMisuse): string |
   const [owner, field] = [subject].flat();
   return code === 'readOnly'
     ? owner
-    : (code === 'value' || code === 'depth') && owner === 'self'
+    : ['value', 'depth', 'localClass'].includes(code) && owner === 'self'
       ? field
       : undefined;
 }

@@ -7,10 +7,11 @@ import { VALUE_TAGS } from '../../lib/programs/programValues';
 import type { Access } from '../callObserver';
 import type { Argument, Declarations, EventReply, RequestedEffect } from '../interpreter';
 import { PROGRAM_LIMITS } from '../limits';
+import type { Traceback } from './describeException';
 import type { GuestMisuse } from './describeMisuse';
 
-/** The guest's own tags add up to three levels to each level of a value. */
-const MAX_DEPTH = 4 * PROGRAM_LIMITS.jsonDepth + 8;
+/** The guest's own tags add up to four levels to each level of a value. */
+const MAX_DEPTH = 5 * PROGRAM_LIMITS.jsonDepth + 8;
 
 function reject(): never {
   throw new ProgramError({
@@ -39,12 +40,12 @@ function readArgument(value: unknown): Argument {
 }
 
 function compareItems(a: string, b: string): number {
-  // An item is a value or a pair, and numbers keep their order.
-  const difference = parseFloat(a.replace('[', '')) - parseFloat(b.replace('[', ''));
+  // An item is sorted as text, except that numbers keep their order.
+  const difference = parseFloat(a) - parseFloat(b);
   return difference || (a < b ? -1 : Number(a > b));
 }
 
-/** MicroPython's dicts and sets have no order, so equal values get the same JSON only by sorting them. */
+/** Sorts the items of sets, so that equal sets get the same JSON. */
 function stringify(value: unknown, depth = 0, isUnordered = false): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? reject();
   if (depth > MAX_DEPTH) reject();
@@ -53,11 +54,9 @@ function stringify(value: unknown, depth = 0, isUnordered = false): string {
     return `[${(isUnordered ? items.sort(compareItems) : items).join(',')}]`;
   }
   const fields = Object.entries(value)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, item]) => {
-      const isCollection = key === VALUE_TAGS.set || key === VALUE_TAGS.map;
       if (key === VALUE_TAGS.map) readList(item).forEach(readList);
-      return `${JSON.stringify(key)}:${stringify(item, depth + 1, isCollection)}`;
+      return `${JSON.stringify(key)}:${stringify(item, depth + 1, key === VALUE_TAGS.set)}`;
     });
   return `{${fields.join(',')}}`;
 }
@@ -81,44 +80,49 @@ function readEffects(value: unknown): readonly RequestedEffect[] {
   return effects.filter(([kind]) => kind === 'persist').length > 1 ? reject() : effects;
 }
 
-function readLogs(value: unknown): readonly string[] {
-  const { logLines, logCharacters } = PROGRAM_LIMITS;
-  return readList(value)
-    .slice(0, logLines + 1)
-    .map((line, index) =>
-      index === logLines ? '(further output omitted)' : readText(line).slice(0, logCharacters),
-    );
-}
-
-export function readEventReply(text: string): EventReply {
-  const [state, status, effects, logs] = parseList(text);
+export function readEventReply(text: string, logs: readonly string[]): EventReply {
+  const [state, status, effects] = parseList(text);
   const [leader = null, term = null, role = null, parent = null] =
     readList(status).map(readArgument);
   const json = stringify(readFields(state));
-  return { json, leader, term, role, parent, effects: readEffects(effects), logs: readLogs(logs) };
+  return { json, leader, term, role, parent, effects: readEffects(effects), logs };
 }
 
-export const readAccesses = (text: string): readonly (readonly [Access['kind'], string])[] =>
-  parseList(text).map((access) => readList(access).map(readText) as [Access['kind'], string]);
+const readLines = (value: unknown): readonly number[] =>
+  readList(value).map((line) => (typeof line === 'number' ? line : reject()));
+
+export const readAccesses = (text: string): readonly Access[] =>
+  parseList(text).map((access) => {
+    const [kind, name, lines] = readList(access);
+    return { kind: readText(kind) as Access['kind'], name: readText(name), lines: readLines(lines) };
+  });
+
+function readTraceback(value: unknown): Traceback {
+  const [name, message, lines] = readList(value);
+  return { name: readText(name).slice(0, 100), message: readText(message).trim().slice(0, 200), lines: readLines(lines) };
+}
 
 /** What had happened when a call failed. */
 export interface GuestReport {
   readonly misuse: GuestMisuse | null;
+  readonly traceback: Traceback | null;
   readonly isInInit: boolean;
   readonly effects: readonly RequestedEffect[];
-  readonly logs: readonly string[];
+  /** Those that a program can import. */
+  readonly modules: readonly string[];
 }
 
-/** `text` is null if there was no memory left for the report. */
+/** `text` is null if the guest wrote none. */
 export function readReport(text: string | null): GuestReport {
-  const [misuse = null, isInInit, effects = [], logs = []] = parseList(text ?? '[]');
+  const [misuse = null, traceback = null, isInInit, effects = [], modules = []] = parseList(text ?? '[]');
   const readDetail = (one: unknown): string | string[] =>
     Array.isArray(one) ? one.map(readText) : String(readArgument(one));
   return {
     misuse: misuse === null ? null : (readList(misuse).map(readDetail) as unknown as GuestMisuse),
     isInInit: isInInit === true,
     effects: readEffects(effects),
-    logs: readLogs(logs),
+    traceback: traceback === null ? null : readTraceback(traceback),
+    modules: readList(modules).map(readText),
   };
 }
 
@@ -129,11 +133,10 @@ interface GuestDeclarations extends Pick<Declarations, 'properties' | 'heartbeat
     name: string,
     method: string,
   ])[];
-  readonly hasOutput: boolean;
 }
 
 export function readDeclarations(text: string): GuestDeclarations {
-  const [marked, lists, topology, hasOutput] = parseList(text);
+  const [marked, lists, topology] = parseList(text);
   const [properties = null, heartbeats = null] = readList(lists).map((list) =>
     list === null ? null : readList(list).map(readArgument),
   );
@@ -145,6 +148,5 @@ export function readDeclarations(text: string): GuestDeclarations {
     properties,
     heartbeats,
     ...(topology !== null && { topology: readArgument(topology) }),
-    hasOutput: hasOutput === true,
   };
 }

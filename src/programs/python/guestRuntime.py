@@ -1,24 +1,20 @@
 """
-The code that runs inside MicroPython, next to the program. It implements `conclave.Node`, and turns one event into a
+The code that runs inside CPython, next to the program. It implements `conclave.Node`, and turns one event into a
 new state and a list of effects. The host checks those, and words every error.
 
 The guest files share one namespace. The host restores the memory before each event, so globals need no reset.
 """
 
-import json
-import sys
-
-import js as host
-
 MAX_ACCESSES = 500
-API_NAMES = {"id", "all", "peers", "neighbors", "is_initiator", "next", "previous", "now"}
-API_NAMES |= {"send", "broadcast", "set_timer", "cancel_timer", "persist", "random", "log"}
+# A program may have its own `log`.
+API_METHODS = {"send", "broadcast", "set_timer", "cancel_timer", "persist", "random"}
 STATUS_NAMES = ("leader", "term", "role", "parent")
 
-namespace = {"__name__": "program"}
-classes = []
+limits = {}
 marked = []
 handlers = {}
+# The message types whose handler takes `**fields`, and so can see their order. The fields of the others are sorted.
+ordered_types = set()
 defaults = {}
 # The indexes of the status variables that are properties.
 computed_status = []
@@ -26,26 +22,53 @@ program = None
 
 cluster = None
 effects = []
-logs = []
+node = None
+# The lists of IDs that this event has read.
+id_lists = {}
 is_in_init = False
-has_top_level_output = False
 # None unless the event is traced. The event then stops at the access or effect `culprit`.
 accesses = None
 culprit = None
-# The first misuse of the API. It ends the run even if the program catches the exception.
-failure = None
-error = None
+
+# `json.loads` and `json.dumps` would set these up again in every event.
+scan_json = json.JSONDecoder().scan_once
+encode_json = json.encoder.c_make_encoder(None, repr, json.encoder.encode_basestring_ascii, None, ":", ",", False, False, True)
 
 
-class Stop(BaseException):
-    pass
+def to_json(value: object) -> str:
+    return "".join(encode_json(value, 0))
 
 
-def fail(*details: object) -> None:
-    global failure, error
-    if failure is None:
-        failure, error = details, Stop()
-    raise error
+def write_report(misuse: object = None, exception: object = None) -> None:
+    """The host reads the last report if the call does not return."""
+    modules = MODULES if misuse or exception else []
+    posix.write(REPORT_FILE, to_json([misuse, exception, is_in_init, effects, modules]).encode())
+
+
+def fail(*misuse: object) -> None:
+    """Ends the call, in a way that the program cannot catch."""
+    write_report(misuse)
+    posix._exit(1)
+
+
+def list_lines(frames: object) -> list:
+    return [line for frame, line in frames if line and frame.f_code.co_filename == "program"]
+
+
+def guard(function: object) -> object:
+    def guarded(text: str) -> str:
+        try:
+            return function(text)
+        except BaseException as error:
+            lines, message = list_lines(traceback.walk_tb(error.__traceback__))[::-1], str(error)
+            if isinstance(error, SyntaxError) and not lines:
+                lines, message = [error.lineno or 1], error.msg
+            if isinstance(error, AttributeError) and isinstance(error.obj, Node):
+                message = message.replace(f"'{type(error.obj).__name__}' object", "The node")
+            write_report(exception=[type(error).__name__, message[:200], lines])
+            posix._exit(1)
+
+    return guarded
 
 
 def require_handler(what: str) -> None:
@@ -53,29 +76,11 @@ def require_handler(what: str) -> None:
         fail("topLevel", what)
 
 
-def read_clock() -> float:
-    require_handler("the clock")
-    return host.clock
-
-
-def draw_random() -> float:
-    require_handler("a random number")
-    return host.random
-
-
-def log(*values: object, sep: str = " ", **_options: object) -> None:
-    global has_top_level_output
-    if cluster is None:
-        has_top_level_output = True
-    elif len(logs) <= LIMITS["logLines"]:
-        logs.append(sep.join([str(value) for value in values])[: LIMITS["logCharacters"]])
-
-
 def record(kind: str, name: object) -> None:
     if len(accesses) < MAX_ACCESSES:
         if culprit == ["access", len(accesses)]:
             fail("located")
-        accesses.append((kind, str(name)))
+        accesses.append((kind, str(name), list_lines(traceback.walk_stack(sys._getframe()))))
 
 
 def add_effect(effect: list) -> None:
@@ -84,9 +89,8 @@ def add_effect(effect: list) -> None:
         record("effect", index)
         if culprit == ["effect", index]:
             fail("located")
-    if index <= MAX_EFFECTS:
-        effects.append(effect)
-    if index >= MAX_EFFECTS:
+    effects.append(effect)
+    if index >= limits["effects"]:
         fail("located")
 
 
@@ -95,13 +99,14 @@ def send(method: str, targets: list, arguments: tuple, fields: dict) -> None:
         arguments = (fields.pop("type"),)
     if len(arguments) != 1 or not targets and method == "send":
         fail("sendArguments", method, len(arguments))
-    kind, body = pass_name(arguments[0]), encode_fields(fields, "message")
+    kind = pass_name(arguments[0])
+    body = encode_fields(fields, fields if str(kind) in ordered_types else sorted(fields), "message")
     for to in targets:
         add_effect(["send", pass_value(to), kind, body])
 
 
 def list_others(name: str) -> list:
-    own, everyone, neighbors = cluster
+    own, everyone, neighbors, _ = cluster
     if name == "neighbors" and neighbors is not None:
         return neighbors[:]
     return [other for other in everyone if other != own or name == "all"]
@@ -111,11 +116,10 @@ class WatchedIds(list):
     """Records the first time that a traced event reads the ID of a node that is not a neighbor."""
 
     def __getitem__(self, index: object) -> object:
-        # MicroPython's `list` has no method `__getitem__`.
-        value = self.copy()[index]
+        value = super().__getitem__(index)
         for item in value if isinstance(value, list) else [value]:
             is_known = item == cluster[0] or item in list_others("neighbors")
-            if not is_known and not any(kind == "id" for kind, _ in accesses):
+            if not is_known and not any(kind == "id" for kind, *_ in accesses):
                 record("id", item)
         return value
 
@@ -125,25 +129,38 @@ class WatchedIds(list):
     def __radd__(self, other: list) -> list:
         return other + self[:]
 
+    def __reversed__(self) -> object:
+        return reversed(self[:])
+
+
+def get_ids(name: str) -> list:
+    if name not in id_lists:
+        is_watched = accesses is not None and cluster[2] is not None and name != "neighbors"
+        id_lists[name] = WatchedIds(list_others(name)) if is_watched else list_others(name)
+    return id_lists[name]
+
+
+def find_in_ring(offset: int) -> int:
+    own, everyone, _, _ = cluster
+    return everyone[(everyone.index(own) + offset) % len(everyone)]
+
+
+def create_property(name: str, read: object) -> property:
+    return property(lambda _: read() if cluster else fail("topLevel", "self." + name), lambda *_: fail("readOnly", name))
+
 
 class Node:
-    def __init__(self) -> None:
-        pass
+    id = create_property("id", lambda: cluster[0])
+    all = create_property("all", lambda: get_ids("all"))
+    peers = create_property("peers", lambda: get_ids("peers"))
+    neighbors = create_property("neighbors", lambda: get_ids("neighbors"))
+    is_initiator = create_property("is_initiator", lambda: cluster[3])
+    next = create_property("next", lambda: find_in_ring(1))
+    previous = create_property("previous", lambda: find_in_ring(-1))
+    now = create_property("now", read_clock)
 
-    def __getattr__(self, name: str) -> object:
-        if name == "now":
-            return read_clock()
-        if name not in API_NAMES:
-            raise AttributeError("The node has no attribute '" + name + "'")
-        require_handler("self." + name)
-        own, everyone, neighbors = cluster
-        if name in ("next", "previous"):
-            return everyone[(everyone.index(own) + (1 if name == "next" else -1)) % len(everyone)]
-        ids = list_others(name)
-        if accesses is not None and neighbors is not None and name != "neighbors":
-            ids = WatchedIds(ids)
-        setattr(Node, name, ids)
-        return ids
+    def __init__(self) -> None:
+        super().__init__()
 
     def send(self, *arguments: object, **fields: object) -> None:
         if not arguments and "to" in fields:
@@ -161,7 +178,7 @@ class Node:
         add_effect(["cancelTimer", pass_name(name)])
 
     def persist(self, value: object) -> None:
-        saved = encode(value, "saved", 0)
+        saved = encode_saved(value)
         # The engine allows one write per event, so the last value is written at the first call's position.
         for effect in effects:
             if effect[0] == "persist":
@@ -173,7 +190,7 @@ class Node:
         return draw_integer(min, max)
 
     def log(self, *values: object) -> None:
-        log(*values)
+        print(*values)
 
 
 def create_decorator(kind: str) -> object:
@@ -190,7 +207,7 @@ def create_decorator(kind: str) -> object:
     return decorator
 
 
-def find_program() -> type:
+def find_program(classes: list) -> type:
     nodes = [one for one in classes if issubclass(one, Node)]
     leaves = [one for one in nodes if not any(one in other.__bases__ for other in nodes)]
     if len(leaves) != 1:
@@ -205,10 +222,19 @@ def list_declared(name: str) -> object:
     return [pass_name(item) for item in items] if type(items) in (list, tuple, set) else None
 
 
-def load(source: str) -> str:
-    global program
-    exec(compile(source, "program", "exec"), namespace)
-    program = find_program()
+def compile_program(source: str) -> CodeType:
+    return compile(source, "program", "exec", optimize=0)
+
+
+@guard
+def load(text: str) -> str:
+    global program, limits
+    source, limits = json.loads(text)
+    linecache.cache["program"] = len(source), None, [line + "\n" for line in source.split("\n")], "program"
+    code = compile_program(source)
+    exec(code, namespace)
+    classes = list_own_classes()
+    program = find_program(classes)
     declared = []
     for kind, name, method in marked:
         own = getattr(method, "__name__", "")
@@ -216,136 +242,103 @@ def load(source: str) -> str:
         # A subclass may override a handler without marking it again.
         handlers[kind, name] = getattr(program, own, method) if is_unique else method
         declared.append((kind, name, own))
+        if type(handlers[kind, name]) is not FunctionType or handlers[kind, name].__code__.co_flags & CO_VARKEYWORDS:
+            ordered_types.add(name)
     for name in dir(program):
-        value = getattr(program, name)
+        value = getattr_static(program, name, program)
         is_variable = name.islower() and name[0] != "_" and name != "topology"
         if is_variable and (value is None or type(value) in SCALARS or isinstance(value, Enum)):
             defaults[name] = value
         if name in STATUS_NAMES and isinstance(value, property):
             computed_status.append(STATUS_NAMES.index(name))
+        if type(value) is MemberDescriptorType:
+            # Without its slot, a variable is kept in `__dict__` like the others.
+            delattr(value.__objclass__, name)
     if 0 not in computed_status:
         defaults.setdefault("leader", None)
-    watch_top_level()
+    watch_top_level(classes, code)
+    note_top_level_settings()
     lists = [list_declared("properties"), list_declared("heartbeats")]
     topology = pass_name(getattr(program, "topology", None))
-    return json.dumps([declared, lists, topology, has_top_level_output])
+    return to_json([declared, lists, topology])
 
 
-def check_syntax(source: str) -> str:
-    compile(source, "program", "exec")
+@guard
+def check_syntax(text: str) -> str:
+    compile_program(json.loads(text)[0])
     return "null"
 
 
-def create_traced_node(state: dict) -> Node:
-    """Returns a node that keeps its variables in `state`, and records every use of them."""
+def trace_variables(state: dict) -> None:
+    """Records every use of the node's variables from now on."""
+    global accesses
+    accesses = []
+    get_attribute, set_attribute = program.__getattribute__, program.__setattr__
 
     def read(self: Node, name: str) -> object:
-        if name not in state:
-            return Node.__getattr__(self, name)
-        record("read", name)
-        return state[name]
+        for variable in state if name == "__dict__" else [name] if name in state else []:
+            record("read", variable)
+        return get_attribute(self, name)
 
     def write(self: Node, name: str, value: object) -> None:
-        record("write", name)
-        state[name] = value
+        set_attribute(self, name, value)
+        if name in state:
+            record("write", name)
 
-    def create_property(name: str) -> property:
-        return property(lambda self: read(self, name), lambda self, to: write(self, name, to))
-
-    # `__getattr__` is not called for a variable that has a default in the class.
-    members = {name: create_property(name) for name in state if hasattr(program, name)}
-    members.update(__getattr__=read, __setattr__=write)
-    return object.__new__(type(program.__name__, (program,), members))
+    program.__getattribute__, program.__setattr__ = read, write
 
 
-def step(text: str) -> str:
-    global cluster, accesses, culprit, is_in_init
-    event = json.loads(text)
-    culprit, own, everyone, neighbors, Node.is_initiator, data, kind = event[:7]
-    Node.id = own
-    cluster = (own, everyone, neighbors)
-    has_tags = '{"@' in text
-    if has_tags:
-        data = decode(data)
-    state = defaults.copy() if kind == "start" else data
-    if culprit is None:
-        node = object.__new__(program)
-        for name, value in state.items():
-            setattr(node, name, value)
-    else:
-        accesses = []
-        node = create_traced_node(state)
-    if kind == "start":
-        is_in_init = True
-        node.__init__()
-        is_in_init = False
-        node.on_start(data[0] if data else None)
-    elif kind == "timer":
-        handlers["onTimer", event[7]](node)
-    else:
-        fields = event[9]
-        del fields["type"]
-        fields = fields.get("body", fields)
-        handlers["onMessage", event[7]](node, event[8], **(decode(fields) if has_tags else fields))
-    if failure is not None:
-        raise error
-    if accesses is not None:
-        return json.dumps(accesses)
+def start_node(saved: object = None) -> None:
+    global is_in_init
+    is_in_init = True
+    write_report()
+    node.__init__()
+    is_in_init = False
+    write_report()
+    node.on_start(saved)
+
+
+def create_reply(state: dict) -> list:
     check_top_level()
-    state = node.__dict__
     for name in state:
-        if name in API_NAMES:
+        if name in API_METHODS:
             fail("readOnly", name)
     status = [state.get("leader"), state.get("term"), state.get("role"), state.get("parent")]
     for index in computed_status:
         status[index] = getattr(node, STATUS_NAMES[index])
     if isinstance(status[2], Enum):
-        status[2] = status[2].name
-    status = [one if one is None else pass_value(one) for one in status]
-    return json.dumps([encode_fields(state, "self"), status, effects, logs])
+        status[2] = status[2]._name_
+    variables = encode_fields(state, sorted(state), "self")
+    if "logging" in imported and (settings := list_changed_settings()):
+        variables[LOGGING_VARIABLE] = tag("settings", settings)
+    return [variables, [one if one is None else pass_value(one) for one in status], effects]
 
 
-def guard(function: object) -> object:
-    """The result is None after an exception. The host then calls `report` and `print_traceback`."""
-
-    def guarded(text: str) -> object:
-        global error
-        try:
-            result = function(text)
-            return result if failure is None else None
-        except BaseException as thrown:
-            if failure is None:
-                error = thrown
-
-    return guarded
-
-
-def report() -> str:
-    return json.dumps([failure, is_in_init, effects, logs])
-
-
-def print_traceback(is_stopped: bool) -> None:
-    """Allocates nothing, because the memory may be full."""
-    sys.print_exception(interrupt if is_stopped and failure is None else error)
-
-
-class Interrupter:
-    """The host iterates over this to raise an exception in the middle of a built-in function."""
-
-    def __iter__(self) -> None:
-        raise interrupt
+@guard
+def step(text: str) -> str:
+    global cluster, culprit, node
+    event, _ = scan_json(text, 0)
+    culprit, cluster, data, kind = event[0], event[1:5], event[5], event[6]
+    node = object.__new__(program)
+    if kind != "start" and LOGGING_VARIABLE in data:
+        apply_settings(data.pop(LOGGING_VARIABLE)[PYTHON][1])
+    data = decode_whole(data)
+    state = node.__dict__
+    state |= defaults if kind == "start" else data
+    if culprit is not None:
+        trace_variables(state)
+    if kind == "start":
+        start_node(*data)
+    elif kind == "timer":
+        handlers["onTimer", event[7]](node)
+    else:
+        fields = event[9]
+        del fields["type"]
+        handlers["onMessage", event[7]](node, event[8], **decode_whole(fields.get("body", fields)))
+    return to_json(create_reply(node.__dict__) if accesses is None else accesses)
 
 
-def catch_interrupt() -> BaseException:
-    """MicroPython raises the same object for every interrupt, so its traceback outlives any `except`."""
-    try:
-        while host.interrupt:
-            pass
-    except KeyboardInterrupt as thrown:
-        return thrown
-
-
-MAX_EFFECTS = LIMITS["effects"]
-interrupt = catch_interrupt()
-interrupter = Interrupter()
-load, check_syntax, step = guard(load), guard(check_syntax), guard(step)
+vars(sys.modules["conclave"]).update(Node=Node, on_message=create_decorator("onMessage"), on_timer=create_decorator("onTimer"))
+# A collection would visit every object. Restoring the memory frees an event's cycles.
+gc.collect()
+gc.disable()

@@ -3,7 +3,6 @@ import type { Json } from '../../engine/protocol';
 import { ProgramError } from '../../lib/programs/programError';
 import type { ProgramErrorDetails } from '../../lib/programs/programError';
 import { nameHandler } from '../../lib/programs/programApiNames';
-import { VALUE_TAGS } from '../../lib/programs/programValues';
 import { mergeWarnings } from '../../lib/programs/programWarnings';
 import type { ProgramWarning } from '../../lib/programs/programWarnings';
 import { monitorCall } from '../callMonitor';
@@ -20,31 +19,19 @@ import type {
   SourceCheck,
 } from '../interpreter';
 import { PROGRAM_LIMITS } from '../limits';
+import { CPython } from './cpython';
+import type { HostValues, Stop } from './cpython';
 import {
   STOPS,
   describeException,
   describeFieldMismatch,
-  parseTraceback,
 } from './describeException';
-import type { Traceback } from './describeException';
 import { describeMisuse, findMisusedVariable } from './describeMisuse';
-import { findPastedText } from './explainSyntaxError';
 import { findSourceError, findSourceWarnings } from './findSourceMistakes';
-import { findTabError } from './findTabError';
-import guestModules from './guestModules.py?raw';
-import guestRuntime from './guestRuntime.py?raw';
-import guestValues from './guestValues.py?raw';
 import { readAccesses, readDeclarations, readEventReply, readReport } from './guestReplies';
 import type { GuestReport } from './guestReplies';
-import { MicroPython } from './microPython';
-import type { HostValues } from './microPython';
 import { PythonSource } from './pythonSource';
 import type { Method } from './pythonSource';
-import { rewriteUnpacking } from './rewriteUnpacking';
-
-const GUEST = `LIMITS = ${JSON.stringify(PROGRAM_LIMITS)}
-TAGS = ${JSON.stringify(VALUE_TAGS)}
-${[guestRuntime, guestValues, guestModules].join('\n')}`;
 
 /** As for JavaScript, only an event that takes unusually long pays for its ticks. */
 const FREE_TICKS = 3;
@@ -54,7 +41,7 @@ type Mode = null | 'trace' | readonly ['access' | 'effect', number];
 
 interface Failure extends GuestReport {
   readonly details: ProgramErrorDetails;
-  readonly traceback: Traceback;
+  readonly logs: readonly string[];
 }
 
 /** Gives the same numbers as the JavaScript guest: Mulberry32, seeded at most once per event. */
@@ -78,21 +65,17 @@ class EventValues implements HostValues {
   }
 }
 
-/** Call this right after a call that returned nothing. */
-function readFailure(machine: MicroPython, source: PythonSource, isLoading: boolean): Failure {
-  const { stopReason } = machine;
-  machine.call('print_traceback', stopReason !== null);
-  const traceback = parseTraceback(machine.readOutput());
-  const report = readReport(machine.call('report'));
-  const isInCompiler = isLoading && stopReason !== null && (traceback.lines[0] ?? 1) === 1;
-  const line = (isInCompiler ? source.findConstantPower() : undefined) ?? traceback.lines[0];
+function readFailure(stop: Stop, logs: readonly string[], source: PythonSource, isLoading: boolean): Failure {
+  const report = readReport(stop.report);
+  const { misuse, traceback, modules } = report;
+  const [line] = (traceback ?? stop).lines;
   const details =
-    report.misuse !== null
-      ? describeMisuse(report.misuse, source)
-      : stopReason === null
-        ? describeException(traceback, source, isLoading)
-        : STOPS[stopReason];
-  return { ...report, traceback, details: { ...(line !== undefined && { line }), ...details } };
+    misuse !== null
+      ? describeMisuse(misuse, source, modules)
+      : traceback !== null
+        ? describeException(traceback, source, modules, isLoading)
+        : STOPS[stop.reason];
+  return { ...report, logs, details: { ...(line !== undefined && { line }), ...details } };
 }
 
 const getPosition = ({ details: { line }, isInInit, logs }: Failure): Position => ({
@@ -105,7 +88,7 @@ class PythonInterpreter implements Interpreter {
   readonly lastWork = { characters: 0, ticks: 0 };
 
   constructor(
-    private readonly machine: MicroPython,
+    private readonly machine: CPython,
     private readonly values: EventValues,
     private readonly source: PythonSource,
     /** By the name of the handler. */
@@ -116,8 +99,8 @@ class PythonInterpreter implements Interpreter {
 
   run(event: ProgramEvent): EventReply {
     const reply = this.call(null, event);
-    if (typeof reply === 'string') return readEventReply(reply);
-    const variable = reply.misuse === null ? undefined : findMisusedVariable(reply.misuse);
+    if (typeof reply === 'string') return readEventReply(reply, this.machine.logs);
+    const variable = reply.misuse === null || reply.details.line !== undefined ? undefined : findMisusedVariable(reply.misuse);
     const work = { ...this.lastWork };
     const position = variable === undefined ? getPosition(reply) : this.locate(event, variable);
     Object.assign(this.lastWork, work);
@@ -125,24 +108,10 @@ class PythonInterpreter implements Interpreter {
     throw new HandlerError({ ...details, ...position }, reply.effects);
   }
 
-  /** MicroPython shows a line only by unwinding to it, so each access gets its lines from one more repetition. */
   trace(event: ProgramEvent): readonly Access[] {
     const reply = this.call('trace', event);
     if (typeof reply !== 'string') throw new ProgramError({ ...event.site, ...reply.details });
-    return readAccesses(reply).map(([kind, name], index) => {
-      const findLines = (): readonly number[] => {
-        const stopped = this.call(['access', index], event);
-        return typeof stopped === 'string' ? [] : stopped.traceback.lines;
-      };
-      let lines: readonly number[] | undefined;
-      return {
-        kind,
-        name,
-        get lines() {
-          return (lines ??= findLines());
-        },
-      };
-    });
+    return readAccesses(reply);
   }
 
   locate(event: ProgramEvent, culprit: Culprit): Position {
@@ -160,17 +129,17 @@ class PythonInterpreter implements Interpreter {
     const reply = this.call('trace', event);
     const accesses = typeof reply === 'string' ? readAccesses(reply) : [];
     const find = (wanted: Access['kind']): number =>
-      accesses.findLastIndex(([kind, name]) => kind === wanted && name === variable);
+      accesses.findLastIndex(({ kind, name }) => kind === wanted && name === variable);
     return find('write') < 0 ? find('read') : find('write');
   }
 
   /** Parameters that do not fit raise the exception before the handler's first line. */
   private findFieldMismatch(
     { input, site }: ProgramEvent,
-    { traceback, misuse }: Failure,
+    { traceback }: Failure,
   ): ProgramErrorDetails | null {
     const method = this.methods.get(site.handler ?? '');
-    if (misuse !== null || traceback.name !== 'TypeError' || traceback.lines.length > 0 || !method)
+    if (traceback?.name !== 'TypeError' || traceback.lines.length > 0 || !method)
       return null;
     const message = (JSON.parse(`[${input}]`) as Json[])[8];
     if (message === undefined) return null;
@@ -181,12 +150,12 @@ class PythonInterpreter implements Interpreter {
   private call(mode: Mode, { input, inputs, site }: ProgramEvent): string | Failure {
     const { machine, lastWork } = this;
     return monitorCall(site, () => {
-      machine.restore();
+      machine.memory.restore();
       this.values.begin(inputs);
       const reply = machine.call('step', `[${JSON.stringify(mode)},${input}]`);
-      lastWork.characters = reply?.length ?? 0;
+      lastWork.characters = typeof reply === 'string' ? reply.length : 0;
       lastWork.ticks = machine.ticks > FREE_TICKS ? machine.ticks : 0;
-      return reply ?? readFailure(machine, this.source, false);
+      return typeof reply === 'string' ? reply : readFailure(reply, machine.logs, this.source, false);
     });
   }
 }
@@ -201,33 +170,26 @@ const parseSource = (text: string): PythonSource =>
   );
 
 function loadOrThrow(
-  machine: MicroPython,
+  machine: CPython,
   entry: 'load' | 'check_syntax',
   source: PythonSource,
 ): string {
-  const tabError = findTabError(source.text);
-  if (tabError !== null) throw new ProgramError(tabError);
-  return monitorCall({}, () => {
-    const reply = machine.call(entry, rewriteUnpacking(source));
-    const outcome = reply ?? readFailure(machine, source, true).details;
-    const isCompiled = typeof outcome === 'string' || outcome.kind !== 'syntax';
-    // MicroPython takes any character beyond ASCII, even a no-break space, for part of a name.
-    const checked = (isCompiled ? findPastedText(source) : null) ?? outcome;
-    if (typeof checked !== 'string') throw new ProgramError(checked);
-    return checked;
-  });
+  const reply = monitorCall({}, () => machine.call(entry, JSON.stringify([source.text, PROGRAM_LIMITS])));
+  if (typeof reply === 'string') return reply;
+  throw new ProgramError(readFailure(reply, [], source, true).details);
 }
 
 /** Runs the program's top level. Rejects with `ProgramError` if that fails. */
 export async function loadPython(text: string): Promise<Interpreter> {
   const source = parseSource(text);
   const values = new EventValues();
-  const machine = await MicroPython.create(GUEST, values);
-  const { marked, hasOutput, ...declarations } = readDeclarations(
+  const machine = await CPython.create(values);
+  const { marked, ...declarations } = readDeclarations(
     loadOrThrow(machine, 'load', source),
   );
-  const error = findSourceError(source) ?? (machine.saveImage() ? null : STOPS.memory);
+  const error = findSourceError(source);
   if (error !== null) throw new ProgramError(error);
+  machine.memory.save();
   const methods = new Map<string, Method | undefined>();
   const init = source.methods.findLast(
     ({ name, node }) =>
@@ -268,22 +230,27 @@ export async function loadPython(text: string): Promise<Interpreter> {
     message: 'Output from the top level is not shown, because it belongs to no event.',
     hint: 'Print from on_start instead.',
   };
-  const warnings = mergeWarnings([...findSourceWarnings(source), ...(hasOutput ? [output] : [])]);
+  const warnings = mergeWarnings([...findSourceWarnings(source), ...(machine.logs.length > 0 ? [output] : [])]);
   return new PythonInterpreter(machine, values, source, methods, declared, warnings);
 }
 
-let compiler: Promise<MicroPython> | undefined;
+let compiler: Promise<CPython> | undefined;
+
+async function createCompiler(): Promise<CPython> {
+  const machine = await CPython.create(new EventValues());
+  machine.memory.save();
+  return machine;
+}
 
 /** Compiles the program, but runs none of it. */
 export async function checkPython(text: string): Promise<SourceCheck> {
   const source = parseSource(text);
-  const machine = await (compiler ??= MicroPython.create(GUEST, new EventValues()).then(
-    (created) => {
-      created.saveImage();
-      return created;
-    },
-  ));
-  machine.restore();
+  const machine = await (compiler ??= createCompiler()).catch((error: unknown) => {
+    // The download may work next time.
+    compiler = undefined;
+    throw error;
+  });
+  machine.memory.restore();
   const checked = catchProgramError(() => loadOrThrow(machine, 'check_syntax', source));
   if (checked instanceof ProgramError) return { error: checked.details, warnings: [] };
   const error = findSourceError(source);

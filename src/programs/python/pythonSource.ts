@@ -1,4 +1,4 @@
-/** A Python program's syntax tree. MicroPython's functions have no parameter names or lines, so those come from here. */
+/** A Python program's syntax tree. It is there even if the program does not compile or run. */
 import { parser } from '@lezer/python';
 import { getPosition } from '../foreignText';
 
@@ -103,14 +103,6 @@ export class PythonSource {
         ...API_NAMES,
       ]),
     ];
-  }
-
-  /** The compiler computes constants, so it can reach a limit before any line runs. Returns the line of the likely cause. */
-  findConstantPower(): number | undefined {
-    const [longest] = this.list('BinaryExpression')
-      .filter((node) => /^(?=.*(\*\*|<<))[^a-z]*$/i.test(this.getText(node)))
-      .sort((a, b) => b.to - b.from - (a.to - a.from));
-    return longest && this.getLine(longest);
   }
 
   /** Of several methods with this name, prefers the one that is marked for `event`, and else the last. */
