@@ -15,8 +15,3 @@ declare module '*.pyi?raw' {
   const text: string;
   export default text;
 }
-/** See scripts/lib/meteredWasm.mjs. */
-declare module '*.wasm?metered' {
-  const deflatedBase64: string;
-  export default deflatedBase64;
-}
