@@ -133,7 +133,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     chunkSizeWarningLimit: 2500,
     rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },
   },
-  worker: { format: 'es', plugins: () => [createPythonPlugin(), scorm.worker] },
+  worker: { format: 'es', plugins: () => [createPythonPlugin({ omitsFile: true }), scorm.worker] },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     exclude: process.env['CONCLAVE_TEST_SET'] === 'quick' ? listFullTestFiles() : [],

@@ -130,6 +130,7 @@ async function servePage() {
   });
   const types = new Map([
     ['.html', 'text/html; charset=utf-8'],
+    ['.bin', 'application/octet-stream'],
     ['.js', 'text/javascript; charset=utf-8'],
   ]);
   const server = createServer((request, response) => {
@@ -141,7 +142,7 @@ async function servePage() {
     try {
       const body = readFileSync(file);
       const policy =
-        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; img-src data:";
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; connect-src 'self'; img-src data:";
       response
         .writeHead(200, { 'Content-Type': type, 'Content-Security-Policy': policy })
         .end(body);

@@ -18,6 +18,7 @@ import './ui/app/layout/landscape.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { narrationTexts } from './narration/narrationTexts';
+import { setPythonLoader } from './programs/python/pythonBinary';
 import { setProgramPolicy } from './scenario/programPolicy';
 import { createSession } from './session/createSession';
 import { showStartupError } from './ui/app/startup/startupErrorScreen';
@@ -67,6 +68,9 @@ async function boot(): Promise<void> {
   const { app, start } = composeApp(session, scorm?.SCORM_MODES);
   setProgramPolicy(async (...program) =>
     (await import('./ui/app/startup/pageProgramPolicy')).pageProgramPolicy(app, ...program),
+  );
+  setPythonLoader(async () =>
+    (await import('./ui/app/startup/pagePythonLoader')).loadPythonInPage(),
   );
   if (scorm !== null) return scorm.startScormPlayer(app, root);
   await start(() => restorePresentationIfSaved(app));

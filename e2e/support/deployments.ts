@@ -34,7 +34,7 @@ export function deployNewVersion({ folder }: TestSite): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     if (!/\.(js|css|html)$/.test(name)) continue;
     const file = join(folder, name);
-    const text = readFileSync(file, 'utf8').replaceAll(/[\w.-]+\.(?:js|css|woff2)\b/g, (word) =>
+    const text = readFileSync(file, 'utf8').replaceAll(/[\w.-]+\.(?:js|css|woff2|bin)\b/g, (word) =>
       assets.includes(word) ? renamed(word) : word,
     );
     writeFileSync(

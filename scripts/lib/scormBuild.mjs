@@ -1,4 +1,5 @@
 /** Builds `scorm.json`, from which the page and the CLI choose the site's files that a SCORM package needs. */
+import { deflateRawSync } from 'node:zlib';
 
 /** @typedef {import('../../src/grading/scorm/siteFiles.ts').SiteFiles} SiteFiles */
 
@@ -22,6 +23,7 @@ function findCondition(path, isInWorker) {
   if (NEVER.some((pattern) => pattern.test(path)) || (algorithm && isInWorker)) return 'never';
   if (/\/(CodePage|assignmentPlayer)\./.test(path)) return 'assignment';
   if (/\/(workers\/worker|loadProgram|tryProgram)\./.test(path)) return 'program';
+  if (path.includes('/pagePythonLoader.')) return 'python';
   return algorithm ?? /\/programs\/(python|javascript)\//.exec(path)?.[1] ?? 'always';
 }
 
@@ -60,8 +62,14 @@ export function createScormPlugins() {
         }
         const page = bundle['index.html'];
         if (page?.type !== 'asset') return;
+        const packedBytes = Object.fromEntries(
+          Object.values(bundle).map((file) => [
+            file.fileName,
+            deflateRawSync(file.type === 'chunk' ? file.code : file.source).length,
+          ]),
+        );
         /** @type {SiteFiles} */
-        const site = { page: String(page.source), entries, chunks };
+        const site = { page: String(page.source), entries, chunks, packedBytes };
         this.emitFile({ type: 'asset', fileName: 'scorm.json', source: JSON.stringify(site) });
       },
     },

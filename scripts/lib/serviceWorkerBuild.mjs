@@ -7,8 +7,12 @@ import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { ROOT } from './project.mjs';
 
 /** The editor and the sandbox for users' programs are large and most visitors never need them, so they are cached only on first use. */
-const ON_DEMAND =
-  /^assets\/(CodePage|loadProgram|\w+Interpreter|checkJavaScript|transpileProgram|emscripten-module|ffi-|module-)/;
+const FOR_PYTHON = /^assets\/(CodePage|loadProgram|transpileProgram|pythonInterpreter|python-)/;
+const FOR_JAVASCRIPT =
+  /^assets\/(javaScriptInterpreter|checkJavaScript|emscripten-module|ffi-|module-)/;
+
+/** @param {string} file */
+const isOnDemand = (file) => FOR_PYTHON.test(file) || FOR_JAVASCRIPT.test(file);
 
 async function buildServiceWorker() {
   const built = await build({
@@ -49,8 +53,9 @@ export function createServiceWorkerPlugin() {
         const version = JSON.stringify({
           name,
           script: entry.fileName,
-          files: files.filter((file) => !ON_DEMAND.test(file)),
-          onDemand: files.filter((file) => ON_DEMAND.test(file)),
+          files: files.filter((file) => !isOnDemand(file)),
+          onDemand: files.filter(isOnDemand),
+          python: files.filter((file) => FOR_PYTHON.test(file)),
         });
         const source = `self.VERSION = ${version};\n${await buildServiceWorker()}`;
         this.emitFile({ type: 'asset', fileName: 'sw.js', source });

@@ -78,7 +78,7 @@ async function buildWorker(file, options) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createPythonPlugin()],
+    plugins: [createPythonPlugin({ omitsFile: true })],
     build: {
       target: BROWSER_TARGETS,
       write: false,

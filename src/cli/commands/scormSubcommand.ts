@@ -84,7 +84,7 @@ export async function runScormCommand(
   await sink.write(zip);
   await sink.close();
   io.log(
-    `Wrote the ${activity.kind} "${getActivityDocument(activity).title}" to ${out}. ${describePackageSize(zip)}`,
+    `Wrote the ${activity.kind} "${getActivityDocument(activity).title}" to ${out}. ${describePackageSize(zip.length)}`,
   );
   io.log(
     flags.has('resubmit')

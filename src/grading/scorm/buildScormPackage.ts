@@ -16,6 +16,8 @@ export const LOW_STAKES_WARNING =
 
 /** PHP's default, and so that of a Moodle whose administrator has not raised it. */
 const DEFAULT_UPLOAD_LIMIT_BYTES = 2 * 1024 * 1024;
+/** A file's two headers, and its line in the manifest. */
+const ZIP_ENTRY_BYTES = 180;
 const MAX_TITLE_LENGTH = 200;
 /** The page starts with a run of it. */
 const FIRST_ALGORITHM = 'raft';
@@ -56,13 +58,32 @@ ${paths.map((path) => `      <file href="${toXmlText(path)}"/>`).join('\n')}
 `;
 }
 
+type SiteFileReader = (path: string) => Promise<Uint8Array>;
+
+async function selectFiles(
+  activity: Activity,
+  readSiteFile: SiteFileReader,
+): Promise<{ site: SiteFiles; paths: string[] }> {
+  const site = JSON.parse(strFromU8(await readSiteFile('scorm.json'))) as SiteFiles;
+  const paths = listNeededFiles(site, [FIRST_ALGORITHM, ...listUses(activity)]);
+  return { site, paths };
+}
+
+/** Reads none of the package's files. */
+export async function estimatePackageBytes(
+  activity: Activity,
+  readSiteFile: SiteFileReader,
+): Promise<number> {
+  const { site, paths } = await selectFiles(activity, readSiteFile);
+  return paths.reduce((sum, path) => sum + (site.packedBytes[path] ?? 0) + ZIP_ENTRY_BYTES, 0);
+}
+
 export async function buildScormPackage(
   activity: Activity,
   allowsResubmission: boolean,
-  readSiteFile: (path: string) => Promise<Uint8Array>,
+  readSiteFile: SiteFileReader,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const site = JSON.parse(strFromU8(await readSiteFile('scorm.json'))) as SiteFiles;
-  const paths = listNeededFiles(site, [FIRST_ALGORITHM, ...listUses(activity)]);
+  const { site, paths } = await selectFiles(activity, readSiteFile);
   const assets = await Promise.all(
     paths.map(async (path) => [path, await readSiteFile(path)] as const),
   );
@@ -84,8 +105,8 @@ export async function buildScormPackage(
   );
 }
 
-export function describePackageSize({ length }: Uint8Array): string {
-  const size = `The package is ${(length / 1024 / 1024).toFixed(1)} MB.`;
-  if (length <= DEFAULT_UPLOAD_LIMIT_BYTES) return size;
+export function describePackageSize(bytes: number): string {
+  const size = `The package is about ${(bytes / 1024 / 1024).toFixed(1)} MB.`;
+  if (bytes <= DEFAULT_UPLOAD_LIMIT_BYTES) return size;
   return `${size} If your Moodle takes only 2 MB, ask its administrator to raise the limit.`;
 }

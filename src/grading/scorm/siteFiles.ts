@@ -6,6 +6,8 @@ export interface SiteFiles {
   readonly page: string;
   /** The scripts of the page and of its worker. */
   readonly entries: readonly string[];
+  /** By path, the compressed size of each file that the build generates. */
+  readonly packedBytes: Readonly<Record<string, number>>;
   readonly chunks: {
     readonly [path: string]: {
       /** A lazy import of this chunk is followed if one of these applies. */

@@ -11,6 +11,8 @@ export const scormTexts = {
   'scorm.scoring.assignment':
     'The score is the share of the tests’ points. You see the score, but not the program.',
   'scorm.resubmit': 'Students may submit again after they have seen their score',
+  'scorm.python': 'Students may use Python as well as JavaScript',
+  'scorm.noSize': 'The size of the package is unknown: {{why}}.',
   'scorm.upload': 'In Moodle, add a “SCORM package” activity and upload the file.',
   'scorm.oneAttempt':
     'Set “Number of attempts” to 1, or Moodle lets students start again. Set “Display attempt status” to No.',

@@ -18,10 +18,12 @@ interface BuildManifest {
   readonly files: readonly string[];
   /** Assets to cache when they are first requested. */
   readonly onDemand: readonly string[];
+  /** Those of them that writing and running a Python program needs. */
+  readonly python: readonly string[];
 }
 
 /** The messages that a page can send to the service worker. */
-export type ServiceWorkerRequest = 'isThereNewer' | 'take';
+export type ServiceWorkerRequest = 'isThereNewer' | 'take' | 'keepPython';
 export type ServiceWorkerReply = 'newer' | 'taken';
 
 /** Minimal service worker types, which the DOM type library does not include. */
@@ -85,17 +87,29 @@ async function fetchPage(): Promise<Response> {
   return new Response(text, { headers: response.headers });
 }
 
+/** Most assets are unchanged between versions. Returns false if no version has this one. */
+async function reuseCachedAsset(cache: Cache, file: string): Promise<boolean> {
+  const url = scope + file;
+  if (!file.startsWith('assets/')) return false;
+  if ((await cache.match(url, { ignoreVary: true })) !== undefined) return true;
+  const cached = await caches.match(url, { ignoreVary: true });
+  if (cached !== undefined) await cache.put(url, cached);
+  return cached !== undefined;
+}
+
+async function cacheFiles(files: readonly string[]): Promise<void> {
+  const cache = await caches.open(getCacheName(scope, VERSION.name));
+  const cacheFile = async (file: string): Promise<void> => {
+    if (!(await reuseCachedAsset(cache, file))) await cache.add(scope + file);
+  };
+  await Promise.all(files.map(cacheFile));
+}
+
 async function precache(): Promise<void> {
   const cache = await caches.open(getCacheName(scope, VERSION.name));
   await cache.put(PAGE_URL, await fetchPage());
-  const cacheFile = async (file: string): Promise<void> => {
-    const url = scope + file;
-    // Most assets are unchanged between versions, so reuse the cached copies.
-    const cached = file.startsWith('assets/') ? await caches.match(url) : undefined;
-    if (cached === undefined) await cache.add(url);
-    else await cache.put(url, cached);
-  };
-  await Promise.all(VERSION.files.map(cacheFile));
+  await cacheFiles(VERSION.files);
+  await Promise.all(VERSION.onDemand.map((file) => reuseCachedAsset(cache, file)));
 }
 
 /**
@@ -131,16 +145,20 @@ async function servePage(request: Request): Promise<Response> {
 }
 
 /** Falls back to other caches, because a page from an older version may request its own assets. */
-async function serveAsset(request: Request): Promise<Response> {
+async function serveAsset(event: FetchEventLike): Promise<Response> {
+  const { request } = event;
   const cacheName = getCacheName(scope, VERSION.name);
   const own = await caches.match(request, { cacheName, ignoreVary: true });
   const cached = own ?? (await caches.match(request, { ignoreVary: true }));
-  if (cached !== undefined) return cached;
+  // The page repeats a failed download in this way, because the cached copy may be damaged.
+  const isRetry = request.cache === 'reload' && request.destination === '';
+  if (cached !== undefined && !isRetry) return cached;
   const response = await fetch(request);
   // The page is about to reload, and must not get the same version again.
   if (isAssetGone(response)) await caches.delete(ACTIVE_VERSION_CACHE);
   else if (response.ok && VERSION.onDemand.includes(request.url.slice(scope.length)))
-    await (await caches.open(cacheName)).put(request, response.clone());
+    // Waiting for the whole file here would hide the download's progress from the page.
+    event.waitUntil((await caches.open(cacheName)).put(request, response.clone()));
   return response;
 }
 
@@ -164,6 +182,7 @@ worker.addEventListener('activate', (event) => {
 
 worker.addEventListener('message', (event) => {
   const { data, source } = event;
+  if (data === 'keepPython') return event.waitUntil(cacheFiles(VERSION.python));
   const done =
     data === 'take'
       ? setActiveVersion(VERSION.name).then(() => source?.postMessage('taken'))
@@ -182,5 +201,5 @@ worker.addEventListener('fetch', (event) => {
   const path = request.url.slice(scope.length).replace(/[?#].*$/s, '');
   if (path === '' || path === 'index.html') event.respondWith(servePage(request));
   else if (path.startsWith('assets/') || VERSION.files.includes(path))
-    event.respondWith(serveAsset(request));
+    event.respondWith(serveAsset(event));
 });

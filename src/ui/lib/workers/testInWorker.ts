@@ -2,6 +2,8 @@
 import type { TestThread } from '../../../assignments/testInThreads';
 import { testInThreads } from '../../../assignments/testInThreads';
 import type { AssignmentJob, AssignmentReport, TestResult } from '../../../assignments/types';
+import { findLanguage } from '../../../lib/programs/programLanguage';
+import { loadPythonBinary } from '../../../programs/python/pythonBinary';
 import { createDedicatedWorkers } from './workerPool';
 
 /** The work budget cannot count work in built-in functions, and one program must not hold up a class. */
@@ -13,6 +15,8 @@ export async function testInWorker(
   signal: AbortSignal,
   onResult?: () => void,
 ): Promise<AssignmentReport> {
+  const { assignment, program, language = findLanguage(program) } = job;
+  const needsPython = language === 'python' && assignment.language !== 'javascript';
   const runThread: TestThread = (part, record) => {
     signal.throwIfAborted();
     const workers = createDedicatedWorkers();
@@ -31,9 +35,15 @@ export async function testInWorker(
         count++;
         record(result);
       };
-      restartTimer();
+      const run = async (): Promise<unknown> => {
+        // The download does not count toward the limit.
+        if (needsPython) await loadPythonBinary();
+        signal.throwIfAborted();
+        restartTimer();
+        return workers.run(0, 'assignment', part, onProgress);
+      };
       signal.addEventListener('abort', () => reject(signal.reason as Error));
-      workers.run(0, 'assignment', part, onProgress).then(resolve, reject);
+      run().then(resolve, reject);
     }).finally(() => {
       window.clearTimeout(timer);
       workers.stop();

@@ -10,8 +10,9 @@ import { PROGRAM_LIMITS } from '../../../programs/limits';
 import { isSingleFileBuild } from '../detectHosting';
 import { reloadIfAssetIsGone } from '../reloadOnStaleChunk';
 import type { CallReport } from './callReports';
+import { sendPython } from './pythonHandover';
 import { getTrustedScriptUrl } from './trustedTypesPolicy';
-import type { Numbered, WorkerRequest, WorkerResponse } from './workerMessages';
+import type { Numbered, PythonRequest, WorkerRequest, WorkerResponse } from './workerMessages';
 
 /** The subset of `Worker` that the page uses, so that tests can supply a fake. */
 export type JobWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
@@ -47,10 +48,16 @@ export function startWatchedWorker(): JobWorker {
         new ErrorEvent('error', { message: message || START_FAILURE }),
       );
     };
-    started.onmessage = ({ data }: MessageEvent<Numbered<WorkerResponse> | CallReport>) => {
+    started.onmessage = ({
+      data,
+    }: MessageEvent<Numbered<WorkerResponse> | CallReport | PythonRequest>) => {
       silenceMs = 0;
       if ('call' in data) ({ call } = data);
-      else if (data.id === id) {
+      else if ('needsPython' in data) {
+        // Waiting for the download is not a hang.
+        call = null;
+        void sendPython(started);
+      } else if (data.id === id) {
         if (!('progress' in data)) id++;
         if ('failed' in data) reloadIfOutdated();
         respond(data);

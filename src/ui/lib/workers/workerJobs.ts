@@ -3,12 +3,15 @@ import type { AssignmentJob, TestJob } from '../../../assignments/types';
 import { loadAndRunSearchJob } from '../../../fuzz/search/searchJobs';
 import { BATCH_JOB_HANDLERS } from '../../../experiments/batchJobHandlers';
 import { allowAllPrograms } from '../../../programs/allowPrograms';
+import { setPythonLoader } from '../../../programs/python/pythonBinary';
 import { reportCalls } from './callReports';
+import { requestPython } from './pythonHandover';
 import { runTrialJob } from './trialJob';
 import type { WorkerRequest } from './workerMessages';
 
 // The page sends only scenarios whose programs the user has agreed to run.
 allowAllPrograms();
+setPythonLoader(requestPython);
 
 type Job = (job: never, onProgress: (progress: unknown) => void) => Promise<unknown>;
 

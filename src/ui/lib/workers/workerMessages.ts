@@ -1,5 +1,6 @@
 /** The messages between the page and a web worker. */
 import type { ProgramErrorDetails } from '../../../lib/programs/programError';
+import type { PythonBinary } from '../../../programs/python/pythonBinary';
 
 export interface WorkerRequest {
   readonly kind: string;
@@ -15,3 +16,13 @@ export type WorkerResponse =
 
 /** A request has a number, which its progress and its response repeat. */
 export type Numbered<Message> = Message & { readonly id: number };
+
+/** A worker's job waits for the page to load Python. */
+export interface PythonRequest {
+  readonly needsPython: true;
+}
+
+export interface PythonReply {
+  /** A string says why Python could not be loaded. */
+  readonly python: PythonBinary | string;
+}

@@ -4,6 +4,7 @@ import { ProgramError } from '../../../lib/programs/programError';
 import type { ProgramErrorDetails } from '../../../lib/programs/programError';
 import { findLanguage } from '../../../lib/programs/programLanguage';
 import type { ProgramLanguage } from '../../../lib/programs/programLanguage';
+import { loadPythonBinary } from '../../../programs/python/pythonBinary';
 import { loadProperties } from '../../../properties/registry';
 import { loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
 import type { ProgramPolicy } from '../../../scenario/programPolicy';
@@ -60,12 +61,14 @@ function runInWorker(job: TrialJob): Promise<Outcome> {
   }).finally(() => window.clearTimeout(timer));
 }
 
-async function runOrRecall(job: TrialJob): Promise<Outcome> {
+async function runOrRecall(
+  job: TrialJob,
+  source: string,
+  language: ProgramLanguage,
+): Promise<Outcome> {
   const key = JSON.stringify(job);
   const known = outcomes.get(key);
   if (known !== undefined) return known;
-  const source = 'source' in job ? job.source : (job.scenario.program ?? '');
-  const { language = findLanguage(source) } = 'source' in job ? job : job.scenario;
   if (!loadedLanguages.has(language)) await runInWorker(createEmptyJob(language));
   loadedLanguages.add(language);
   const outcome = await runInWorker(job);
@@ -78,9 +81,13 @@ async function runOrRecall(job: TrialJob): Promise<Outcome> {
   return outcome;
 }
 
-/** Resolves to the program's first error, or null. Rejects if the worker cannot be loaded. */
-export function tryProgram(job: TrialJob): Promise<Outcome> {
-  const run = (): Promise<Outcome> => runOrRecall(job);
+/** Resolves to the program's first error, or null. Rejects if the worker or Python cannot be loaded. */
+export async function tryProgram(job: TrialJob): Promise<Outcome> {
+  const source = 'source' in job ? job.source : (job.scenario.program ?? '');
+  const { language = findLanguage(source) } = 'source' in job ? job : job.scenario;
+  // In the queue, the download would hold up a user who switches to JavaScript.
+  if (language === 'python') await loadPythonBinary();
+  const run = (): Promise<Outcome> => runOrRecall(job, source, language);
   return (queue = queue.then(run, run));
 }
 

@@ -26,7 +26,8 @@ import { SHARED_NAME } from '../drafts/programFiles';
 import type { BrowserHistoryMode } from '../../../state/context/runOpenSaveApiTypes';
 
 /** An error of the program, or of loading it, which has no `kind`. */
-export type RunError = Omit<ProgramErrorDetails, 'kind'>;
+export type RunError = Omit<ProgramErrorDetails, 'kind'> &
+  Partial<Pick<ProgramErrorDetails, 'kind'>>;
 
 interface RunState {
   readonly isStarting: boolean;

@@ -5,6 +5,7 @@ import { formatProgramError } from '../../../../lib/programs/programError';
 import { Button } from '../../../components/Button';
 import { TextWithCode } from '../../../components/TextWithCode';
 import { useApp } from '../../../state/context/appContext';
+import { runAndShowDraft } from '../actions/runDraft';
 import type { RunError } from '../actions/runDraft';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 
@@ -16,7 +17,7 @@ interface Props {
 export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
-  const { controls } = useApp();
+  const app = useApp();
   const { line, column, event, atMs = 0, hint, logs = [] } = error;
   const renderButton = (label: string, onPress: () => void): ReactNode => (
     <Button variant="outlined" onPress={onPress}>
@@ -35,10 +36,11 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
         <TextWithCode text={hint} />
       </p>
       {logs.length > 0 && <pre>{logs.join('\n')}</pre>}
+      {error.kind === undefined && renderButton(t('editor.retry'), () => void runAndShowDraft(app))}
       {line !== undefined &&
         renderButton(t('editor.goToLine', { line }), () => onGoToLine(line, column))}
       {event !== undefined &&
-        renderButton(t('editor.goToEvent', { time }), () => controls.seekUs(us))}
+        renderButton(t('editor.goToEvent', { time }), () => app.controls.seekUs(us))}
     </div>
   );
 }
