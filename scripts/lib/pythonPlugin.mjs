@@ -55,6 +55,7 @@ export function createPythonPlugin({ omitsFile = false } = {}) {
   return {
     name: 'conclave:python',
     enforce: 'pre',
+    config: () => ({ assetsInclude: /\/python\.bin$/ }),
     buildStart() {
       // Runs beside the rest of the build. `load` awaits the same promise, and reports the error.
       if (this.environment.mode === 'build') ensurePython().catch(() => {});
