@@ -3,17 +3,18 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { PositionEncoding, Workspace } from '@astral-sh/ruff-wasm-nodejs';
 import { ROOT } from './lib/project.mjs';
+import { GUEST_FILES } from './lib/python/buildPython.mjs';
 
 const RULES = ['E', 'F', 'W', 'B'];
+
+/** @param {string} path */
+const readFile = (path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') });
 
 /** @param {string} folder */
 const readPythonFiles = (folder) =>
   readdirSync(join(ROOT, folder))
     .filter((name) => /\.pyi?$/.test(name))
-    .map((name) => ({
-      path: `${folder}/${name}`,
-      text: readFileSync(join(ROOT, folder, name), 'utf8'),
-    }));
+    .map((name) => readFile(`${folder}/${name}`));
 
 /**
  * @param {readonly { path: string, text: string }[]} files
@@ -36,7 +37,7 @@ const problems = [
   ...readPythonFiles('examples/programs').flatMap((file) =>
     lint([file], { lint: { select: RULES } }),
   ),
-  ...lint(readPythonFiles('src/programs/python').reverse(), {
+  ...lint(GUEST_FILES.map(readFile), {
     // Each file has its own docstring and imports, and the guest defines a name after the functions that use it.
     lint: { select: [...RULES, 'ANN'], ignore: ['E402', 'E721', 'B018'] },
   }),

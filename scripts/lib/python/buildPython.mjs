@@ -5,8 +5,8 @@ import { bootPython } from './bootPython.mjs';
 import { meterBinary } from './meterBinary.mjs';
 
 /** In the order in which they run. */
-const GUEST_FILES = ['Modules', 'Values', 'TopLevel', 'Logging', 'Runtime'].map(
-  (name) => new URL(`../../../src/programs/python/guest${name}.py`, import.meta.url),
+export const GUEST_FILES = ['Modules', 'Values', 'TopLevel', 'Logging', 'Runtime'].map(
+  (name) => `src/programs/python/guest${name}.py`,
 );
 
 /** @param {string} name */
@@ -17,7 +17,9 @@ const readPackageFile = (name) =>
 export async function buildPython() {
   const binary = readPackageFile('pyodide.asm.wasm');
   const module = await WebAssembly.compile(binary);
-  const guest = GUEST_FILES.map((file) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n'));
+  const guest = GUEST_FILES.map((file) =>
+    readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n'),
+  );
   const { image, unusedAddress } = bootPython(module, readPackageFile('python_stdlib.zip'), guest);
   return { wasm: meterBinary(binary, WebAssembly.Module.imports(module), unusedAddress), image };
 }

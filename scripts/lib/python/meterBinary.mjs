@@ -101,7 +101,10 @@ function rewriteBodies(binary, replace) {
     if (state === State.BEGIN_SECTION && result.id !== SectionCode.Code) reader.skipSection();
     if (state === State.BEGIN_FUNCTION_BODY) {
       // The first body follows the section's count, and each starts with its size.
-      [, copied] = readUnsigned(binary, bodies.length === 0 ? readUnsigned(binary, start)[1] : start);
+      [, copied] = readUnsigned(
+        binary,
+        bodies.length === 0 ? readUnsigned(binary, start)[1] : start,
+      );
       size = 0;
     } else if (state === State.END_FUNCTION_BODY) {
       append(binary.subarray(copied, position));
@@ -171,14 +174,21 @@ export function meterBinary(binary, imports, dirtyMap) {
 
   const functions = imports.filter(({ kind }) => kind === 'function').map(({ name }) => name);
   const firstGlobal = imports.length - functions.length + get(SectionCode.Global).count;
-  const { loop, store, bulk } = createInstructions(firstGlobal, functions.indexOf('_abort_js'), dirtyMap);
+  const { loop, store, bulk } = createInstructions(
+    firstGlobal,
+    functions.indexOf('_abort_js'),
+    dirtyMap,
+  );
   // A call is shorter than the instructions themselves, and needs no new locals.
   /** @type {Map<string, { call: Bytes, type: Bytes, body: Bytes }>} */
   const helpers = new Map();
   /** @type {(key: string, type: number, createCode: () => number[]) => Bytes} */
   const callHelper = (key, type, createCode) => {
     const helper = helpers.get(key) ?? {
-      call: [Op.call, ...encodeUnsigned(functions.length + get(SectionCode.Function).count + helpers.size)],
+      call: [
+        Op.call,
+        ...encodeUnsigned(functions.length + get(SectionCode.Function).count + helpers.size),
+      ],
       type: encodeUnsigned(get(SectionCode.Type).count + type),
       body: prefixLength([0, ...createCode(), Op.end]),
     };
@@ -196,9 +206,18 @@ export function meterBinary(binary, imports, dirtyMap) {
 
   const globals = { fuel: 2 ** 30, dirty_map: dirtyMap, page_bits: PAGE_BITS };
   const added = [...helpers.values()];
-  append(SectionCode.Type, ADDED_TYPES.map((types) => [FUNCTION_TYPE, types.length, ...types, 0]));
-  append(SectionCode.Function, added.map(({ type }) => type));
-  append(SectionCode.Global, Object.values(globals).map((value) => [I32, 1, ...pushConstant(value), Op.end]));
+  append(
+    SectionCode.Type,
+    ADDED_TYPES.map((types) => [FUNCTION_TYPE, types.length, ...types, 0]),
+  );
+  append(
+    SectionCode.Function,
+    added.map(({ type }) => type),
+  );
+  append(
+    SectionCode.Global,
+    Object.values(globals).map((value) => [I32, 1, ...pushConstant(value), Op.end]),
+  );
   set(SectionCode.Code, [...bodies, ...added.map(({ body }) => body)]);
   set(SectionCode.Export, [
     ...listKeptExports(get(SectionCode.Export)),
@@ -209,6 +228,9 @@ export function meterBinary(binary, imports, dirtyMap) {
   for (const id of DROPPED_SECTIONS) sections.delete(id);
   return join([
     binary.subarray(0, 8),
-    ...[...sections].flatMap(([id, { count, entries }]) => [[id], prefixLength(join([encodeUnsigned(count), entries]))]),
+    ...[...sections].flatMap(([id, { count, entries }]) => [
+      [id],
+      prefixLength(join([encodeUnsigned(count), entries])),
+    ]),
   ]);
 }

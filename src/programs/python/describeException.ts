@@ -47,18 +47,39 @@ const OTHER_SPELLINGS: Readonly<Record<string, string>> = {
 };
 
 const HINTS: readonly (readonly [RegExp, string])[] = [
-  [/^can only concatenate str \(not "(int|float)"/, 'To put a number into a text, use an f-string, as in f"node {self.id}".'],
-  [/iterable argument is empty/, 'max() or min() was given nothing to compare. Add default=None, or check for an empty list first.'],
-  [/(^unsupported operand|not supported between).*'NoneType'/, 'One of the values is None. Start it with a number, or handle None first, as in `best is None or value > best`.'],
-  [/^'NoneType' object (is not subscriptable|has no attribute 'get')/, 'The value is None. At the first start, so is `saved`: write saved["term"] if saved else 0.'],
-  [/\bNoneType\b/, 'The value is None. Check `is not None` first, or give the variable another initial value.'],
-  [/takes .* positional arguments? but|missing \d+ required|unexpected keyword/, "Compare the call with the function's parameters. A method's first parameter is self, which the call does not pass."],
+  [
+    /^can only concatenate str \(not "(int|float)"/,
+    'To put a number into a text, use an f-string, as in f"node {self.id}".',
+  ],
+  [
+    /iterable argument is empty/,
+    'max() or min() was given nothing to compare. Add default=None, or check for an empty list first.',
+  ],
+  [
+    /(^unsupported operand|not supported between).*'NoneType'/,
+    'One of the values is None. Start it with a number, or handle None first, as in `best is None or value > best`.',
+  ],
+  [
+    /^'NoneType' object (is not subscriptable|has no attribute 'get')/,
+    'The value is None. At the first start, so is `saved`: write saved["term"] if saved else 0.',
+  ],
+  [
+    /\bNoneType\b/,
+    'The value is None. Check `is not None` first, or give the variable another initial value.',
+  ],
+  [
+    /takes .* positional arguments? but|missing \d+ required|unexpected keyword/,
+    "Compare the call with the function's parameters. A method's first parameter is self, which the call does not pass.",
+  ],
   [/changed size during iteration/, 'Loop over a copy, as in `for one in list(items)`.'],
   [/^'set' object has no attribute 'append'/, 'Call add().'],
   [/^'dict' object has no attribute 'add'/, '{} is an empty dict. For an empty set, write set().'],
   [/^'list' object has no attribute '(add|push)'/, 'Call append().'],
   [/has no attribute/, 'Check the spelling and the type.'],
-  [/^'\w+' object is not callable/, 'Remove the parentheses, or check whether a variable has the same name as a method.'],
+  [
+    /^'\w+' object is not callable/,
+    'Remove the parentheses, or check whether a variable has the same name as a method.',
+  ],
 ];
 
 const suggest = (name: string, names: readonly string[], prefix = ''): string | null => {
@@ -69,7 +90,12 @@ const suggest = (name: string, names: readonly string[], prefix = ''): string | 
   return meant && `Did you mean \`${prefix}${meant}\`?`;
 };
 
-function explainName(name: string, line: string, source: PythonSource, modules: readonly string[]): string {
+function explainName(
+  name: string,
+  line: string,
+  source: PythonSource,
+  modules: readonly string[],
+): string {
   const members = source.listMemberNames();
   if (name === 'self')
     return 'Make self the first parameter of the method, and define the method inside the class.';
@@ -88,7 +114,11 @@ function explainName(name: string, line: string, source: PythonSource, modules: 
   );
 }
 
-function findHint({ name, message, lines: [at] }: Traceback, source: PythonSource, modules: readonly string[]): string {
+function findHint(
+  { name, message, lines: [at] }: Traceback,
+  source: PythonSource,
+  modules: readonly string[],
+): string {
   const line = source.getLineText(at);
   const quoted = /(?:name|attribute|variable) '([^' ]+)'/.exec(message)?.[1] ?? '';
   const members = source.listMemberNames();
@@ -131,8 +161,7 @@ export function describeException(
 ): ProgramErrorDetails {
   const { name, message, lines } = traceback;
   if (name === 'MemoryError') return STOPS.memory;
-  if (name === 'RecursionError')
-    return STOPS.recursion;
+  if (name === 'RecursionError') return STOPS.recursion;
   if (isLoading && /^(Syntax|Indentation|Tab)Error$/.test(name))
     return explainSyntaxError(source, lines[0] ?? 1, `${name}: ${message}`);
   return {

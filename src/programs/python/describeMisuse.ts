@@ -15,8 +15,14 @@ const VALUE_HINT =
 
 /** By the name of the type. */
 const VALUE_HINTS: readonly (readonly [RegExp, string])[] = [
-  [/^(o?dict_\w+|\w*iterator|generator|map|filter|zip|enumerate|reversed)$/, 'Convert it with list().'],
-  [/^(function|partial|method)$/, 'Use a function of the top level, or one that uses no local variable of the method around it.'],
+  [
+    /^(o?dict_\w+|\w*iterator|generator|map|filter|zip|enumerate|reversed)$/,
+    'Convert it with list().',
+  ],
+  [
+    /^(function|partial|method)$/,
+    'Use a function of the top level, or one that uses no local variable of the method around it.',
+  ],
   [/^Random$/, 'Call the functions of the module random. Each node has its own numbers.'],
 ];
 
@@ -137,7 +143,8 @@ export function describeMisuse(
     case 'logging':
       return {
         kind: 'hiddenState',
-        message: 'A handler gives a logger a filter, a formatter or an output that cannot be kept for the next event.',
+        message:
+          'A handler gives a logger a filter, a formatter or an output that cannot be kept for the next event.',
         hint: 'Set up logging at the top level of the file.',
       };
     case 'topLevel':
@@ -167,6 +174,12 @@ export function describeMisuse(
         kind: 'invalidCall',
         message: `${first} to ${second} is not a valid range for a random integer.`,
         hint: 'Pass two integers, with the smaller one first.',
+      };
+    case 'randomState':
+      return {
+        kind: 'invalidCall',
+        message: 'A program cannot read or set the state of the module random.',
+        hint: "Remove the call. The scenario's seed determines the numbers.",
       };
     case 'sleep':
       return { kind: 'async', message: 'A program cannot call time.sleep().', hint: WAIT_HINT };

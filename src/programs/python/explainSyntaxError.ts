@@ -29,7 +29,10 @@ const CAUSES: readonly (readonly [RegExp, Explanation])[] = [
 /** By Python's own message. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^TabError/, 'Indent every line with spaces only.'],
-  [/^IndentationError/, 'Indent the lines of a block by the same number of spaces, and use no tabs.'],
+  [
+    /^IndentationError/,
+    'Indent the lines of a block by the same number of spaces, and use no tabs.',
+  ],
   [/never closed/, 'Add the closing bracket.'],
   [/unterminated/, 'Add the closing quote.'],
   [/expected ':'/, 'Add a colon at the end of the line, before any comment.'],
@@ -45,7 +48,9 @@ function explainLine(source: PythonSource, line: number, text: string): [Explana
     return [['The block after this line is empty.', hint], Number(header)];
   }
   const code = stripStrings(source.getLineText(line));
-  const cause = /Indentation|Tab|unterminated/.test(text) ? undefined : CAUSES.find(([pattern]) => pattern.test(code))?.[1];
+  const cause = /Indentation|Tab|unterminated/.test(text)
+    ? undefined
+    : CAUSES.find(([pattern]) => pattern.test(code))?.[1];
   const hint =
     HINTS.find(([pattern]) => pattern.test(text))?.[1] ??
     'Look for a typo, or a missing bracket or comma, on or before this line.';
@@ -53,10 +58,7 @@ function explainLine(source: PythonSource, line: number, text: string): [Explana
 }
 
 /** After the line of an error, the tree may no longer tell code from strings. */
-function findPastedText(
-  source: PythonSource,
-  lastLine: number,
-): ProgramErrorDetails | null {
+function findPastedText(source: PythonSource, lastLine: number): ProgramErrorDetails | null {
   const isCode = (offset: number): boolean => {
     const node = source.root.resolve(offset, 1);
     const isString =

@@ -25,7 +25,7 @@ function listPassedParameters({ name, decorators }: Method): readonly string[] |
 function checkHandler(source: PythonSource, method: Method): ProgramErrorDetails | null {
   const { name, parameters, hasRest, node } = method;
   const passed = listPassedParameters(method);
-  if (passed === null) return null;
+  if (passed === null || (name === 'on_start' && source.isInHelperClass(node))) return null;
   const line = source.getLine(node);
   if (source.list('yield').some((one) => isInside(one, node)))
     return {
@@ -170,13 +170,19 @@ function findMissingSelf(source: PythonSource): ProgramWarning[] {
 function findMisspelledAttributes(source: PythonSource): ProgramWarning[] {
   const { attributes } = source;
   const count = (name: string): number => attributes.filter((one) => one.name === name).length;
+  // A helper object's attributes are read through other names than `self`.
+  const read = new Set(
+    source
+      .list('PropertyName')
+      .filter(({ parent }) => parent !== null && !isAssigned(parent))
+      .map((node) => source.getText(node)),
+  );
   const established = [
     ...STATUS_NAMES,
     ...attributes.map(({ name }) => name).filter((name) => count(name) > 1),
   ];
   return attributes.flatMap(({ node, name, isAssigned: isWrite }): ProgramWarning[] => {
-    const isUnread = attributes.every((one) => one.name !== name || one.isAssigned);
-    if (!isWrite || !isUnread || STATUS_NAMES.includes(name)) return [];
+    if (!isWrite || read.has(name) || STATUS_NAMES.includes(name)) return [];
     const meant = findClosestWord(
       name,
       established.filter((other) => other !== name),
@@ -202,7 +208,7 @@ function findMisspelledKeys(source: PythonSource): ProgramWarning[] {
     const meant =
       findClosestWord(name.replace(/y$/, 'ies'), missing) ?? findClosestWord(name, missing);
     const isUsed = source.list('PropertyName').some((one) => source.getText(one) === name);
-    if (meant === null || isUsed) return [];
+    if (meant === null || isUsed || source.isInHelperClass(node)) return [];
     const message = `Conclave does not read \`${name}\`, so it is ignored.`;
     return [
       {
@@ -242,7 +248,8 @@ function findIdleStatements(source: PythonSource): ProgramWarning[] {
     const isChanged = /^\.(append|extend|insert|remove|pop|clear)\(/.test(
       source.text.slice(node.to, node.to + 10),
     );
-    if (!isChanged || !['all', 'peers', 'neighbors'].includes(name)) return [];
+    if (!isChanged || source.isInHelperClass(node) || !['all', 'peers', 'neighbors'].includes(name))
+      return [];
     const message = `\`self.${name}\` is read-only, so this change is lost after the event.`;
     return [
       {

@@ -116,7 +116,7 @@ def connect_library() -> None:
     random.getrandbits = random._inst.getrandbits = draw_bits
     random.randint, random.randrange, random.choice = draw_integer, draw_from_range, choose
     random.shuffle, random.sample, random.seed = shuffle, sample, lambda *_, **__: None
-    del random.getstate, random.setstate
+    random.getstate = random.setstate = lambda *_: fail("randomState")
     time.time = time.monotonic = time.perf_counter = read_seconds
     time.sleep = lambda *_: fail("sleep")
     sys.stdout = sys.stderr = Output()

@@ -53,11 +53,10 @@ function stringify(value: unknown, depth = 0, isUnordered = false): string {
     const items = value.map((item) => stringify(item, depth + 1));
     return `[${(isUnordered ? items.sort(compareItems) : items).join(',')}]`;
   }
-  const fields = Object.entries(value)
-    .map(([key, item]) => {
-      if (key === VALUE_TAGS.map) readList(item).forEach(readList);
-      return `${JSON.stringify(key)}:${stringify(item, depth + 1, key === VALUE_TAGS.set)}`;
-    });
+  const fields = Object.entries(value).map(([key, item]) => {
+    if (key === VALUE_TAGS.map) readList(item).forEach(readList);
+    return `${JSON.stringify(key)}:${stringify(item, depth + 1, key === VALUE_TAGS.set)}`;
+  });
   return `{${fields.join(',')}}`;
 }
 
@@ -94,12 +93,20 @@ const readLines = (value: unknown): readonly number[] =>
 export const readAccesses = (text: string): readonly Access[] =>
   parseList(text).map((access) => {
     const [kind, name, lines] = readList(access);
-    return { kind: readText(kind) as Access['kind'], name: readText(name), lines: readLines(lines) };
+    return {
+      kind: readText(kind) as Access['kind'],
+      name: readText(name),
+      lines: readLines(lines),
+    };
   });
 
 function readTraceback(value: unknown): Traceback {
   const [name, message, lines] = readList(value);
-  return { name: readText(name).slice(0, 100), message: readText(message).trim().slice(0, 200), lines: readLines(lines) };
+  return {
+    name: readText(name).slice(0, 100),
+    message: readText(message).trim().slice(0, 200),
+    lines: readLines(lines),
+  };
 }
 
 /** What had happened when a call failed. */
@@ -114,7 +121,9 @@ export interface GuestReport {
 
 /** `text` is null if the guest wrote none. */
 export function readReport(text: string | null): GuestReport {
-  const [misuse = null, traceback = null, isInInit, effects = [], modules = []] = parseList(text ?? '[]');
+  const [misuse = null, traceback = null, isInInit, effects = [], modules = []] = parseList(
+    text ?? '[]',
+  );
   const readDetail = (one: unknown): string | string[] =>
     Array.isArray(one) ? one.map(readText) : String(readArgument(one));
   return {

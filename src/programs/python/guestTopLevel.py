@@ -30,6 +30,18 @@ def is_internal(name: str) -> bool:
     return name[:2] == "__" == name[-2:]
 
 
+def label_constant(name: str, value: object) -> str:
+    """The name of a constant is also what the user sees of it."""
+    if type(value) not in layouts:
+        return value.__name__ if type(value) is FunctionType else name
+    fields = [
+        f"{key}={json.dumps(item) if type(item) is str else item if item is None or type(item) in SCALARS else '...'}"
+        for key, item in get_attributes(value).items()
+    ]
+    text = ", ".join(fields)
+    return f"{type(value).__name__}({text if len(text) <= 60 else '...'})"
+
+
 def watch_variables(variables: object) -> None:
     watched.append(("", lambda: variables, dict(variables), True))
     for name, value in list(variables.items()):
@@ -57,7 +69,7 @@ def watch(name: str, value: object) -> None:
     if hasattr(kind, "__next__") and kind not in layouts and kind is not io.StringIO:
         fail("iterator", name)
     if kind in layouts or kind is object or isinstance(value, (logging.Handler, logging.Filter)) or callable(value):
-        add_constant(name, value)
+        add_constant(label_constant(name, value), value)
     if kind is FunctionType and value.__code__.co_filename == "program":
         watch_function(value)
     elif isinstance(value, (tuple, frozenset)):
@@ -77,7 +89,10 @@ def create_reader(value: object) -> object:
     """Returns a function that copies the contents of a mutable value."""
     if type(value) in layouts:
         return partial(get_attributes, value)
-    for base in (*CONTAINERS, deque, bytearray):
+    if isinstance(value, dict):
+        # Dicts are equal even if their order differs.
+        return lambda: [*value, *value.values()]
+    for base in (list, set, deque, bytearray):
         if isinstance(value, base):
             return partial(base, value)
     if isinstance(value, random.Random):

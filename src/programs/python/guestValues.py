@@ -51,7 +51,10 @@ def get_attributes(value: object) -> dict:
     items = {"": base.copy(value)} if base in CONTAINERS else {}
     if slots:
         items |= {name: getattr(value, name) for name in slots if hasattr(value, name)}
-    return items | getattr(value, "__dict__", {})
+    items |= getattr(value, "__dict__", {})
+    # `Box[int]()` notes its type arguments there.
+    items.pop("__orig_class__", None)
+    return items
 
 
 def tag(kind: str, payload: object) -> dict:

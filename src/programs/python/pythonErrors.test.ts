@@ -24,6 +24,9 @@ describe('a program that would not end', () => {
     ['x = 9**9**9', 'stepLimit', 5],
     ['while True:\n try:\n  while True: pass\n except BaseException: pass', 'stepLimit', 7],
     ['a, b = bytearray(8000000), bytearray(8000000)\nwhile True: a[:] = b', 'stepLimit', 6],
+    ['import re; re.match("(a+)+$", "a" * 50 + "b")', 'stepLimit', 5],
+    ['while True: print("x" * 1000)', 'stepLimit', 5],
+    ['import json; json.loads("[" * 100_000)', 'recursion', 5],
     ['self.on_start(saved)', 'recursion', 5],
     ['a, b = [], []\na.append(a); b.append(b)\na == b', 'recursion', 7],
     ['a = [0]\nwhile True: a = a + a', 'memory', 6],
@@ -32,30 +35,10 @@ describe('a program that would not end', () => {
   ])('%j', (body, kind, line) => expectError(withPythonStart(body), kind, line, /./));
 
   it('is not one with a million iterations, or with the documented recursion', async () => {
-    const body = 'if self.id == 1:\n for i in range(1000000): pass\nself.count(150)';
+    const body = 'if self.id == 1:\n for i in range(1000000): pass\nself.count(900)';
     const source = withPythonStart(body, '', 'def count(self, n): return n and self.count(n - 1)');
     expect(await findProgramError(source)).toBeUndefined();
   });
-});
-
-describe('a program reaches nothing of the host', () => {
-  it.each([
-    ['import js', 'import'],
-    ['__import__("jsffi")', 'import'],
-    ['import uctypes', 'import'],
-    ['import builtins', 'import'],
-    ['open("/etc/hostname")', 'invalidCall'],
-    ['import sys; sys.modules', 'exception'],
-    ['Node.send.__globals__["host"].process', 'exception'],
-  ])('%s', (body, kind) => expectError(withPythonStart(body), kind, 5, /./));
-
-  it('and gets an error of its own if it breaks the guest', () =>
-    expectError(
-      withPythonStart('Node.send.__globals__["effects"] = [5]'),
-      'exception',
-      4,
-      /own functions/,
-    ));
 });
 
 describe('a mistake in a handler', () => {
@@ -66,13 +49,16 @@ describe('a mistake in a handler', () => {
     ['self.setTimer("tick", 1)', 'exception', /Did you mean `self.set_timer`/],
     ['self.done = true', 'exception', /Write True/],
     ['max([])', 'exception', /default=None/],
-    ['Maybe = int | None', 'exception', /typing\.Optional/],
-    ['self.__dict__.update(term=1)', 'exception', /setattr/],
     ['self.send(type="PING")', 'invalidCall', /too few arguments/],
-    ['1 < self.leader', 'exception', /types for <: .*handle None first/],
+    ['1 < self.leader', 'exception', /'<' not supported.*handle None first/],
     ['saved["term"]', 'exception', /if saved else/],
     ['self.id = 5', 'invalidState', /`self.id` belongs to Conclave/],
-    ['self.log = []', 'invalidState', /another name/],
+    ['self.send = []', 'invalidState', /another name/],
+    ['self.log.append(1)', 'exception', /Set self\.log in on_start/],
+    ['self.later = lambda: saved', 'notJson', /`self.later`.*function of the top level/],
+    ['self.vote = type("Vote", (), {})()', 'definition', /`self.vote`.*Move the class/],
+    ['self.broadcast("PING", n=self)', 'notJson', /Send self\.id/],
+    ['try: self.random(2, 1)\nexcept BaseException: pass', 'invalidCall', /not a valid range/],
     ['self.leader = "1"', 'invalidState', /`self.leader` is the string "1".*int\(\)/],
     ['self.role = 3', 'invalidState', /member of an Enum/],
     ['self.seen = {1: 2}.keys()', 'notJson', /`self.seen`.*list\(\)/],
@@ -100,18 +86,21 @@ describe('a mistake in a handler', () => {
     );
   });
 
-  it('keeps the output, and tells __init__ from on_start', async () => {
-    const source = withPythonStart(
-      'pass',
-      '',
-      'def __init__(self):\n print("at", self.id)\n 1 / 0',
-    );
-    expect(await findProgramError(source)).toMatchObject({
-      line: 14,
-      handler: '__init__',
-      logs: ['at 1'],
-    });
-  });
+  it.each(['1 / 0', '[0] * 10**8'])(
+    '%s keeps the output, and tells __init__ from on_start',
+    async (mistake) => {
+      const source = withPythonStart(
+        'pass',
+        '',
+        `def __init__(self):\n print("at", self.id)\n ${mistake}`,
+      );
+      expect(await findProgramError(source)).toMatchObject({
+        line: 14,
+        handler: '__init__',
+        logs: ['at 1'],
+      });
+    },
+  );
 });
 
 describe('a mistake in the definition', () => {
@@ -129,9 +118,20 @@ describe('a mistake in the definition', () => {
     ['pass', 'import threading', '', 'import', 2, /one event at a time.*self\.set_timer/],
     ['Role.LEDER', 'class Role: LEADER = 1', '', 'exception', 5, /Did you mean `LEADER`/],
     ['pass', 'import itertools; ids = itertools.count()', '', 'hiddenState', 2, /start again/],
-    ['dict(Counter([1]))', 'from collections import Counter', '', 'exception', 5, /\.items\(\)/],
+    [
+      'add(1)',
+      'def add(one, seen=[]): seen.append(one)',
+      '',
+      'hiddenState',
+      2,
+      /default argument `seen`/,
+    ],
+    ['add()', 'add = (lambda seen: lambda: seen.append(1))([])', '', 'hiddenState', 2, /`seen`/],
+    ['BOX.n = 1', 'BOX = type("Box", (), {})()', '', 'hiddenState', 2, /`BOX`/],
+    ['D[1] = D.pop(1)', 'D = {1: 0, 2: 0}', '', 'hiddenState', 2, /`D`/],
+    ['R.random()', 'import random; R = random.Random(1)', '', 'hiddenState', 2, /`R`/],
+    ['pass', 'import datetime; datetime.datetime.now()', '', 'hiddenState', 2, /reads the clock/],
     ['pass', 'import socket', '', 'import', 2, /self\.send/],
-    ['pass', 'from dataclasses import dataclass', '', 'import', 2, /Use a dict/],
     ['pass', 'from conclave import on_mesage', '', 'import', 2, /Did you mean `on_message`/],
     ['pass', 'class Other(Node): pass', '', 'definition', undefined, /several subclasses/],
     [
@@ -154,8 +154,6 @@ describe('a mistake in the definition', () => {
 
 describe('the check while typing', () => {
   it.each([
-    ['match saved:\n case 1: pass', 5, /no `match` statement. Write if/],
-    ['x = 1, *self.peers', 5, /in parentheses/],
     ['x = [*self.peers, 1\nself.y = 2', 5, /never closed/],
     ['if self.id = 1: pass', 5, /write ==/],
     ['if self.id == 1\n pass', 5, /colon/],
@@ -201,6 +199,17 @@ describe('the check while typing', () => {
     ['print(peers)', '', 'def reset(self): global peers; peers = []'],
   ])('does not ask for self in %s %s %s', async (body, top, members) => {
     const checked = await checkPython(withPythonStart(body, top, members));
+    expect(checked).toEqual({ error: null, warnings: [] });
+  });
+
+  it('does not take a helper object for the node', async () => {
+    const top = `class Tally:
+    heartbeat = 50
+    def on_start(self):
+        self.peers, self.votes = [], 0
+        self.voter = self.votes
+        self.peers.append(1)`;
+    const checked = await checkPython(withPythonStart('print(Tally().voter)', top));
     expect(checked).toEqual({ error: null, warnings: [] });
   });
 

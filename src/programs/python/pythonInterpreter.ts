@@ -21,11 +21,7 @@ import type {
 import { PROGRAM_LIMITS } from '../limits';
 import { CPython } from './cpython';
 import type { HostValues, Stop } from './cpython';
-import {
-  STOPS,
-  describeException,
-  describeFieldMismatch,
-} from './describeException';
+import { STOPS, describeException, describeFieldMismatch } from './describeException';
 import { describeMisuse, findMisusedVariable } from './describeMisuse';
 import { findSourceError, findSourceWarnings } from './findSourceMistakes';
 import { readAccesses, readDeclarations, readEventReply, readReport } from './guestReplies';
@@ -65,7 +61,12 @@ class EventValues implements HostValues {
   }
 }
 
-function readFailure(stop: Stop, logs: readonly string[], source: PythonSource, isLoading: boolean): Failure {
+function readFailure(
+  stop: Stop,
+  logs: readonly string[],
+  source: PythonSource,
+  isLoading: boolean,
+): Failure {
   const report = readReport(stop.report);
   const { misuse, traceback, modules } = report;
   const [line] = (traceback ?? stop).lines;
@@ -100,7 +101,10 @@ class PythonInterpreter implements Interpreter {
   run(event: ProgramEvent): EventReply {
     const reply = this.call(null, event);
     if (typeof reply === 'string') return readEventReply(reply, this.machine.logs);
-    const variable = reply.misuse === null || reply.details.line !== undefined ? undefined : findMisusedVariable(reply.misuse);
+    const variable =
+      reply.misuse === null || reply.details.line !== undefined
+        ? undefined
+        : findMisusedVariable(reply.misuse);
     const work = { ...this.lastWork };
     const position = variable === undefined ? getPosition(reply) : this.locate(event, variable);
     Object.assign(this.lastWork, work);
@@ -139,8 +143,7 @@ class PythonInterpreter implements Interpreter {
     { traceback }: Failure,
   ): ProgramErrorDetails | null {
     const method = this.methods.get(site.handler ?? '');
-    if (traceback?.name !== 'TypeError' || traceback.lines.length > 0 || !method)
-      return null;
+    if (traceback?.name !== 'TypeError' || traceback.lines.length > 0 || !method) return null;
     const message = (JSON.parse(`[${input}]`) as Json[])[8];
     if (message === undefined) return null;
     const { type, ...fields } = message as { type: string; body?: object };
@@ -155,7 +158,9 @@ class PythonInterpreter implements Interpreter {
       const reply = machine.call('step', `[${JSON.stringify(mode)},${input}]`);
       lastWork.characters = typeof reply === 'string' ? reply.length : 0;
       lastWork.ticks = machine.ticks > FREE_TICKS ? machine.ticks : 0;
-      return typeof reply === 'string' ? reply : readFailure(reply, machine.logs, this.source, false);
+      return typeof reply === 'string'
+        ? reply
+        : readFailure(reply, machine.logs, this.source, false);
     });
   }
 }
@@ -174,7 +179,9 @@ function loadOrThrow(
   entry: 'load' | 'check_syntax',
   source: PythonSource,
 ): string {
-  const reply = monitorCall({}, () => machine.call(entry, JSON.stringify([source.text, PROGRAM_LIMITS])));
+  const reply = monitorCall({}, () =>
+    machine.call(entry, JSON.stringify([source.text, PROGRAM_LIMITS])),
+  );
   if (typeof reply === 'string') return reply;
   throw new ProgramError(readFailure(reply, [], source, true).details);
 }
@@ -184,9 +191,7 @@ export async function loadPython(text: string): Promise<Interpreter> {
   const source = parseSource(text);
   const values = new EventValues();
   const machine = await CPython.create(values);
-  const { marked, ...declarations } = readDeclarations(
-    loadOrThrow(machine, 'load', source),
-  );
+  const { marked, ...declarations } = readDeclarations(loadOrThrow(machine, 'load', source));
   const error = findSourceError(source);
   if (error !== null) throw new ProgramError(error);
   machine.memory.save();
@@ -230,7 +235,10 @@ export async function loadPython(text: string): Promise<Interpreter> {
     message: 'Output from the top level is not shown, because it belongs to no event.',
     hint: 'Print from on_start instead.',
   };
-  const warnings = mergeWarnings([...findSourceWarnings(source), ...(machine.logs.length > 0 ? [output] : [])]);
+  const warnings = mergeWarnings([
+    ...findSourceWarnings(source),
+    ...(machine.logs.length > 0 ? [output] : []),
+  ]);
   return new PythonInterpreter(machine, values, source, methods, declared, warnings);
 }
 

@@ -87,12 +87,19 @@ export class PythonMemory {
 
   private restoreRange(start: number, end: number): void {
     const { bytes, marks, markWords, saved, savedPages, pageBits } = this;
-    for (let word = start >>> (pageBits + 2), last = (end - 1) >>> (pageBits + 2); word <= last; word++) {
+    for (
+      let word = start >>> (pageBits + 2), last = (end - 1) >>> (pageBits + 2);
+      word <= last;
+      word++
+    ) {
       if (markWords[word] === 0) continue;
       for (let page = 4 * word; page < 4 * word + 4; page++) {
         if (marks[page] === 0) continue;
         const at = page << pageBits;
-        bytes.set((savedPages[page] ??= saved.subarray(at, at + (1 << pageBits) + OVERLAP_BYTES)), at);
+        bytes.set(
+          (savedPages[page] ??= saved.subarray(at, at + (1 << pageBits) + OVERLAP_BYTES)),
+          at,
+        );
       }
       markWords[word] = 0;
     }

@@ -4,8 +4,11 @@
  * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
+import { ENGINE_VERSION } from '../../engine/types/runSpec';
 import { translateApiNames } from '../../lib/programs/programApiNames';
 import { findLanguage } from '../../lib/programs/programLanguage';
+import { formatProgramValue } from '../../lib/programs/programValues';
+import { hasDifferentVersions } from '../../scenario/versions/simulatorVersions';
 import { getProgramHandlers, getProgramOutput } from '../../session/programEventDetails';
 import type { Session } from '../../session/types';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../examples';
@@ -136,13 +139,119 @@ print(sorted({"a": 0, **{"a": 1, "b": 1}, "b": [*a]}.items()))`;
 
 it('gives equal states the same JSON, and sorts stably', async () => {
   const body = `ids = [17, 1, 9, 33, 2][:: 1 if self.id == 1 else -1]
-self.seen, self.by_id = set(ids), {one: 0 for one in ids}
+self.seen, self.by_id = set(ids), {one: 0 for one in sorted(ids)}
 print(sorted("bB aA bC aD".split(), key=lambda word: word[0], reverse=True))`;
   const run = await runProgram(withPythonStart(body), { nodes: 2 });
   const [first, second] = ['n1', 'n2'].map((id) => run.world.node(id).state);
   expect(first).toMatchObject({ json: expect.stringContaining('{"@Set":[1,2,9,17,33]}') });
   expect(second).toMatchObject({ json: (first as unknown as { json: string }).json });
   expect(listOutput(run)[0]).toBe("['bB', 'bC', 'aA', 'aD']");
+});
+
+const CLASSES = `import json, logging
+from collections import *
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import Enum, Flag
+class Kind(str, Enum):
+    VOTE = "vote"
+Right = Flag("Right", "READ WRITE")
+Token = namedtuple("Tok", "origin best")
+@dataclass
+class Vote:
+    term: int
+    by: object = None
+@dataclass(frozen=True, slots=True)
+class Quorum:
+    ids: frozenset
+class Entries(list): pass
+class Mode:
+    def get_id(self): return self.node.id
+IDLE = Mode()`;
+
+/** Runs `first` at the start, and `second` in a later event, which gets `fields` in a message. */
+const runTwoEvents = (first: string, second: string, fields = '') =>
+  runProgram(
+    withPythonStart(
+      `${first}\nself.send(1, "NEXT", ${fields})`,
+      CLASSES,
+      `@on_message("NEXT")\ndef on_next(self, sender, **fields):\n${second.replaceAll(/^/gm, ' ')}`,
+    ),
+    { nodes: 1 },
+  );
+
+it('stores and sends objects and ordered dicts, and shows them as Python does', async () => {
+  const values = [
+    'Vote(term=1, by=Kind.VOTE)',
+    '{9: True, 2: None}',
+    '{"z":1,"a":2}',
+    '{"z": 1, "10": 2, "2": 3}',
+    'deque([1,2], 2)',
+    'OrderedDict({2: 0, 1: 0})',
+    'Entries([Vote(term=2, by=set())])',
+    'Right(3)',
+    'timedelta(0, 1, 0)',
+    'Vote',
+  ].join();
+  const list = `[${values},Token(1, 2),{Quorum(frozenset([1]))},IDLE]`;
+  const run = await runTwoEvents(
+    `self.log = ${list}`,
+    `print(self.log == fields["z"] == ${list}, repr(self.log) == repr(fields["z"]) == repr(${list}), *fields)`,
+    'z=self.log, a=0',
+  );
+  expect(listOutput(run)).toEqual(['True True z a']);
+  expect(formatProgramValue(run.message(0)['z'], 'python')).toBe(
+    `[${values},Tok(1, 2),{Quorum(ids={1})},Mode()]`,
+  );
+});
+
+it.each([
+  ['a whole float becomes an int', 'self.n = 4 / 2', 'print(self.n)', ['2']],
+  ['a shared list becomes two', 'self.a = self.b = []', 'self.a.append(1); print(self.b)', ['[]']],
+  [
+    'a shared object stays one',
+    'self.a = Mode(); self.a.me = self.a; self.b = {self.a}',
+    'print(self.a.me is self.a, self.a in self.b)',
+    ['True True'],
+  ],
+  [
+    'a helper keeps its node',
+    'mode = Mode(); mode.node = self; self.ask = mode.get_id',
+    'print(self.ask())',
+    ['1'],
+  ],
+  ['a lambda is kept', 'self.d = defaultdict(lambda: -1)', 'print(self.d[3])', ['-1']],
+  [
+    'logging keeps its settings',
+    'logging.basicConfig(format="%(name)s: %(message)s"); self.log = logging.getLogger("n1"); self.log.setLevel("INFO")',
+    'self.log.debug("no"); self.log.info("term %d", 2)',
+    ['n1: term 2'],
+  ],
+  [
+    'the language is Python',
+    'self.vote = Vote(2, {1: 0})',
+    'match self.vote:\n case Vote(2, by): print(by.keys() == {1}, end=" ")\nprint(json.dumps([Kind.VOTE, Token(1, 2)._asdict()]))',
+    ['True ["vote", {"origin": 1, "best": 2}]'],
+  ],
+])('in the next event, %s', async (_, first, second, output) => {
+  expect(listOutput(await runTwoEvents(first, second))).toEqual(output);
+});
+
+it('draws the random numbers of 0.3', async () => {
+  const body = `ids = [1, 2, 3, 4, 5]; shuffle(ids)
+print(ids, randint(1, 999), randrange(10, 999, 7), choice(ids), sample(ids, 2), int(uniform(1, 999)))`;
+  const run = await runProgram(withPythonStart(body, 'from random import *'), { nodes: 1 });
+  expect(listOutput(run)).toEqual(['[1, 4, 5, 3, 2] 80 920 2 [4, 3] 620']);
+});
+
+it('notes the version for a Python link of 0.3, but not for a JavaScript one', async () => {
+  const isNoted = async (source: string) =>
+    hasDifferentVersions(
+      { engine: ENGINE_VERSION, algorithm: 2 },
+      (await runProgram(source)).algorithm,
+    );
+  expect(await isNoted(withPythonStart('pass'))).toBe(true);
+  expect(await isNoted(withOnStart(''))).toBe(false);
 });
 
 it('marks the lines of the handler that ran, with Windows line ends too', async () => {

@@ -52,6 +52,7 @@ export class PythonSource {
   /** The targets of assignments in the body of a class. */
   readonly classAttributes: readonly SyntaxNode[];
   private readonly nodesByType = new Map<string, SyntaxNode[]>();
+  private nodeClasses: ReadonlySet<string> | undefined;
 
   /** Parsing never fails. */
   constructor(readonly text: string) {
@@ -105,11 +106,36 @@ export class PythonSource {
     ];
   }
 
-  /** Of several methods with this name, prefers the one that is marked for `event`, and else the last. */
+  /** True inside a class that is neither the node's class nor one of its bases. There, `self` is not the node. */
+  isInHelperClass({ parent }: SyntaxNode): boolean {
+    if (parent === null) return false;
+    if (parent.name !== 'ClassDefinition') return this.isInHelperClass(parent);
+    const names = (this.nodeClasses ??= this.findNodeClasses());
+    return names.size > 1 && !names.has(this.getText(parent.getChild('VariableName')));
+  }
+
+  /** Of several methods with this name, prefers the one that is marked for `event`, and else the node's last. */
   findMethod(name: string, event?: string): Method | undefined {
     const named = this.methods.filter((one) => one.name === name);
     const isMarked = (text: string): boolean => text.replaceAll("'", '"').includes(`"${event}"`);
-    return named.find(({ decorators }) => decorators.some(isMarked)) ?? named.at(-1);
+    return (
+      named.find(({ decorators }) => decorators.some(isMarked)) ??
+      named.findLast(({ node }) => !this.isInHelperClass(node)) ??
+      named.at(-1)
+    );
+  }
+
+  private findNodeClasses(): ReadonlySet<string> {
+    const classes = this.list('ClassDefinition').map((node) => ({
+      name: this.getText(node.getChild('VariableName')),
+      bases: this.getText(node.getChild('ArgList')).match(/\w+/g) ?? [],
+    }));
+    const names = new Set(['Node']);
+    for (const { name, bases } of classes)
+      if (bases.some((base) => names.has(base))) names.add(name);
+    for (const { name, bases } of classes.toReversed())
+      if (names.has(name)) for (const base of bases) names.add(base);
+    return names;
   }
 
   private readMethod(node: SyntaxNode, statement: SyntaxNode): Method {

@@ -78,7 +78,7 @@ export const programEditorTexts = {
   'editor.api.Variables': 'The variables that Conclave reads',
   'editor.api.Class': 'The class',
   'editor.api.intro.python':
-    'Write one subclass of Node. Every node runs the same program. Keep all variables in attributes of self, because globals and class attributes are constants. This is MicroPython: it has no match statement and no dataclasses, and a dict does not keep the order of insertion.',
+    'Write one subclass of Node. Every node runs the same program. Keep all variables in attributes of self, because globals and class attributes are constants. This is Python 3.14, with dataclasses, enums, logging and your own classes.',
   'editor.api.intro.javascript':
     'Write JavaScript or TypeScript. Every node runs the same program. Keep all variables in state, because top-level variables are reset for every event.',
   'editor.api.keys':

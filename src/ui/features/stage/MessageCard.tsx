@@ -9,18 +9,13 @@ import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { createMessagePopoverAnchor } from '../../../drawing/layout/popoverPlacement';
 import type { Point, StageScene } from '../../../drawing/types';
+import { formatMessageField } from '../../../lib/programs/programValues';
 import type { RunView } from '../../../session/types';
 import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { MessageActions } from '../actions/MessageActions';
 import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { Button } from '../../components/Button';
-
-/** Formats arrays and objects as compact JSON. */
-function formatFieldValue(value: unknown, none: string): string {
-  if (value === null || value === undefined) return none;
-  return typeof value === 'object' ? JSON.stringify(value) : String(value);
-}
 
 /**
  * Returns the point halfway between a message's sender and receiver, which anchors the card of a
@@ -101,7 +96,11 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
     [t('stage.card.to'), record.to],
     [t('stage.card.sent'), t('stage.card.ms', { ms: record.sentUs / 1000 })],
     ...fields.map(
-      ([name, value]) => [name, formatFieldValue(value, t('stage.card.none'))] as const,
+      ([name, value]) =>
+        [
+          name,
+          formatMessageField(value ?? t('stage.card.none'), run.algorithm.programLanguage),
+        ] as const,
     ),
   ];
   return (

@@ -5,6 +5,7 @@
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { TranslatablePhrase } from '../../../engine/protocol';
+import { formatMessageField } from '../../../lib/programs/programValues';
 import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { formatCommandEvent } from '../../../session/commands/describeCommand';
 import { isDeadlineEvent } from '../../../session/goals/isDeadlineEvent';
@@ -81,9 +82,8 @@ export function formatMessageFields(
   return Object.entries(run.message(sent))
     .filter(([name]) => name !== 'type')
     .map(([name, value]) => {
-      const isNone = value === null || value === undefined;
-      const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
-      return t('timeline.field', { name, value: isNone ? t('timeline.none') : text });
+      const text = formatMessageField(value ?? t('timeline.none'), run.algorithm.programLanguage);
+      return t('timeline.field', { name, value: text });
     });
 }
 

@@ -1,6 +1,5 @@
 /** Formats state and message values as short text. */
 import type { Json } from '../../../../engine/protocol';
-import { translateTextToPython } from '../../../../diagnosis/translateToPython';
 import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
 import { formatProgramValue, readTaggedValue } from '../../../../lib/programs/programValues';
 
@@ -19,7 +18,7 @@ export const NO_VALUE_TEXT = '–';
 export function formatStateValue(value: unknown, language?: ProgramLanguage): string {
   const text =
     language === 'python' && value !== undefined
-      ? translateTextToPython(formatProgramValue(value))
+      ? formatProgramValue(value, language)
       : formatTopLevel(value as Json);
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text;
 }
