@@ -35,15 +35,14 @@ export class PythonMemory {
     this.dataEnd = exports.__stack_low.value;
     this.heapStart = exports.__stack_high.value;
     this.pageBits = exports.page_bits.value;
-    const heap = image.subarray(this.dataEnd);
-    const size = this.heapStart + heap.length + PROGRAM_LIMITS.memoryMiB * 1024 * 1024;
+    const size = PROGRAM_LIMITS.memoryMiB * 1024 * 1024;
     memory.grow(Math.ceil((size - memory.buffer.byteLength) / WASM_PAGE_BYTES));
     this.bytes = new Uint8Array(memory.buffer);
     this.view = new DataView(memory.buffer);
     this.marks = new Uint8Array(memory.buffer, map.value, this.bytes.length >>> this.pageBits);
     this.markWords = new Int32Array(memory.buffer, map.value, this.marks.length / 4);
     this.bytes.set(image.subarray(0, this.dataEnd));
-    this.bytes.set(heap, this.heapStart);
+    this.bytes.set(image.subarray(this.dataEnd), this.heapStart);
   }
 
   /** Makes the present contents those that `restore` brings back. */

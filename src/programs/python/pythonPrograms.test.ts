@@ -200,7 +200,8 @@ it('stores and sends objects and ordered dicts, and shows them as Python does', 
     'z=self.log, a=0',
   );
   expect(listOutput(run)).toEqual(['True True z a']);
-  expect(formatProgramValue(run.message(0)['z'], 'python')).toBe(
+  const { json } = run.world.node('n1').state as unknown as { json: string };
+  expect(formatProgramValue(JSON.parse(json).log, 'python')).toBe(
     `[${values},Tok(1, 2),{Quorum(ids={1})},Mode()]`,
   );
 });
