@@ -5,7 +5,15 @@
 import './lib/checkNodeVersion.mjs';
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -255,13 +263,20 @@ async function checkPackage(browser, folder) {
   checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), [
     ...PAGE_PACKAGES,
     '@fontsource-variable/figtree',
+    'pyodide',
   ]);
   checkLicenses(join(installed, 'dist/embed.html'), PAGE_PACKAGES);
   checkLicenses(join(installed, 'dist-cli/THIRD-PARTY-LICENSES.txt'), [
     'commander',
     TEXT_FONT,
-    '@micropython/micropython-webassembly-pyscript',
+    'pyodide',
   ]);
+  for (const built of ['dist/assets', 'dist-cli']) {
+    const large = readdirSync(join(installed, built)).filter(
+      (name) => statSync(join(installed, built, name)).size > 4e6,
+    );
+    assert.equal(large.length, 1, `${built} must have one copy of Python`);
+  }
   await checkLibraryAndCli(folder);
   await withServer(folder, [], (url) => checkWebApp(browser, url));
   // Classroom mode, bound to loopback so that the test exposes nothing to the network.
@@ -281,7 +296,9 @@ async function checkSingleFile(browser, folder) {
   const file = ['build', '--mode', 'file', '--outDir', join(folder, 'file')];
   await runOrThrow(process.execPath, [resolveTool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
-  checkLicenses(join(folder, 'file/conclave.html'), PAGE_PACKAGES);
+  checkLicenses(join(folder, 'file/conclave.html'), [...PAGE_PACKAGES, 'pyodide']);
+  const { size } = statSync(join(folder, 'file/conclave.html'));
+  assert.ok(size < 22e6, `The single file has ${size} bytes. Does it contain Python twice?`);
   const fileUrl = pathToFileURL(join(folder, 'file/conclave.html')).href;
   await checkWebApp(browser, fileUrl);
   await runStarters(await browser.newPage(), fileUrl);

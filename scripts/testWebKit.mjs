@@ -7,7 +7,9 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
+import { bundle } from './lib/bundle.mjs';
 import { LOOPBACK, ROOT, buildCliIfStale, buildIfStale } from './lib/project.mjs';
 import { serve } from './lib/staticServer.mjs';
 import { ensureWebKit, waitFor, withWebKitPage } from './lib/webKit.mjs';
@@ -91,22 +93,43 @@ async function chooseCommand(page, name) {
   await click(page, '[role=option]', new RegExp(`^${name}`));
 }
 
-/** @param {Page} page */
-async function checkHash(page) {
+/**
+ * Returns a link to the end of the CLI's run, with its hash.
+ * @param {object} setup
+ */
+function createLink(setup) {
+  const { scenario, made, events, traceHash } = runCli('run', ['run.json', JSON.stringify(setup)]);
+  const content = JSON.stringify({ scenario, made, at: { event: events, hash: traceHash } });
+  return `#s=${deflateRawSync(content).toString('base64url')}`;
+}
+
+/** @type {(setup: object) => (page: Page) => Promise<void>} */
+const createHashCheck = (setup) => async (page) => {
   await find(page, 'a', /Simulate/);
-  // The notification closes by itself, so polling could miss it.
-  const verdict = await page.evaluate(
-    (fragment) =>
-      new Promise((report) => {
-        new MutationObserver(() => {
-          const found = /run (was reproduced exactly|differs)/.exec(document.body.textContent);
-          if (found !== null) report(found[1]);
-        }).observe(document.body, { childList: true, subtree: true });
-        window.location.hash = fragment;
-      }),
-    link,
+  // The notification closes by itself, so polling for it could miss it.
+  await page.evaluate((fragment) => {
+    new MutationObserver(() => {
+      const found = /run (was reproduced exactly|differs)/.exec(document.body.textContent);
+      if (found !== null) Reflect.set(window, 'verdict', found[1]);
+    }).observe(document.body, { childList: true, subtree: true });
+    window.location.hash = fragment;
+  }, createLink(setup));
+  if ('program' in setup) await click(page, 'button', /^Run program/);
+  const verdict = await waitFor('the replay', () =>
+    page.evaluate(() => Reflect.get(window, 'verdict')),
   );
   assert.equal(verdict, 'was reproduced exactly');
+};
+
+/** The golden runs that `compareEngines.mjs` repeats in the other engines. */
+async function listPythonScenarios() {
+  const file = join(ROOT, 'test-results/webkit/programScenarios.mjs');
+  await bundle('src/tests/golden/programScenarios.ts', file);
+  /** @type {typeof import('../src/tests/golden/programScenarios')} */
+  const { GOLDEN_PROGRAM_SCENARIOS } = await import(pathToFileURL(file).href);
+  const found = GOLDEN_PROGRAM_SCENARIOS.filter(({ name }) => name.startsWith('Python'));
+  assert.notEqual(found.length, 0);
+  return found.map((setup) => ({ v: 2, algorithm: 'custom', ...setup }));
 }
 
 /** @param {Page} page */
@@ -197,14 +220,16 @@ if (!(await ensureWebKit())) {
 const cli = await buildCliIfStale();
 const [folder] = process.argv.slice(2);
 if (folder === undefined) await buildIfStale();
-const { scenario, made, events, traceHash } = runCli('run', ['run.json', JSON.stringify(SCENARIO)]);
-const content = JSON.stringify({ scenario, made, at: { event: events, hash: traceHash } });
-const link = `#s=${deflateRawSync(content).toString('base64url')}`;
+const link = createLink(SCENARIO);
 const server = await serve(resolve(folder ?? join(ROOT, 'dist')), { host: LOOPBACK, port: 0 });
 const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
 
 for (const [name, fragment, check] of /** @type {const} */ ([
-  ['a link replays with the same hash', '#teach', checkHash],
+  ['a link replays with the same hash', '#teach', createHashCheck(SCENARIO)],
+  ...(await listPythonScenarios()).map(
+    (setup) =>
+      /** @type {const} */ ([`${setup.name} has the same hash`, '#teach', createHashCheck(setup)]),
+  ),
   ['a failing program gets the same verdicts', '#assignment=ring', checkVerdicts],
   ['a batch runs each seed once', link, checkBatch],
   ['Export opens', link, checkExport],

@@ -55,8 +55,20 @@ test(
         ([path, file]) => `${path} ${createHash('sha256').update(file).digest('hex')}`,
       );
     expect(list(bytes)).toEqual(list(await exportWithCli('examples/homework.json')));
-    expect(list(bytes).join()).not.toMatch(/,sw\.js|Interpreter|paxos|CodePage|TeachPage/);
+    expect(list(bytes).join()).not.toMatch(/,sw\.js|\.bin|Interpreter|paxos|CodePage|TeachPage/);
     expect(bytes.length).toBeLessThan(2_000_000);
+
+    await conclave.dialog.locator('input[type=file]').setInputFiles('examples/assignment.json');
+    await expect(conclave.dialog).toContainText(/The package is about [7-9]\.\d MB/);
+    await conclave.dialog.getByLabel('Students may use Python').uncheck();
+    await expect(conclave.dialog).toContainText(/The package is about 2\.\d MB/);
+    const [, size] = /about (\S+) MB/.exec(await conclave.dialog.innerText())!;
+    const { bytes: lab } = await downloadFile(conclave.button('Download package'));
+    expect(Math.abs(lab.length / 2 ** 20 - Number(size))).toBeLessThan(0.1);
+    expect(list(lab).join()).not.toMatch(/\.bin|pythonInterpreter/);
+    const lms = await launch(page, lab);
+    await expect(lms.button('Python')).toBeDisabled();
+    expect(await lms.submit()).toBe('0');
   },
 );
 

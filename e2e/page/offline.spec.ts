@@ -162,20 +162,21 @@ async function checkManual(conclave: ConclavePage): Promise<void> {
   await expect(heading('Solve an exercise')).toBeVisible();
 }
 
+const findCached = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
+    return (await Promise.all(stores.map((store) => store.keys())))
+      .flat()
+      .map(({ url }) => url)
+      .join();
+  });
+
 test(
   'the manual works offline, and so does Python after its first use',
   FULL,
   async ({ page, site }) => {
     const conclave = await visit(page, site);
-    const findCached = (): Promise<string> =>
-      page.evaluate(async () => {
-        const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
-        return (await Promise.all(stores.map((store) => store.keys())))
-          .flat()
-          .map(({ url }) => url)
-          .join();
-      });
-    expect(await findCached()).not.toContain('pythonInterpreter');
+    expect(await findCached(page)).not.toMatch(/pythonInterpreter|\.bin/);
     const editor = new ProgramEditorPage(page);
     const electLeader = async (id: number): Promise<void> => {
       await editor.run(
@@ -194,5 +195,22 @@ test(
     await electLeader(2);
     await conclave.goToPage('Simulate');
     await test.step('the manual reopens at the same place', () => checkManual(conclave));
+  },
+);
+
+test(
+  'a first visit that starts at a lab keeps Python for offline use',
+  FULL,
+  async ({ page, context, site }) => {
+    const editor = new ProgramEditorPage(page);
+    const slow = { timeout: CACHING_TIMEOUT_MS };
+    await page.goto(`${getSiteUrl(site)}#assignment=ring`);
+    await expect(editor.panel).toContainText('The cluster is running this code.', slow);
+    await expect.poll(() => findCached(page), slow).toMatch(/^(?=.*\.bin)(?=.*CodePage)/);
+    await site.close();
+    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+    await page.reload();
+    await editor.runTests.click();
+    await expect(editor.testSummary).toHaveText(/^\d of 7 tests passed$/, slow);
   },
 );

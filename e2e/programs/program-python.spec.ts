@@ -13,9 +13,9 @@ const SOLUTION = readFileSync(
 test('an assignment is solved in Python, and its link replays', FULL, async ({ page, context }) => {
   const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
   const downloads: string[] = [];
-  page.on('request', (request) => downloads.push(request.url()));
+  context.on('request', (request) => downloads.push(request.url()));
   await editor.openAssignment('ring');
-  expect(downloads.join()).not.toContain('pythonInterpreter');
+  expect(downloads.join()).not.toMatch(/pythonInterpreter|\.bin/);
   await editor.code.press('ControlOrMeta+End');
   await page.keyboard.insertText('// My note');
 
@@ -25,10 +25,10 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await editor.code.press('ControlOrMeta+End');
   await editor.code.press('ArrowUp');
   await editor.code.press('End');
-  await page.keyboard.type('\nmatch sender:\nself.set');
+  await page.keyboard.type('\nif a && b:\nself.set');
   await expect(editor.completion('set_timer')).toBeVisible();
   await expect(editor.code).toContainText(`${' '.repeat(12)}self.set`, { useInnerText: true });
-  await expect(editor.error).toContainText('This Python has no match statement.');
+  await expect(editor.error).toContainText('Python has no');
   await page.keyboard.type('up = self.id');
   await expect(editor.completion('id').first()).toBeVisible();
   // CodeMirror ignores Enter in the first 75 ms of a completion list.
@@ -55,6 +55,10 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await expect(editor.testSummary).toContainText('All 7 tests passed', {
     timeout: 60_000,
   });
+  expect(
+    downloads.filter((url) => url.endsWith('.bin')),
+    'workers share it',
+  ).toHaveLength(1);
 
   const recipient = new ConclavePage(await context.newPage());
   await recipient.page.goto(link);
@@ -81,3 +85,39 @@ test(
     await expect(editor.fileMenu).toHaveText(/\.py$/);
   },
 );
+
+test.describe(() => {
+  test.use({ isolatedContext: true, reducedMotion: 'reduce', tolerated: [/ERR_FAILED/] });
+
+  test(
+    'a failed download can be repeated, and a slow one does not hold up JavaScript',
+    FULL,
+    async ({ page }) => {
+      const editor = new ProgramEditorPage(page);
+      const progress = page.getByRole('progressbar', { name: 'Downloading Python' });
+      const expectRunning = (): Promise<void> =>
+        expect(editor.panel).toContainText('The cluster is running this code.', {
+          timeout: 30_000,
+        });
+      await page.route(/\.bin$/, (route) => route.abort());
+      await page.goto('./#assignment=ring');
+      await expect(editor.error).toContainText('Python could not be downloaded');
+      await editor.runTests.click();
+      await expect(editor.panel.getByRole('tabpanel', { name: 'Tests' })).toContainText(
+        'Python could not be downloaded',
+      );
+
+      let release = (): void => undefined;
+      const held = new Promise<void>((resolve) => (release = resolve));
+      await page.route(/\.bin$/, (route) => held.then(() => route.continue()));
+      await editor.error.getByRole('button', { name: 'Try again' }).click();
+      await expect(progress).toBeVisible();
+      await editor.chooseLanguage('JavaScript');
+      await expectRunning();
+      await editor.chooseLanguage('Python');
+      release();
+      await expectRunning();
+      await expect(progress).toBeHidden();
+    },
+  );
+});

@@ -1,6 +1,8 @@
 /** Third-party license notices. Vite collects them from the packages that a bundle contains, fonts included. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { ROOT } from './project.mjs';
 
 export const LICENSES_FILE = 'THIRD-PARTY-LICENSES.txt';
 
@@ -16,9 +18,12 @@ export function createLicensesPlugin() {
       order: 'post',
       handler(_, bundle) {
         const file = findLicensesFile(Object.values(bundle));
-        file.source = String(file.source)
-          .replace(/^## seedrandom .*\n/m, (heading) => `${heading}\n${readAleaLicense()}`)
-          .replace(/^## @micropython.*\n/m, (heading) => `${heading}\n${getMicroPythonLicense()}`);
+        file.source = String(file.source).replace(
+          /^## seedrandom .*\n/m,
+          (heading) => `${heading}\n${readAleaLicense()}`,
+        );
+        if ([...this.getModuleIds()].some((id) => id.endsWith('pythonFile.ts')))
+          file.source += readPythonLicenses();
       },
     },
   };
@@ -35,9 +40,12 @@ function readAleaLicense() {
   return header.replaceAll(/^\/\/ ?/gm, '');
 }
 
-/** MicroPython's package has no license file either. Its license is the same MIT text, with another holder. */
-const getMicroPythonLicense = () =>
-  readAleaLicense().replace(/^Copyright.*/, 'Copyright (c) 2013-2025 Damien P. George');
+/** Vite does not see this package, which has no license file either. Review the notices when you upgrade it. */
+function readPythonLicenses() {
+  const { version, license } = createRequire(import.meta.url)('pyodide/package.json');
+  const notices = readFileSync(join(ROOT, 'scripts/lib/pythonLicenses.txt'), 'utf8');
+  return `\n## pyodide - ${version} (${license})\n\n${notices}`;
+}
 
 /** @param {readonly import('vite').Rolldown.OutputBundle[string][]} files */
 function findLicensesFile(files) {
