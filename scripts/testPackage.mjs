@@ -124,11 +124,13 @@ export default {
   assert.equal(code, 16);
   assert.match(output, /Line 4, in onStart on n1: The program was stopped/);
   // The library starts its worker thread from the CLI's bundle.
-  const script = `import { testProgram } from 'conclave';
+  const script = `import { run, testProgram } from 'conclave';
 const { tests } = await testProgram('export default { init: () => ({ leader: null }), onStart() {}, onMessage: {} }', 'ring');
-console.log(tests[0].actual);`;
+const program = 'from conclave import Node\\nclass A(Node):\\n def on_start(self, saved): self.leader = 2';
+const { reigns } = await run({ v: 2, algorithm: 'custom', program, nodes: 3, untilMs: 10 });
+console.log(tests[0].actual, 'Python elects', reigns[0].leader);`;
   const tested = await runNode(['--input-type=module', '-e', script], { cwd: folder });
-  assert.match(tested.output, /n1 has no leader/);
+  assert.match(tested.output, /n1 has no leader.*Python elects n2/s);
 }
 
 /**
@@ -297,8 +299,8 @@ async function checkSingleFile(browser, folder) {
   await runOrThrow(process.execPath, [resolveTool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
   checkLicenses(join(folder, 'file/conclave.html'), [...PAGE_PACKAGES, 'pyodide']);
-  const { size } = statSync(join(folder, 'file/conclave.html'));
-  assert.ok(size < 22e6, `The single file has ${size} bytes. Does it contain Python twice?`);
+  const gzipFiles = readFileSync(join(folder, 'file/conclave.html'), 'utf8').match(/base64,H4sI/g);
+  assert.equal(gzipFiles?.length, 1, 'The single file must have one copy of Python');
   const fileUrl = pathToFileURL(join(folder, 'file/conclave.html')).href;
   await checkWebApp(browser, fileUrl);
   await runStarters(await browser.newPage(), fileUrl);

@@ -108,5 +108,5 @@ export async function buildScormPackage(
 export function describePackageSize(bytes: number): string {
   const size = `The package is about ${(bytes / 1024 / 1024).toFixed(1)} MB.`;
   if (bytes <= DEFAULT_UPLOAD_LIMIT_BYTES) return size;
-  return `${size} If your Moodle takes only 2 MB, ask its administrator to raise the limit.`;
+  return `${size} If your Moodle’s upload limit is lower, ask its administrator to raise it.`;
 }
