@@ -82,11 +82,13 @@ const isOverflow = (error: unknown): boolean =>
 
 /** Returns the fields of C's `struct tm`, in UTC. */
 function splitTime(seconds: number): number[] {
+  // oxlint-disable-next-line no-restricted-globals -- This converts the given time, and reads no clock.
   const date = new Date(seconds * 1000);
   const year = date.getUTCFullYear();
-  const day = Math.floor((date.getTime() - Date.UTC(year, 0)) / 86_400_000);
   const time = [date.getUTCSeconds(), date.getUTCMinutes(), date.getUTCHours()];
-  return [...time, date.getUTCDate(), date.getUTCMonth(), year - 1900, date.getUTCDay(), day, 0, 0];
+  const calendar = [date.getUTCDate(), date.getUTCMonth(), year - 1900, date.getUTCDay()];
+  const dayOfYear = (seconds * 1000 - date.setUTCMonth(0, 1)) / 86_400_000;
+  return [...time, ...calendar, dayOfYear, 0, 0];
 }
 
 export class CPython {
