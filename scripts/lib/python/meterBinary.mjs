@@ -26,7 +26,9 @@ const ADDED_TYPES = [...STORED_TYPES.map((type) => [I32, type]), [I32, I32, I32]
 const DROPPED_SECTIONS = [SectionCode.Custom, SectionCode.Data, SectionCode.DataCount];
 /** Those that cpython.ts uses. */
 const KEPT_EXPORTS =
-  /^(memory|malloc|sbrk|__stack_(pointer|low|high)|__indirect_function_table|emscripten_stack_init|PyImport_AddModule|PyObject_(GetAttrString|CallOneArg)|PyUnicode_(FromString|AsUTF8)|PyThreadState_Get|PyUnstable_InterpreterFrame_GetLine)$/;
+  `memory malloc sbrk __stack_pointer __stack_low __stack_high __indirect_function_table
+  emscripten_stack_init PyImport_AddModule PyObject_GetAttrString PyObject_CallOneArg PyUnicode_FromString
+  PyUnicode_AsUTF8 PyThreadState_Get PyUnstable_InterpreterFrame_GetLine`.split(/\s+/);
 
 /** @type {(value: number) => number[]} */
 const encodeUnsigned = (value) =>
@@ -73,7 +75,7 @@ function* listKeptExports({ entries }) {
     const [length, start] = readUnsigned(entries, at);
     const [, end] = readUnsigned(entries, start + length + 1);
     const name = Buffer.from(entries.subarray(start, start + length)).toString();
-    if (KEPT_EXPORTS.test(name)) yield entries.subarray(at, end);
+    if (KEPT_EXPORTS.includes(name)) yield entries.subarray(at, end);
     at = end;
   }
 }

@@ -33,8 +33,8 @@ type ExportedFunction =
 
 const FUEL_PER_TICK = 100_000;
 const MAX_TICKS = 200;
-/** Pays for the host's part of a write. */
-const WRITE_FUEL = 50;
+/** Pays for the host's part of a write, or of reading the time. */
+const HOST_FUEL = 50;
 const MAX_FRAMES = 2000;
 
 /** The file descriptors that `guestModules.py` uses. Whatever is written to another one is output. */
@@ -194,8 +194,12 @@ export class CPython {
   private createImports(): Readonly<Record<string, HostFunction>> {
     const functions: (HostFunction | null)[] = [];
     const readClock = (): number => (this.isInEvent ? this.host.clock() : stop('topLevelClock'));
+    const writeTime = (result: number, time: ArrayBufferView): void => {
+      this.exports.fuel.value -= HOST_FUEL;
+      this.memory.write(result, time);
+    };
     const convertTime: HostFunction = (seconds, result = 0) =>
-      this.memory.write(result, Int32Array.from(splitTime(Number(seconds))));
+      writeTime(result, Int32Array.from(splitTime(Number(seconds))));
     return {
       _abort_js: () => this.refuel(),
       emscripten_resize_heap: () => stop('memory'),
@@ -206,7 +210,7 @@ export class CPython {
       },
       emscripten_date_now: readClock,
       clock_time_get: (_clock, _precision, result = 0) =>
-        this.memory.write(result, BigInt64Array.of(BigInt(Math.round(readClock() * 1000)) * 1000n)),
+        writeTime(result, BigInt64Array.of(BigInt(Math.round(readClock() * 1000)) * 1000n)),
       _localtime_js: convertTime,
       _gmtime_js: convertTime,
       fd_read: (file, vector = 0, _count, result = 0) => {
@@ -221,7 +225,7 @@ export class CPython {
         const vector = count > 1 && memory.readWord(vectors + 4) === 0 ? vectors + 8 : vectors;
         const [start, length] = [memory.readWord(vector), memory.readWord(vector + 4)];
         const text = memory.readText(start, start + length);
-        this.exports.fuel.value -= WRITE_FUEL + (text.length >>> 4);
+        this.exports.fuel.value -= HOST_FUEL + (text.length >>> 4);
         if (file === FILES.report) this.report = text;
         else this.print(text);
         memory.write(result, Int32Array.of(length));

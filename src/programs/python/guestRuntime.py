@@ -126,6 +126,9 @@ class WatchedIds(list):
     def __iter__(self) -> object:
         return (self[index] for index in range(len(self)))
 
+    def __add__(self, other: list) -> list:
+        return self[:] + other
+
     def __radd__(self, other: list) -> list:
         return other + self[:]
 

@@ -25,6 +25,7 @@ describe('a program that would not end', () => {
     ['while True:\n try:\n  while True: pass\n except BaseException: pass', 'stepLimit', 7],
     ['a, b = bytearray(8000000), bytearray(8000000)\nwhile True: a[:] = b', 'stepLimit', 6],
     ['import re; re.match("(a+)+$", "a" * 50 + "b")', 'stepLimit', 5],
+    ['import datetime\nwhile True: datetime.datetime.now()', 'stepLimit', 6],
     ['while True: print("x" * 1000)', 'stepLimit', 5],
     ['import json; json.loads("[" * 100_000)', 'recursion', 5],
     ['self.on_start(saved)', 'recursion', 5],

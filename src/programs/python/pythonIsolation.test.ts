@@ -93,7 +93,7 @@ it('restoring undoes every byte of an event that was stopped', async () => {
   const copy = () =>
     Buffer.concat([
       memory['bytes'].subarray(0, memory['dataEnd']),
-      memory['bytes'].subarray(memory.heapStart, memory['saved'].length),
+      memory['bytes'].subarray(memory.heapStart, memory['savedEnd']),
     ]);
   const before = copy();
   expect(machine.call('step', `[null,${START}]`)).toMatchObject({ reason: 'memory', lines: [5] });

@@ -22,14 +22,14 @@ export class PythonMemory {
   private readonly marks: Uint8Array;
   /** The same marks, for skipping four at a time. */
   private readonly markWords: Int32Array;
-  private saved = new Uint8Array();
-  /** Views of `saved`, because creating one takes longer than copying its page. */
+  private savedEnd = 0;
+  /** Copies of the pages that differ from the image, and views of the image, which are created on first use. */
   private savedPages: (Uint8Array | undefined)[] = [];
 
   /** `image` lacks the C stack. */
   constructor(
     private readonly exports: MemoryExports,
-    image: Uint8Array,
+    private readonly image: Uint8Array,
   ) {
     const { memory, dirty_map: map } = exports;
     this.dataEnd = exports.__stack_low.value;
@@ -45,21 +45,23 @@ export class PythonMemory {
     this.bytes.set(image.subarray(this.dataEnd), this.heapStart);
   }
 
-  /** Makes the present contents those that `restore` brings back. */
+  /** Makes the present contents those that `restore` brings back. Call this only once. */
   save(): void {
-    const { bytes, dataEnd, heapStart } = this;
-    const end = Math.min(Math.max(heapStart, this.exports.sbrk(0)), bytes.length);
-    this.saved = new Uint8Array(end);
-    this.saved.set(bytes.subarray(0, dataEnd));
-    this.saved.set(bytes.subarray(heapStart, end), heapStart);
-    this.savedPages = Array<undefined>((end >>> this.pageBits) + 4).fill(undefined);
+    const { bytes, marks, pageBits, dataEnd, heapStart } = this;
+    const imageEnd = this.image.length + heapStart - dataEnd;
+    this.savedEnd = Math.min(Math.max(heapStart, this.exports.sbrk(0)), bytes.length);
+    this.savedPages = Array.from({ length: (this.savedEnd >>> pageBits) + 4 }, (_, page) => {
+      const [start, end] = [page << pageBits, ((page + 1) << pageBits) + OVERLAP_BYTES];
+      const mayDiffer = marks[page - 1] || marks[page] || marks[page + 1] || end > imageEnd;
+      return mayDiffer ? bytes.slice(start, end) : undefined;
+    });
     this.marks.fill(0);
   }
 
   /** What lies beyond the saved heap becomes unallocated again. */
   restore(): void {
-    this.restoreRange(0, this.dataEnd);
-    this.restoreRange(this.heapStart, this.saved.length);
+    this.restoreRange(0, this.dataEnd, 0);
+    this.restoreRange(this.heapStart, this.savedEnd, this.heapStart - this.dataEnd);
   }
 
   readWord(address: number): number {
@@ -84,8 +86,9 @@ export class PythonMemory {
     return address;
   }
 
-  private restoreRange(start: number, end: number): void {
-    const { bytes, marks, markWords, saved, savedPages, pageBits } = this;
+  /** The range lies `shift` bytes earlier in the image. */
+  private restoreRange(start: number, end: number, shift: number): void {
+    const { bytes, marks, markWords, image, savedPages, pageBits } = this;
     for (
       let word = start >>> (pageBits + 2), last = (end - 1) >>> (pageBits + 2);
       word <= last;
@@ -96,7 +99,10 @@ export class PythonMemory {
         if (marks[page] === 0) continue;
         const at = page << pageBits;
         bytes.set(
-          (savedPages[page] ??= saved.subarray(at, at + (1 << pageBits) + OVERLAP_BYTES)),
+          (savedPages[page] ??= image.subarray(
+            at - shift,
+            at - shift + (1 << pageBits) + OVERLAP_BYTES,
+          )),
           at,
         );
       }
