@@ -64,7 +64,12 @@ function getCurrentVersions(): GoldenFile['made'] {
   const algorithms = [...specs.values()].map(({ algorithm }) => algorithm);
   return {
     engine: ENGINE_VERSION,
-    ...Object.fromEntries(algorithms.map(({ id, version }) => [id, version])),
+    ...Object.fromEntries(
+      algorithms.map(({ id, version, programLanguage }) => [
+        programLanguage === 'python' ? `${id} in Python` : id,
+        version,
+      ]),
+    ),
     ...Object.fromEntries(
       algorithms.flatMap(({ workload }) => (workload ? [[workload.id, workload.version]] : [])),
     ),
