@@ -110,6 +110,23 @@ class Echo(Node):
   );
 });
 
+it('a term that is saved in a dataclass, but not loaded, is blamed on on_start', async () => {
+  const program = PYTHON_EXAMPLES['raft-election']
+    .replace(
+      'class Raft',
+      'import dataclasses\nDisk = dataclasses.make_dataclass("Disk", ["term", "vote"])\n$&',
+    )
+    .replace(/self\.persist\(.*\)/, 'self.persist(Disk(self.term, self.voted_for))')
+    .replace('saved["term"] if saved else 0', '0')
+    .replace('saved["voted_for"]', 'saved.vote');
+  const assignment = getAssignment('raft-election');
+  const test = assignment.tests.findIndex(({ name }) => name === 'Crashes and restarts');
+  const result = await runAssignmentTest({ assignment, program, test });
+  const line = program.split('\n').findIndex((text) => text.includes('self.term = 0')) + 1;
+  expect(result).toMatchObject({ cause: { line } });
+  expect(JSON.stringify(result)).toMatch(/the disk held Disk\(term=1, vote=\d\)/);
+});
+
 it('a lost term is explained if `term` is a property', async () => {
   const program = PYTHON_EXAMPLES['raft-election']
     .replaceAll('self.term', 'self.current')

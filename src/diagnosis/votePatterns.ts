@@ -1,4 +1,5 @@
 /** Patterns behind two leaders in one term, and behind a term or a vote that a restart lost. */
+import { VALUE_TAGS, readTaggedValue } from '../lib/programs/programValues';
 import type { NodeId } from '../engine/protocol';
 import { readAnswer } from '../programs/programPresentation';
 import { listTallies } from './counting';
@@ -77,6 +78,13 @@ function describeLoss(restart: HandlerCall, name: string): Clause {
   return clause`${nameNode(restart)} restarted in ${restart}, where ${nameVariable(name)} went from ${formatValue(restart.before.get(name))} to ${nameValue(restart, name)}: ${disk}.${unfinished}`;
 }
 
+/** A Python tuple is read as a list, and a dataclass as its fields. */
+function readDisk(saved: string): unknown {
+  const disk: unknown = JSON.parse(saved || 'null');
+  const tagged = readTaggedValue(disk);
+  return tagged?.[0] === VALUE_TAGS.python ? tagged[1][1] : disk;
+}
+
 /** True if the disk held these values of the call, so that the mistake is in loading them. */
 function wasSaved(
   call: HandlerCall,
@@ -85,7 +93,7 @@ function wasSaved(
 ): boolean {
   if (trigger.kind !== 'restart' || trigger.saved === '' || call.persisted === undefined)
     return false;
-  const saved: unknown[] = Object.values(JSON.parse(trigger.saved) ?? {});
+  const saved: unknown[] = Object.values(readDisk(trigger.saved) ?? {});
   const count = (list: readonly unknown[], value: unknown): number =>
     list.filter((one) => one === value).length;
   return values.every((value) => count(saved, value) >= count(values, value));
@@ -189,7 +197,7 @@ export function findLostTerm(call: HandlerCall): Finding | null {
   if (!change || name === undefined) return null;
   // A saved vote may equal the term by chance, so the key must match too, if there are keys.
   const saved = call.trigger.kind === 'restart' ? call.trigger.saved : '';
-  const disk: unknown = JSON.parse(saved || 'null');
+  const disk = readDisk(saved);
   const isSaved = Array.isArray(disk)
     ? wasSaved(change, call, [change.term]) &&
       call.previous?.findLast((one) => one.persisted !== undefined)?.persisted === saved
