@@ -24,6 +24,12 @@ const listInputs = () => [
   ...['scripts/lib/python', 'src/programs/python'].flatMap(listSources),
 ];
 
+function hashInputs() {
+  const hash = createHash('sha256');
+  for (const file of listInputs()) hash.update(readFileSync(file));
+  return hash.digest('hex').slice(0, 16);
+}
+
 /** @param {string} key */
 async function buildIfMissing(key) {
   const folder = join(CACHE, key);
@@ -40,9 +46,7 @@ let latest;
 
 /** Resolves to the folder that `packPython.mjs` has filled. */
 function ensurePython() {
-  const hash = createHash('sha256');
-  for (const file of listInputs()) hash.update(readFileSync(file));
-  const key = hash.digest('hex').slice(0, 16);
+  const key = hashInputs();
   if (latest?.key !== key) latest = { key, folder: buildIfMissing(key) };
   return latest.folder;
 }
@@ -60,6 +64,8 @@ export function createPythonPlugin({ omitsFile = false } = {}) {
       // Runs beside the rest of the build. `load` awaits the same promise, and reports the error.
       if (this.environment.mode === 'build') ensurePython().catch(() => {});
     },
+    // Stored test reports hold until the worker's name changes, so the name must cover Python too.
+    augmentChunkHash: ({ isEntry }) => (omitsFile && isEntry ? hashInputs() : undefined),
     load: {
       filter: { id: /[\\/]python[\\/]pythonFile\.ts$/ },
       async handler() {
