@@ -212,6 +212,8 @@ def create_decorator(kind: str) -> object:
 
 def find_program(classes: list) -> type:
     nodes = [one for one in classes if issubclass(one, Node)]
+    # `@dataclass(slots=True)` replaces a class with a copy, which has the same parameters.
+    nodes = {vars(one).get("__dataclass_params__", one): one for one in nodes}.values()
     leaves = [one for one in nodes if not any(one in other.__bases__ for other in nodes)]
     if len(leaves) != 1:
         fail("classes", ", ".join([one.__name__ for one in leaves]))
@@ -341,6 +343,8 @@ def step(text: str) -> str:
     return to_json(create_reply(node.__dict__) if accesses is None else accesses)
 
 
+# A program may keep `self.send` or `logger.info` as a callback.
+add_methods(Node, logging.Logger, logging.LoggerAdapter)
 vars(sys.modules["conclave"]).update(Node=Node, on_message=create_decorator("onMessage"), on_timer=create_decorator("onTimer"))
 # A collection would visit every object. Restoring the memory frees an event's cycles.
 gc.collect()

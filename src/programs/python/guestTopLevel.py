@@ -63,7 +63,7 @@ def watch_function(function: FunctionType) -> None:
 
 def watch(name: str, value: object) -> None:
     kind = type(value)
-    if kind in SCALARS or id(value) in visited or isinstance(value, (type, Enum, Output)):
+    if kind in SCALARS or id(value) in visited or value is sys.stdin or isinstance(value, (type, Enum, Output)):
         return
     visited[id(value)] = value
     if hasattr(kind, "__next__") and kind not in layouts and kind is not io.StringIO:

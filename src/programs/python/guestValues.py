@@ -45,6 +45,13 @@ def add_class(kind: type) -> None:
         layouts[kind] = base, {name: slot for name, slot in members if type(slot) is MemberDescriptorType}
 
 
+def add_methods(*classes: type) -> None:
+    for kind in classes:
+        for name, method in vars(kind).items():
+            if type(method) is FunctionType and name[0] != "_":
+                add_constant(name, method)
+
+
 def get_attributes(value: object) -> dict:
     """The items of a subclass of a container have the empty name."""
     base, slots = layouts[type(value)]
@@ -119,10 +126,11 @@ def encode(value: object, path: tuple, depth: int) -> object:
 
 def name_callable(value: object, path: tuple) -> str:
     """A function that a handler has created is stored by its code, if it consists of nothing else."""
-    if id(value) not in constant_names and type(value) is FunctionType:
+    kind = type(value)
+    if id(value) not in constant_names and kind is FunctionType:
         if not (value.__closure__ or value.__defaults__ or value.__kwdefaults__ or vars(value)):
             value = value.__code__
-    return constant_names.get(id(value)) or fail("value", path, type(value).__name__)
+    return constant_names.get(id(value)) or fail("value", path, kind.__name__)
 
 
 def encode_instance(value: object, path: tuple, depth: int) -> dict:
@@ -247,5 +255,6 @@ def decode_instance(kind: type, attributes: dict | None, number: int | None) -> 
 
 
 add_constant("None", None)
+add_constant("print", print)
 for built_in in (int, float, bool, str, tuple, frozenset, Counter, min, max, logging.getLogger, *CONTAINERS, *ARGUMENTS, *layouts):
     add_constant(built_in.__name__, built_in)

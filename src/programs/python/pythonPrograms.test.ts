@@ -221,6 +221,12 @@ it.each([
     'print(self.ask())',
     ['1'],
   ],
+  [
+    'the API, a logger and print serve as callbacks',
+    'self.link = Mode(); self.link.send = self.send; self.outputs = [self.log, print, logging.getLogger("n1").error]',
+    'for output in self.outputs: output(self.link.send == self.send)',
+    ['True', 'True', 'True'],
+  ],
   ['a lambda is kept', 'self.d = defaultdict(lambda: -1)', 'print(self.d[3])', ['-1']],
   [
     'logging keeps its settings',
@@ -236,6 +242,14 @@ it.each([
   ],
 ])('in the next event, %s', async (_, first, second, output) => {
   expect(listOutput(await runTwoEvents(first, second))).toEqual(output);
+});
+
+it.each([
+  ['be a dataclass with slots', 'import dataclasses\n@dataclasses.dataclass(slots=True)'],
+  ['import all of sys', 'from sys import *'],
+])('a program may %s', async (_, top) => {
+  const source = withPythonStart('self.term += 1; print(self.term)', top, 'term: int = 4');
+  expect(listOutput(await runProgram(source, { nodes: 1 }))).toEqual(['5']);
 });
 
 it('draws the random numbers of 0.3', async () => {
