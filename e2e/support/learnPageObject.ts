@@ -22,7 +22,7 @@ export class LearnPage {
   }
 
   unit(title: string): Locator {
-    return this.main.getByRole('heading', { level: 2, name: title }).getByRole('button');
+    return this.main.getByRole('heading', { level: 3, name: title }).getByRole('button');
   }
 
   /** `name` is the kind and the title, such as "Lesson: The Bully algorithm". */
