@@ -20,14 +20,20 @@ function describeNodes(goal: EventCondition | StateCondition, taskText: string):
   return nodes.map((id) => formatNode(id)).join(' or ');
 }
 
-function describeEvent(run: RunView, goal: EventCondition, who: string | null): string {
+/** A rule that has yet to be applied is not named, because that would be the solution. */
+function describeEvent(
+  run: RunView,
+  goal: EventCondition,
+  who: string | null,
+  isMet: boolean,
+): string {
   const { when, type = 'a message', nth = 1, afterMs } = goal;
   const { any, does } = EVENT_CONDITIONS[when];
   const rule = run.algorithm.rules.find(({ id }) => id === goal.rule);
   const event = who && does ? `${who} ${does}` : any;
   return [
     rule
-      ? `${who ?? 'a node'} applies the rule “${rule.group}” (${rule.id})`
+      ? `${who ?? 'a node'} ${isMet ? `applies the rule “${rule.group}”` : 'does something else'}`
       : event.replace(/\{\{type\}\}|a message/, () => type),
     ...(nth > 1 ? [`${nth} times`] : []),
     ...(afterMs === undefined ? [] : [`no earlier than ${formatRunDuration(run, afterMs)}`]),
@@ -48,20 +54,21 @@ function describeMetric(run: RunView, { figure, atLeast, atMost }: MetricGoal): 
 }
 
 export function describeUnmetGoal(run: RunView, unmet: UnmetGoal, taskText: string): string {
-  const describe = (goal: Goal): string => {
-    if ('all' in goal) return goal.all.map(describe).join(' and ');
-    if ('any' in goal) return goal.any.map(describe).join(', or ');
-    if ('then' in goal) return goal.then.map(describe).join(' and then ');
-    if ('not' in goal) return `it is not the case that ${describe(goal.not)}`;
+  const describe = (goal: Goal, isMet: boolean): string => {
+    const describePart = (part: Goal): string => describe(part, isMet);
+    if ('all' in goal) return goal.all.map(describePart).join(' and ');
+    if ('any' in goal) return goal.any.map(describePart).join(', or ');
+    if ('then' in goal) return goal.then.map(describePart).join(' and then ');
+    if ('not' in goal) return `it is not the case that ${describe(goal.not, true)}`;
     if ('figure' in goal) return describeMetric(run, goal);
     const who = describeNodes(goal, taskText);
-    if (!isDurationGoal(goal)) return describeEvent(run, goal, who);
+    if (!isDurationGoal(goal)) return describeEvent(run, goal, who, isMet);
     const { any, does } = CLUSTER_STATE_CONDITIONS[goal.when];
     return `${who && does ? `${who} ${does}` : any} for ${formatRunDuration(run, goal.forMs)}`;
   };
   const { goal, after } = unmet;
-  const order = after === undefined ? '' : ` after ${describe(after)}`;
+  const order = after === undefined ? '' : ` after ${describe(after, true)}`;
   return 'not' in goal
-    ? `The goal is missed because ${describe(goal.not)}${order}.`
-    : `The goal requires that ${describe(goal)}${order}.`;
+    ? `The goal is missed because ${describe(goal.not, true)}${order}.`
+    : `The goal requires that ${describe(goal, false)}${order}.`;
 }

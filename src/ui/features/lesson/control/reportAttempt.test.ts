@@ -49,7 +49,7 @@ it('reports at once that a crash is not a graceful handover', async () => {
   );
   expect([verdict, session.frontier.us]).toEqual(['failed', 990_000]);
   expect(details).toMatchInlineSnapshot(
-    `"n5 will become the leader 643 ms after your last action. The goal requires that a node applies the rule “To resign” (RS1)."`,
+    `"n5 will become the leader 643 ms after your last action. The goal requires that a node does something else."`,
   );
   seekSessionToPosition(session, ahead!);
   const { leader, fromUs } = session.leadershipPeriods.at(-1)!;
