@@ -103,7 +103,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', FULL, as
   await expect(scenes.last()).toHaveAccessibleName('2: Raft');
 
   await editor.editScene(2, 'Raft');
-  await expect(editor.setEnd).toBeDisabled();
+  await expect(editor.setEnd, 'a scene may be a still picture').toBeEnabled();
   await clearFocus(page);
   await page.keyboard.press('c');
   await conclave.expectNoLeader();
