@@ -53,7 +53,7 @@ test(
     await copyLecture.click();
     await expect
       .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-      .toBe(`${siteUrl}#lecture=1`);
+      .toBe(`${siteUrl}#lecture=five-ways`);
 
     await conclave.goToPage('Simulate');
     await conclave.waitForUrlPosition();
