@@ -375,7 +375,7 @@ export interface Presentation {
   readonly card?: (world: WorldView) => RecordCard;
   /** The service in which the candidates keep their records. `centerText` is then its heading. */
   readonly store?: (world: WorldView) => StorePanel;
-  /** A server of the `store`, for `view.replicas`. It needs the texts `replica.log`, `replica.table` and `replica.applied`. */
+  /** A server of the `store`, for `view.replicas`. */
   readonly replica?: (world: WorldView, node: NodeId) => Replica;
   /** A workload's panels beside the candidates. */
   readonly panels?: SidePanels;

@@ -65,6 +65,7 @@ export interface StorePanel extends Panel {
 
 /** One server's copy of a replicated state machine. Entries are read on demand, because a log can have thousands. */
 export interface Replica {
+  readonly labels: Readonly<Record<'log' | 'table' | 'applied', RecordText>>;
   readonly lastIndex: number;
   /** Names the command at a 1-based index of the log. */
   readonly describeEntry: (index: number) => RecordText;

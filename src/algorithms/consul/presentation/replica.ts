@@ -20,6 +20,11 @@ export function describeReplica(world: WorldView, node: NodeId): Replica {
     { name: { key: 'replica.lock' }, value: database.key?.holder ?? { key: 'store.free' } },
   ];
   return {
+    labels: {
+      log: { key: 'replica.log' },
+      table: { key: 'replica.table' },
+      applied: { key: 'replica.applied' },
+    },
     lastIndex,
     describeEntry: (index) => describeCommand(getCommand(index)),
     // Only the log survives a crash.

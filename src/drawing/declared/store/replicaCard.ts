@@ -47,7 +47,7 @@ export function buildReplicaCard(
     return sliceBox(row, row.x + measureText(line) + padding);
   };
 
-  write(getRow(log, 0), { key: 'replica.log' }, { isBold: true });
+  write(getRow(log, 0), replica.labels.log, { isBold: true });
   const first = Math.max(1, longestLog - logRows + 1);
   for (let index = first; index <= replica.lastIndex; index++) {
     const row = getRow(log, index - first + 1);
@@ -58,7 +58,7 @@ export function buildReplicaCard(
     write(sliceBox(rest, rest.x, check.x), replica.describeEntry(index), { tone });
     if (isApplied) shapes.push({ role: 'check', path: buildCheckPath(check, 0.7 * fontPx) });
   }
-  write(getRow(table, 0), { key: 'replica.table' }, { isBold: true });
+  write(getRow(table, 0), replica.labels.table, { isBold: true });
   for (const [line, { name, value }] of replica.table.entries())
     write(write(getRow(table, line + 1), name), value, { isBold: true, align: 'end' });
   return { box, shapes, texts, rows: [], fold: null, isUnavailable: !isUp };

@@ -51,13 +51,13 @@ function describeReplica({ run, read }: Reader, id: NodeId): readonly Line[] {
   const replica =
     run.scenario.view?.replicas && run.algorithm.presentation.replica?.(run.world, id);
   if (!replica) return [];
-  const { lastIndex, applied, describeEntry, table } = replica;
+  const { labels, lastIndex, applied, describeEntry, table } = replica;
   const entries: string[] = [];
   for (let at = Math.max(1, lastIndex - MAX_LOG_ENTRIES + 1); at <= lastIndex; at++)
-    entries.push(read(String(at), describeEntry(at), at <= applied && { key: 'replica.applied' }));
+    entries.push(read(String(at), describeEntry(at), at <= applied && labels.applied));
   return [
-    [read(id, { key: 'replica.log' }), ...entries],
-    [read(id, { key: 'replica.table' }), ...table.map(({ name, value }) => read(name, value))],
+    [read(id, labels.log), ...entries],
+    [read(id, labels.table), ...table.map(({ name, value }) => read(name, value))],
   ];
 }
 
