@@ -71,12 +71,14 @@ test.for(scenes.flat())(
     const { hasNoDetection } = branchRun(run);
     expect(hasNoDetection).toBe(['franklin', 'paxos'].includes(run.algorithm.id));
     const old = listLeaders(run)[0] ?? run.world.candidates[0]!;
-    for (const fault of hasNoDetection ? [] : listFaults(old)) {
+    // A single server has no others to be partitioned from.
+    const faults = listFaults(old).slice(0, run.world.candidates.length);
+    for (const fault of hasNoDetection ? [] : faults) {
       const branch = openBranch(run);
       playAfter(branch, fault);
       if (listLeaders(branch).every((id) => id === old))
         expect(findWhyRunIsStuck(branch)?.phrase.key).toMatch(
-          /Majority|RingBroken|partitioned|AnswerLost|AllDown/i,
+          /Majority|RingBroken|partitioned|AnswerLost|LinkLost|AllDown/i,
         );
     }
   },

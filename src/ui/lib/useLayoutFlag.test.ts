@@ -42,7 +42,7 @@ it('uses :has() only on elements in which nothing animates', () => {
 });
 
 it('sets exactly the layout flags that the style sheets read', () => {
-  const flags = findAll('.tsx', /(?<=useLayoutFlag\(')[\w-]+/g);
+  const flags = findAll('.tsx', /(?<=useLayoutFlag\(\s*')[\w-]+/g);
   expect(flags).toContain('timeline');
   expect(findAll('.css', /(?<=\[data-shows-)[\w-]+/g)).toEqual(flags);
 });

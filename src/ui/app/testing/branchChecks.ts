@@ -28,15 +28,21 @@ export function describeShown(tab: Tab): object {
 
 /** Expects the partition to happen after the same past, and the run to go on for `playUs`. */
 export function partitionAndPlayOn(tab: Tab, playUs: number): void {
-  const pasts = listSessions(tab).map((run) => ({ ...run.playhead, hash: run.hashAt() }));
+  const pasts = listSessions(tab).map((run) => ({
+    ...run.playhead,
+    hash: run.hashAt(),
+    leaders: run.world.leaderships.length,
+  }));
   partition(tab);
   expect(isInBranch(tab)).toBe(true);
   getActiveApp(tab.app).session.seekUs(pasts[0]!.us + playUs);
   for (const [index, run] of listSessions(tab).entries()) {
-    const { event, us, hash } = pasts[index]!;
+    const { event, us, hash, leaders } = pasts[index]!;
     expect(run.hashAt(event)).toBe(hash);
     expect(run.commands.at(-1)).toMatchObject({ command: { do: 'partition' }, outcome: { us } });
-    expect(run.world.groups.length).toBeGreaterThan(1);
+    // A compared cluster repeats the fault by role, and may have no leader to cut off.
+    if (index > 0 && run.commands.at(-1)?.outcome?.effect === 'missed') expect(leaders).toBe(0);
+    else expect(run.world.groups.length).toBeGreaterThan(1);
     expect(run.playhead.us).toBe(us + playUs);
   }
 }

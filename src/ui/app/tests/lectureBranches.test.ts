@@ -32,7 +32,10 @@ it.each(LECTURES)('a partition leaves every scene of "$title" unchanged', async 
         updateLessonProgress(getActiveApp(tab.app));
       }
       const before = describeShown(tab);
-      if (task !== undefined && share < 1) {
+      if (tab.app.session.world.candidates.length === 1) {
+        // A single server cannot be partitioned, so nothing may change.
+        partition(tab);
+      } else if (task !== undefined && share < 1) {
         // A task asks for faults, so they stay in its own run.
         partition(tab);
         expect([isInBranch(tab), tab.app.session.world.groups.length], title).toEqual([false, 2]);

@@ -16,11 +16,15 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['raft lab', ['assignment:raft-election'], /raft|^assignment:/],
   ['practice bully', ['practice:bully'], /bully|^practice:/],
   ['lecture on leases', ['lecture:4'], /lease|^lecture:/],
-  ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch|lecture:4/],
+  [
+    'herd',
+    ['lesson:course/3-the-herd', 'zookeeper/herd'],
+    /zookeeper|successor-watch|term:watch|lecture:4/,
+  ],
   [
     'thundering herd',
     ['lesson:course/3-the-herd', 'zookeeper/herd'],
-    /zookeeper|term:watch|lecture:4/,
+    /zookeeper|successor-watch|term:watch|lecture:4/,
   ],
   ['bully', ['lesson:bully'], /^bully\//],
   [
