@@ -195,7 +195,7 @@ async function openLesson(page, url) {
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await page.getByRole('link', { name: /^Lesson: Start here/ }).click();
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
-  await lesson.getByRole('button', { name: 'Skip' }).click();
+  await lesson.getByRole('button', { name: 'Next', exact: true }).click();
   await lesson.getByText(/2 of \d/).waitFor();
   await page.close();
 }
