@@ -338,10 +338,7 @@ export class World {
   /** Discards a node's in-memory state, keeping only what is on its disk. */
   resetVolatileState(actor: Actor): void {
     for (const runtime of actor.parts) {
-      const before = runtime.state;
       runtime.state = runtime.part.init(runtime.env);
-      for (const name of runtime.part.history ?? [])
-        Reflect.set(runtime.state, name, Reflect.get(before, name));
       runtime.state.stable = { ...runtime.durable };
     }
   }

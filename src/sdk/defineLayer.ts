@@ -29,7 +29,6 @@ type EngineOptions<S, M, Timer extends string, P> = Pick<
   | 'onConnect'
   | 'onLeads'
   | 'ordered'
-  | 'history'
   | 'refuse'
   | 'safetyTimers'
   | 'ups'

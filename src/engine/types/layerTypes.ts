@@ -286,8 +286,6 @@ export interface ProtocolLayer<
    * True if this layer's links are FIFO and duplicate-free regardless of the scenario's settings.
    */
   readonly ordered?: boolean;
-  /** History variables, which only measurements read. They survive a crash without a disk write. */
-  readonly history?: readonly string[];
   /**
    * Makes this layer's links connections that close when a process crashes. If omitted, peers are
    * not notified of crashes.
