@@ -26,7 +26,7 @@ const ALL_PAGES = [
   'ARCHITECTURE.md',
   'CHANGELOG.md',
   'CONTRIBUTING.md',
-  ...listPages('src'),
+  ...['src', 'e2e', 'bench'].flatMap(listPages),
 ];
 
 /** The anchors that GitHub gives a page's headings. */
