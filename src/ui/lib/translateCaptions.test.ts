@@ -10,6 +10,7 @@ import { createPhraseTranslator } from './translateCaptions';
 
 it.each([
   ['master', { algorithm: 'chubby', params: { clients: 0 } }],
+  ['master', { algorithm: 'chubby' }],
   ['leader', { algorithm: 'raft' }],
 ])('says "%s" in the shared captions of %j, on the page and in exports', async (word, setup) => {
   initTranslations({}, narrationTexts);

@@ -6,6 +6,7 @@ import { storePanelTexts } from '../../shared/storePanel';
 export const texts: Texts = {
   ...storePanelTexts,
   ...lockTexts,
+  leaderWord: 'master',
   toWin: 'A replica becomes the master once a majority has voted for it.',
 
   'word.VOTE.yes': 'Yes',
@@ -31,6 +32,7 @@ export const texts: Texts = {
   'mark.promises': 'votes',
   'mark.leader': 'master (holds the master lease)',
   'mark.claims': 'stale master',
+  'mark.wasLeader': 'was the master',
   'held.lease': 'lease',
   'awaits.promises':
     'There is no master. After a restart, {{nodes, node}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',

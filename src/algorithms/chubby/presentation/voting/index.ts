@@ -18,11 +18,9 @@ const IGNORES_RENEW =
   '{{node, Node}} ignores RENEW from {{from, node}}, because its vote for another candidate still binds it.';
 
 const texts = {
-  leaderWord: 'master',
   'word.RENEW.first': 'I am the master',
   'word.RENEW': 'Vote again?',
   'word.RENEW_ACK': 'Promised',
-  'mark.wasLeader': 'was the master',
   'promise.other': 'Promised to {{to}}',
   'promise.self': 'Promised to itself',
   'promise.forgotten': 'Cannot vote yet',
