@@ -32,7 +32,7 @@ export interface PhraseChecks {
     values: NonNullable<TranslatablePhrase['values']>,
     world: WorldView,
     step: Step | null,
-    context?: CaptionCheckContext,
+    context: CaptionCheckContext,
   ) => boolean;
 }
 

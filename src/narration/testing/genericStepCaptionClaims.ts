@@ -79,7 +79,7 @@ export function createGenericStepPhraseChecks(
   return Object.fromEntries(
     Object.entries(checks).map(([key, check]): [string, PhraseChecks[string]] => [
       `narration:${key}`,
-      (values, _world, step, context) => !!step && !!context && check({ ...context, step }, values),
+      (values, _world, step, context) => !!step && check({ ...context, step }, values),
     ]),
   );
 }

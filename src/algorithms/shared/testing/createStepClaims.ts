@@ -119,7 +119,6 @@ export function createStepPhraseChecks<S, P = unknown>(checks: StepChecks<S, P>)
     captions.split(' ').map((caption): PhraseChecks => ({
       [caption.startsWith('quiet.') ? caption : `say.${caption}`]: (values, _, step, context) =>
         !!step?.node &&
-        context !== undefined &&
         values['node'] === step.node &&
         resolveNode(values['from'] ?? '', step.node) === (step.from ?? '') &&
         check(readEvidence(step, step.node, context), values),

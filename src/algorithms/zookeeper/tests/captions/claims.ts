@@ -169,7 +169,7 @@ const ensembleChecks: PhraseChecks = Object.fromEntries(
   Object.entries(electionChecks).map(([key, check]): [string, PhraseChecks[string]] => [
     `fle.${key}`,
     (values, _world, outerStep, context) => {
-      if (outerStep === null || context === undefined) return false;
+      if (outerStep === null) return false;
       const step = projectStepOntoEmbeddedLayer(outerStep, fle.spec);
       return check(values, step.world, step, {
         ...context,
