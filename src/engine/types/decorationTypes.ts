@@ -95,8 +95,6 @@ export type NodeDecoration =
       readonly label?: string;
       /** True if the value is the node's own name, so that it is not drawn a second time. */
       readonly isName?: boolean;
-      /** Has no effect: a label with little space always prefers the value to the role. */
-      readonly overIcon?: boolean;
     }
   /** An arrow with an eye to the node that this node checks. */
   | { readonly kind: 'watch'; readonly to: NodeId }

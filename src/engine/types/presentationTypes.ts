@@ -200,8 +200,6 @@ export interface Presentation {
       readonly word: string;
       readonly arc: boolean;
       readonly detection?: boolean;
-      /** True if the leader sends heartbeats each time it sets this timer. */
-      readonly heartbeat?: boolean;
       /**
        * Text key of the legend entry for the timer's arc, which says what the node does on expiry.
        */

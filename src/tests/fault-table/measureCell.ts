@@ -63,7 +63,7 @@ export type FaultMeasurement =
       readonly outcomes: readonly FaultRunOutcome[];
     };
 
-export const SEEDS_PER_FAULT_TABLE_CELL = 10;
+const SEEDS_PER_FAULT_TABLE_CELL = 10;
 const NODES = 5;
 /** A prime, so that the samples do not fall in step with the heartbeats. */
 const STATUS_SAMPLES = 101;
@@ -242,7 +242,6 @@ export function runFaultWithSeed(
 export function measureFaultTableCell(
   column: FaultTableColumn,
   row: FaultTableRow,
-  seeds: number = SEEDS_PER_FAULT_TABLE_CELL,
 ): FaultMeasurement {
   const { leadershipRule } = selectAlgorithmVariant(column.algorithm, column.params);
   if (row.refused !== undefined) {
@@ -256,11 +255,11 @@ export function measureFaultTableCell(
       : { refused: true };
   }
   const outcomes: FaultRunOutcome[] = [];
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (let seed = 1; seed <= SEEDS_PER_FAULT_TABLE_CELL; seed++) {
     const outcome = runFaultWithSeed(column, row, String(seed));
     if (outcome !== null) outcomes.push(outcome);
   }
-  return { refused: false, seeds, mandate: leadershipRule, outcomes };
+  return { refused: false, seeds: SEEDS_PER_FAULT_TABLE_CELL, mandate: leadershipRule, outcomes };
 }
 
 /**

@@ -16,11 +16,8 @@ export class ChubbyTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then runs it. */
-export function runChubbyScenarioDocument(
-  document: unknown,
-  algorithm: Algorithm = chubby,
-): ChubbyTestRun {
-  return new ChubbyTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
+export function runChubbyScenarioDocument(document: unknown): ChubbyTestRun {
+  return new ChubbyTestRun(parseScenarioOrThrow(document, chubby), chubby);
 }
 
 export function runChubbyScenario(

@@ -21,11 +21,8 @@ export class EtcdTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then creates a run from it. */
-export function runEtcdScenarioDocument(
-  document: unknown,
-  algorithm: Algorithm = etcd,
-): EtcdTestRun {
-  return new EtcdTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
+export function runEtcdScenarioDocument(document: unknown): EtcdTestRun {
+  return new EtcdTestRun(parseScenarioOrThrow(document, etcd), etcd);
 }
 
 export function runScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {

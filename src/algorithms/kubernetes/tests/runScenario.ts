@@ -1,5 +1,5 @@
 /** Test helpers for running Kubernetes scenarios and inspecting node state. */
-import type { Algorithm, NodeId } from '../../../engine/protocol';
+import type { NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as kubernetes } from '../index';
 import type { CandidateState, Store } from '../protocol/types';
@@ -15,9 +15,6 @@ export class KubernetesTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then runs it. */
-export function runKubernetesScenarioDocument(
-  document: unknown,
-  algorithm: Algorithm = kubernetes,
-): KubernetesTestRun {
-  return new KubernetesTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
+export function runKubernetesScenarioDocument(document: unknown): KubernetesTestRun {
+  return new KubernetesTestRun(parseScenarioOrThrow(document, kubernetes), kubernetes);
 }

@@ -88,7 +88,6 @@ export const presentation: PresentationOptions = {
       : m.type === 'AppendEntriesReply' && m['success'] === true,
   timers: {
     election: { until: 'until.election' },
-    heartbeat: { heartbeat: true },
     quorum: { label: 'CheckQuorum timer' },
     lease: { label: 'lease' },
     transfer: { arc: true, until: 'until.transfer' },

@@ -221,7 +221,7 @@ export const presentation: PresentationOptions = {
     resend: { label: 'vote resend timer' },
     connect: { label: 'connection retry timer' },
     initLimit: { label: 'initLimit timer' },
-    ping: { label: 'ping timer', heartbeat: true },
+    ping: { label: 'ping timer' },
   },
   periods: (params: Params) => ({ routineUs: params.pingEveryUs, detectionUs: params.syncLimitUs }),
   electedBy: ({ began }) => (began ? null : 'why.bestVote'),

@@ -106,7 +106,6 @@ export const presentation: PresentationOptions = {
   },
   timers: {
     retry: { label: 'election timeout', until: 'until.propose' },
-    heartbeat: { heartbeat: true },
   },
   periods: ({ heartbeatUs, retryUs: [, maxRetryUs] }: MultiParams) => ({
     routineUs: heartbeatUs,
