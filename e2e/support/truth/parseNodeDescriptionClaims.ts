@@ -26,9 +26,9 @@ const BELIEFS: Phrases = [
       { on: 'believes', node, is: node },
     ],
   ],
-  [/^believes it is the leader$/, (node) => [{ on: 'believes', node, is: node }]],
+  [/^believes it is the (leader|master)$/, (node) => [{ on: 'believes', node, is: node }]],
   [/^follows (\w+)$/, (node, [, is = '']) => [{ on: 'believes', node, is }]],
-  [/^no known leader$/, (node) => [{ on: 'believes', node, is: null }]],
+  [/^no known (leader|master)$/, (node) => [{ on: 'believes', node, is: null }]],
 ];
 
 const VOTES = /^has (\d+ of \d+)\b/;
