@@ -86,6 +86,9 @@ class ActorView implements NodeView {
   get durable(): object {
     return (this.actor.parts[0] as (typeof this.actor.parts)[number]).durable;
   }
+  get history(): NodeView['history'] {
+    return this.actor.parts[0]?.part.history;
+  }
   get params(): object {
     return this.actor.env.params;
   }

@@ -335,10 +335,13 @@ export class World {
     return { time, seq, due, actor: index, flying, slot, asked: request, incarnation, command };
   }
 
-  /** Discards a node's in-memory state, keeping only what is on its disk. */
+  /** Discards a node's in-memory state, keeping only its disk and its history variables. */
   resetVolatileState(actor: Actor): void {
     for (const runtime of actor.parts) {
+      const before = runtime.state;
       runtime.state = runtime.part.init(runtime.env);
+      for (const name of runtime.part.history ?? [])
+        Reflect.set(runtime.state, name, Reflect.get(before, name));
       runtime.state.stable = { ...runtime.durable };
     }
   }

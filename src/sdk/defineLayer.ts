@@ -29,6 +29,7 @@ type EngineOptions<S, M, Timer extends string, P> = Pick<
   | 'onConnect'
   | 'onLeads'
   | 'ordered'
+  | 'history'
   | 'refuse'
   | 'safetyTimers'
   | 'ups'

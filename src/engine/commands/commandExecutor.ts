@@ -205,16 +205,15 @@ export class CommandExecutor {
     if (actor.up) this.crash(actor, 'power');
     for (const runtime of actor.parts) {
       const written = runtime.durable;
-      runtime.state = runtime.part.init(runtime.env);
       const kept = keep.filter((name) => Object.hasOwn(written, name));
       runtime.durable = {
-        ...runtime.state.stable,
+        ...runtime.part.init(runtime.env).stable,
         ...Object.fromEntries(
           kept.map((name): [string, unknown] => [name, Reflect.get(written, name)]),
         ),
       };
-      runtime.state.stable = { ...runtime.durable };
     }
+    this.world.resetVolatileState(actor);
     this.world.fact({ fact: 'wiped', node: actor.id, keep });
     return null;
   }

@@ -286,6 +286,8 @@ export interface ProtocolLayer<
    * True if this layer's links are FIFO and duplicate-free regardless of the scenario's settings.
    */
   readonly ordered?: boolean;
+  /** History variables, which only measurements read. They survive crashes and disk wipes. */
+  readonly history?: readonly string[];
   /**
    * Makes this layer's links connections that close when a process crashes. If omitted, peers are
    * not notified of crashes.

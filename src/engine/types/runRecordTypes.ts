@@ -351,6 +351,8 @@ export interface NodeView {
   readonly timers: readonly TimerView[];
   /** The persistent state of the node's outermost protocol layer, as last written to disk. */
   readonly durable: object;
+  /** The names of the outermost layer's history variables. */
+  readonly history?: readonly string[] | undefined;
   /** The parameters that the node's handlers read. */
   readonly params: object;
   /** The node's own parameter values as a scenario writes them, or null if it has none. */

@@ -58,8 +58,9 @@ function setArmed(
   return wasArmed;
 }
 
-function serializeVolatileState({ stable: _stable, ...rest }: LayerState): string {
-  return JSON.stringify(rest);
+function serializeVolatileState({ before, node, world }: NodeStep): string {
+  const kept = ['stable', ...(world.node(node).history ?? [])];
+  return JSON.stringify(listEntriesExcept(before, kept));
 }
 
 /** A shallow comparison is enough, because unchanged nested values are shared by reference. */
@@ -122,12 +123,11 @@ function expireForcedTimeouts(memory: CheckerState, step: NodeStep): void {
   if (step.world.node(step.node).writingUntilUs === null) memory.named.delete(step.node);
 }
 
-/** Returns the durable fields that a wipe should have reset. */
-function getWipedEntries(
-  stable: object,
+function listEntriesExcept(
+  state: object,
   kept: readonly string[],
 ): readonly (readonly [string, unknown])[] {
-  return Object.entries(stable).filter(([name]) => !kept.includes(name));
+  return Object.entries(state).filter(([name]) => !kept.includes(name));
 }
 
 /**
@@ -138,7 +138,7 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
   const { node, event } = step;
   const known = memory.durable.get(node);
   if (event.kind === 'start') {
-    memory.initial.set(node, serializeVolatileState(step.before));
+    memory.initial.set(node, serializeVolatileState(step));
     memory.blank.set(node, JSON.stringify(step.before.stable));
   }
   const kept = memory.wiped.get(node);
@@ -146,12 +146,12 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
   if (event.kind === 'restart') {
     memory.wiped.delete(node);
     const left = JSON.stringify(
-      kept === undefined ? null : getWipedEntries(step.before.stable, kept),
+      kept === undefined ? null : listEntriesExcept(step.before.stable, kept),
     );
     // The node's disk contents at its first start. Null if the node crashed at 0 ms, before it
     // started.
     const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
-    if (isWiped && blank !== null && left !== JSON.stringify(getWipedEntries(blank, kept))) {
+    if (isWiped && blank !== null && left !== JSON.stringify(listEntriesExcept(blank, kept))) {
       return createViolation(
         step,
         `${node} restarted with durable state from before its disk was wiped`,
@@ -166,7 +166,7 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
       );
     }
     const initial = memory.initial.get(node);
-    if (initial !== undefined && serializeVolatileState(step.before) !== initial) {
+    if (initial !== undefined && serializeVolatileState(step) !== initial) {
       return createViolation(step, `${node} restarted with volatile state from before its crash`, [
         node,
       ]);

@@ -39,7 +39,7 @@ function listUsers(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'user');
 }
 
-/** A user forgets its operations in a crash, so a value without an earlier write may have been written at any time. */
+/** A crash loses a user's pending write, so a value without an earlier write may have been written at any time. */
 function countStaleReads(operations: readonly RegisterOperation[]): number {
   const writtenUs = new Map([[0, -Infinity]]);
   for (const { kind, value, from } of operations) if (kind === 'write') writtenUs.set(value, from);

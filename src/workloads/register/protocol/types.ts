@@ -93,7 +93,7 @@ export interface UserState {
   } | null;
   /** The index of the server that the user believes is the leader. */
   guess: number;
-  /** The finished operations since the last restart, timed by the user's clock. */
+  /** The finished operations, timed by the user's clock. */
   seen: PersistentList<RegisterOperation>;
   /** The total time that this user has spent waiting for operations that timed out. */
   vainUs: Micros;

@@ -111,6 +111,7 @@ function onOperationTimeout(s: UserState, ctx: UserContext): void {
 export const user = defineLayer({
   manualStatus: true,
   ordered: true,
+  history: ['seen', 'vainUs', 'failed'],
   messages: USER_MESSAGES,
   sends: { Write: SERVER_MESSAGES.Write, Read: SERVER_MESSAGES.Read },
   initialState: (_env: NodeEnv<WithWorkloadParams<Params>>): UserState => ({

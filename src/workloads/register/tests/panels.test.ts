@@ -63,3 +63,15 @@ it('finds no stale read when a user loses its disk and writes its values again',
     computeMetrics(run.world)['staleReads'],
   ]).toEqual([undefined, undefined, 0]);
 });
+
+it('keeps the operations of a crashed user in the metrics', async () => {
+  const run = await openPreset(scenarios, 'leader-reads');
+  run.seekUs(1_800_000);
+  const before = computeMetrics(run.world);
+  expect(before['staleReads']).toBe(1);
+  for (const action of ['crash', 'restart', 'wipe'] as const) {
+    run.act({ do: action, node: 'u1' });
+    expect(run.world.node('u1').up).toBe(action === 'restart');
+    expect(computeMetrics(run.world)).toEqual(before);
+  }
+});
