@@ -1,7 +1,4 @@
-/**
- * Generates the README's animation and the manual's screenshots in docs/images. The animation is
- * made with the app's own export feature.
- */
+/** Generates the README's animation and the manual's screenshots in docs/images. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -13,7 +10,8 @@ import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { openPageInClusterState, emulateTheme } from './picture';
-import { chooseOption } from '../support/select';
+import { runClock, stopClock } from '../support/pageClock';
+import { encodeGif } from './encodeGif';
 
 const FOLDER = 'docs/images';
 
@@ -161,13 +159,30 @@ for (const [name, open] of Object.entries(SCREENS))
     await saveAnnotated(page, name, []);
   });
 
-test('animation', async ({ page }) => {
-  await openPageInClusterState(page, 'raft', 'crashed', 5);
-  const conclave = new ConclavePage(page);
-  await conclave.button('Share').click();
-  await conclave.button('Export').click();
-  await chooseOption(conclave.dialog.getByRole('combobox', { name: 'Format' }), 'gif');
-  const download = page.waitForEvent('download', { timeout: 100_000 });
-  await conclave.button('Export animation').click();
-  await (await download).saveAs(`${FOLDER}/election.gif`);
+test.describe(() => {
+  test.use({ isolatedContext: true });
+
+  test('animation', async ({ page, browser }) => {
+    test.slow();
+    const conclave = new ConclavePage(page);
+    await page.setViewportSize({ width: 1200, height: 760 });
+    await page.clock.install();
+    await conclave.open();
+    const comparison = new ComparisonPage(conclave);
+    await comparison.openAllFive();
+    await page.mouse.move(0, 0);
+    await stopClock(page);
+    const top = (await page.getByRole('main').boundingBox())?.y ?? 0;
+    const bottom = (await page.locator('.transport').boundingBox())?.y ?? 0;
+    const clip = { x: 12, y: top - 8, width: 1176, height: bottom - top + 8 };
+    const capture = async (seconds: number) => ({ png: await page.screenshot({ clip }), seconds });
+    const frames = [await capture(1)];
+    await conclave.play();
+    while (!(await conclave.button('Play').isVisible())) {
+      await runClock(page, 100);
+      frames.push(await capture(0.07));
+    }
+    frames.push(await capture(4));
+    writeFileSync(`${FOLDER}/partition.gif`, await encodeGif(browser, frames));
+  });
 });
