@@ -1,5 +1,6 @@
 /** Tests parsing and formatting of times in text fields. */
 import { expect, it } from 'vitest';
+import { TIME_FORMATTERS } from '../../i18n/timeFormatter';
 import { formatTimeInput, parseTimeInput } from './timeInput';
 
 it('parses a time in ms or with a unit', () => {
@@ -39,4 +40,8 @@ it('reads minutes followed by seconds or milliseconds', () => {
     65_000_000,
     null,
   ]);
+});
+
+it.each(Object.values(TIME_FORMATTERS))('reads a time that is shown in $unit', ({ instant }) => {
+  expect([1000, 2500].map(instant).map(parseTimeInput)).toEqual([1000, 2500]);
 });

@@ -3,13 +3,8 @@ import type { Micros } from '../../engine/protocol';
 import { parseTypedNumber } from '../../scenario/parsing/parseTypedNumber';
 import { MAX_TIME_MS } from '../../scenario/limits';
 
-const MS_PER_UNIT: { readonly [unit: string]: number } = {
-  ms: 1,
-  delay: 1,
-  delays: 1,
-  s: 1000,
-  min: 60_000,
-};
+/** A message delay or a round lasts 1 ms. */
+const MS_PER_UNIT: { readonly [unit: string]: number } = { s: 1000, min: 60_000 };
 
 /** Returns NaN if the text is not a time. */
 function parseMilliseconds(text: string): number {
@@ -17,8 +12,8 @@ function parseMilliseconds(text: string): number {
   if (minutes !== undefined) return Number(minutes) * 60_000 + Number(seconds) * 1000;
   const [, whole, rest] = /^(\d+) ?min (\d[\d,.]* ?m?s)$/i.exec(text) ?? [];
   if (rest !== undefined) return Number(whole) * 60_000 + parseMilliseconds(rest);
-  const [, digits = '', unit = ''] = /^(.*?)\s*(ms|delays?|s|min)?$/i.exec(text) ?? [];
-  return (parseTypedNumber(digits) ?? NaN) * (MS_PER_UNIT[unit.toLowerCase() || 'ms'] as number);
+  const [, digits = '', unit = ''] = /^(.*?)\s*(ms|delays?|rounds?|s|min)?$/i.exec(text) ?? [];
+  return (parseTypedNumber(digits) ?? NaN) * (MS_PER_UNIT[unit.toLowerCase()] ?? 1);
 }
 
 /**
