@@ -89,12 +89,6 @@ export class LessonPage {
     await expect(this.panel).toBeVisible();
   }
 
-  /** Opens a built-in lesson at the scene with this title. */
-  async openScene(id: string, title: string): Promise<void> {
-    await this.conclave.open(`#learn=${id}`);
-    await this.goToScene(title);
-  }
-
   /** Chooses a scene from the list of scenes, which presentation mode does not have. */
   async goToScene(title: string): Promise<void> {
     const name = new RegExp(`^\\d+\\. ${title.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`);

@@ -29,7 +29,6 @@ import {
 export interface ExpectedNodeState {
   readonly up: boolean;
   readonly paused: boolean;
-  readonly role: string;
   /** The role's label, or an empty string before the node's first step. */
   readonly roleWord: string;
   /** The title of the node's declared belief, which replaces the role in its label. */
@@ -258,7 +257,6 @@ export class ReferenceSimulation {
     return {
       up: node.up,
       paused: node.up && node.paused,
-      role: node.role,
       beliefTitle: node.up ? this.beliefTitleOf(node) : '',
       roleWord: role === undefined ? '' : this.word(role.word),
       glyph: node.up ? (role?.glyph ?? 'plain') : 'crashed',

@@ -26,7 +26,6 @@ function createFakeBrowser() {
     report: (error) => void reported.push(error),
     onVisibility: (callback) => {
       onVisibility = callback;
-      return () => undefined;
     },
   });
   return {
@@ -142,8 +141,5 @@ describe('the frame loop', () => {
     loop.invalidate();
     paint(16);
     expect(count).toBe(1);
-    loop.close();
-    loop.invalidate();
-    expect(paint(16)).toBe(false);
   });
 });

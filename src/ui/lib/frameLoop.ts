@@ -34,8 +34,6 @@ export interface FrameLoop {
   on(phase: FramePhase, callback: FrameCallback, onError?: (error: unknown) => void): () => void;
   /** Requests one frame, even while paused. Repeated calls are cheap. */
   invalidate(): void;
-  /** Stops the loop permanently. */
-  close(): void;
 }
 
 /** The browser APIs that the loop uses, so that tests can replace them. */
@@ -43,8 +41,8 @@ export interface FrameScheduler {
   request(callback: (wallMs: number) => void): number;
   cancel(handle: number): void;
   hidden(): boolean;
-  /** Calls `callback` when the tab is hidden or shown. Returns a function that unsubscribes. */
-  onVisibility(callback: () => void): () => void;
+  /** Calls `callback` when the tab is hidden or shown. */
+  onVisibility(callback: () => void): void;
   /** Reports an unhandled error. */
   report?(error: unknown): void;
 }
@@ -64,10 +62,9 @@ export function createFrameLoop(scheduler: FrameScheduler): FrameLoop {
   };
   let handle: number | null = null;
   let lastMs: number | null = null;
-  let closed = false;
 
   const schedule = (): void => {
-    if (handle === null && !closed && !scheduler.hidden()) handle = scheduler.request(run);
+    if (handle === null && !scheduler.hidden()) handle = scheduler.request(run);
   };
   const run = (wallMs: number): void => {
     handle = null;
@@ -90,7 +87,7 @@ export function createFrameLoop(scheduler: FrameScheduler): FrameLoop {
     if (needsNextFrame) schedule();
     else if (handle === null) lastMs = null;
   };
-  const stopWatching = scheduler.onVisibility(() => {
+  scheduler.onVisibility(() => {
     if (scheduler.hidden()) {
       if (handle !== null) scheduler.cancel(handle);
       handle = null;
@@ -107,12 +104,6 @@ export function createFrameLoop(scheduler: FrameScheduler): FrameLoop {
       return () => callbacks[phase].delete(callback);
     },
     invalidate: schedule,
-    close() {
-      closed = true;
-      if (handle !== null) scheduler.cancel(handle);
-      handle = null;
-      stopWatching();
-    },
   };
 }
 
@@ -122,9 +113,6 @@ export function createBrowserFrameScheduler(): FrameScheduler {
     cancel: (handle) => cancelAnimationFrame(handle),
     hidden: () => document.hidden,
     report: (error) => window.reportError(error),
-    onVisibility(callback) {
-      document.addEventListener('visibilitychange', callback);
-      return () => document.removeEventListener('visibilitychange', callback);
-    },
+    onVisibility: (callback) => document.addEventListener('visibilitychange', callback),
   };
 }

@@ -64,8 +64,7 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
   const [rendered, setRendered] = useState({ anchorKey: '', contentKey: '' });
   useSessionTick();
   const nodePositions = useStore(app.stores.view, ({ positions }) => positions);
-  const all =
-    subject === null ? [] : getAvailableActions(app.session, nodePositions, subject, true);
+  const all = subject === null ? [] : getAvailableActions(app.session, nodePositions, subject);
   const open = all.find((offer) => offer.act.id === act) ?? null;
   const subjectKey = subject === null ? '' : JSON.stringify(subject);
 

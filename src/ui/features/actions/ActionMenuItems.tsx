@@ -11,7 +11,7 @@ import { MenuItem } from '../../components/Menu';
 import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import type { AvailableAction } from '../../state/actions/clusterActions';
 import { getActionIcon } from '../../state/actions/clusterActions';
-import { formatShortcutSequence } from '../../state/actions/pageActions';
+import { formatActionKey } from '../../state/actions/pageActions';
 import { useActionLabels } from './useActionLabels';
 
 interface TitleProps {
@@ -44,7 +44,7 @@ function IconItem({ offer: { act, choices }, onSelect }: IconItemProps): ReactNo
   const [only] = choices;
   if (icon === null || only === undefined) return null;
   const name = labels.action(act);
-  const keys = formatShortcutSequence(act);
+  const keys = formatActionKey(act);
   return (
     <AriaMenuItem
       className="act-menu__icon"
@@ -75,13 +75,7 @@ function ActionItem({ offer, onOpen, onSelect }: ActionItemProps): ReactNode {
   const only = choices.length === 1 && first?.words === null ? first : null;
   const label = labels.action(act);
   if (only === null) return <MenuItem label={label} opensMenu onAction={() => onOpen(offer)} />;
-  return (
-    <MenuItem
-      label={label}
-      shortcut={formatShortcutSequence(act)}
-      onAction={() => onSelect(only)}
-    />
-  );
+  return <MenuItem label={label} shortcut={formatActionKey(act)} onAction={() => onSelect(only)} />;
 }
 
 export interface ActionMenuItemsProps {

@@ -24,12 +24,10 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
   const [typed, setTyped] = useState('50');
   const flight = findInFlightMessage(session, sent);
   if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
-  const all = getAvailableActions(
-    session,
-    stores.view.getState().positions,
-    { of: 'message', sent },
-    true,
-  );
+  const all = getAvailableActions(session, stores.view.getState().positions, {
+    of: 'message',
+    sent,
+  });
   const choose = (choice: MenuActionChoice): void => {
     if (!('command' in choice)) return;
     selectMessage(stores.selection, null);

@@ -60,11 +60,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   return (
     <div className="next">
       <span className="invitation">
-        <Button
-          className="invitation__go"
-          icon={ArrowRight}
-          onPress={() => acceptInvitation(app, invitation)}
-        >
+        <Button icon={ArrowRight} onPress={() => acceptInvitation(app, invitation)}>
           {label}
         </Button>
         <Button

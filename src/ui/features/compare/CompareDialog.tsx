@@ -86,7 +86,7 @@ function CompareForm({
   const another = getDefaultComparisonChoice(run, [...others, ...choices.map(({ id }) => id)]);
   return (
     <form
-      className="stack stack--loose stack--start compare-form"
+      className="stack stack--loose stack--start"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();

@@ -124,7 +124,6 @@ export function ComparisonToolbar({ now }: { readonly now: ActiveComparison }): 
         </MenuButton>
         {hasDetection && (
           <DropdownButton
-            className="compare__detection"
             label={detection}
             tip={t('compare.detection.tip')}
             items={detectionChoices}

@@ -3,6 +3,7 @@
  * reads return the first. This lets a comparison use the same controls as a single run.
  */
 import type { CommandAction, Micros } from '../../../engine/protocol';
+import { seekSessionToPosition } from '../../../lessons';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type {
   UserActionResult,
@@ -75,7 +76,7 @@ export class CombinedSession implements Session {
     );
     const next = findEarliestRun(stepped);
     for (const [index, run] of this.runs.entries()) {
-      if (run !== next) restorePlayhead(run, before[index] as Playhead);
+      if (run !== next) seekSessionToPosition(run, before[index] as Playhead);
     }
     if (next !== undefined) this.alignPlayheads(next.playhead.us, next);
     return next !== undefined;
@@ -219,10 +220,4 @@ function findEarliestRun(runs: readonly Session[]): Session | undefined {
     (best, run) => (best === undefined || run.playhead.us < best.playhead.us ? run : best),
     undefined,
   );
-}
-
-/** Restores the exact position, including the order among simultaneous events. */
-function restorePlayhead(run: Session, { event, us }: Playhead): void {
-  run.seekEvent(event);
-  if (run.playhead.us < us) run.advanceTo(us, 0);
 }

@@ -21,7 +21,6 @@ export interface AnimationEncoder {
 }
 
 interface ExportProgress {
-  readonly name: string;
   /** Progress from 0 to 1. */
   readonly fraction: number;
 }
@@ -71,7 +70,7 @@ export function cancelAnimationExport(): void {
 
 /** Returns null if the export was canceled. */
 async function encodeAnimation(request: AnimationExportRequest): Promise<Blob | null> {
-  const { kind, name, seconds } = request;
+  const { kind, seconds } = request;
   const perSecond = FRAME_RATES[kind];
   const scale = kind === 'gif' ? GIF_SCALE : 1;
   const canvas = document.createElement('canvas');
@@ -90,7 +89,7 @@ async function encodeAnimation(request: AnimationExportRequest): Promise<Blob | 
       if (!isWanted()) break;
       frameCount++;
       animationExportStore.setState({
-        making: { name, fraction: Math.min(1, frameCount / count) },
+        making: { fraction: Math.min(1, frameCount / count) },
       });
       await new Promise((next) => setTimeout(next, 0));
     }
@@ -107,7 +106,7 @@ async function encodeAnimation(request: AnimationExportRequest): Promise<Blob | 
 /** Renders the animation and downloads it. Rejects if that fails. */
 export async function exportAnimation(request: AnimationExportRequest): Promise<void> {
   activeRequest = request;
-  animationExportStore.setState({ making: { name: request.name, fraction: 0 } });
+  animationExportStore.setState({ making: { fraction: 0 } });
   try {
     const blob = await encodeAnimation(request);
     if (blob === null) return;

@@ -23,7 +23,7 @@ import { createLibrarySearch } from '../../state/catalog/search';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
 import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
-import { pageActionList, formatShortcutSequence } from '../../state/actions/pageActions';
+import { pageActionList, formatActionKey } from '../../state/actions/pageActions';
 import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
 import { useActionLabels } from '../actions/useActionLabels';
 import { Combobox } from '../../components/forms/Combobox';
@@ -136,7 +136,7 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
           id: `${action.id} ${JSON.stringify(subject)} ${choice.id}`,
           title: only === '' ? title : t('palette.choice', { line: title }),
           choice: only,
-          keys: formatShortcutSequence(action),
+          keys: formatActionKey(action),
           keywords: PALETTE_SEARCH_KEYWORDS[action.id],
           go: () =>
             withRunShown(app, (shown) => {

@@ -96,7 +96,7 @@ export function ShortcutsDialog(): ReactNode {
           <h3>{t('keys.hand')}</h3>
           <dl>
             {GESTURES.map((id) => (
-              <div key={id} className="keys__gesture">
+              <div key={id}>
                 <dt>{localizeKeyNames(t(`hand.${id}.how`))}</dt>
                 <dd>{localizeKeyNames(t(`hand.${id}`))}</dd>
               </div>

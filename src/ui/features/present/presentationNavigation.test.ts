@@ -36,7 +36,7 @@ async function createTestApp(): Promise<App> {
     request: () => 1,
     cancel: noop,
     hidden: () => false,
-    onVisibility: () => noop,
+    onVisibility: noop,
   });
   const player = createPlaybackDriver({ session, stores, frames, onSettled: noop });
   const address = {

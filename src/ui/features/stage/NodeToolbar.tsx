@@ -14,7 +14,7 @@ import type { StageScene } from '../../../drawing/types';
 import type { RunView } from '../../../session/types';
 import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
 import { listAlgorithmActions } from '../../state/actions/nodeActions';
-import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
+import { getActionShortcut, formatActionKey } from '../../state/actions/pageActions';
 import { Toolbar } from '../../components/Toolbar';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -90,7 +90,7 @@ function useCloseOnRegroup(groups: readonly (readonly NodeId[])[], onClose: () =
   }, [now, onClose]);
 }
 
-interface ToolbarAction extends Pick<QuickAction, 'icon' | 'byKeys' | 'createCommand'> {
+interface ToolbarAction extends Pick<QuickAction, 'icon' | 'pageAction' | 'createCommand'> {
   readonly label: string;
   /** True if the icon alone does not identify the action. */
   readonly needsLabel?: boolean;
@@ -145,7 +145,7 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
       onEscape={onClose}
     >
       {available.map((one) => {
-        const keys = formatShortcutSequence(one);
+        const keys = formatActionKey(one);
         return (
           <Button
             key={one.label}

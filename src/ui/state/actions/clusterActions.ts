@@ -33,7 +33,7 @@ function toAction(one: QuickAction): MenuAction<'node'> {
     id: one.id,
     of: 'node',
     labelKey: one.labelKey,
-    ...(one.byKeys !== undefined && { byKeys: one.byKeys }),
+    ...(one.pageAction !== undefined && { pageAction: one.pageAction }),
     choices: (run, { node, role }) =>
       // A null node targets the leader.
       one.appliesTo(run, node)
@@ -42,17 +42,13 @@ function toAction(one: QuickAction): MenuAction<'node'> {
   };
 }
 
-const QUICK_NODE_ACTIONS = QUICK_ACTIONS.map(toAction);
-
 export const CLUSTER_ACTIONS: readonly AnyMenuAction[] = [
-  ...QUICK_NODE_ACTIONS,
+  ...QUICK_ACTIONS.map(toAction),
   ...NODE_ACTIONS,
   ...NETWORK_LINK_ACTIONS,
   ...MESSAGE_ACTIONS,
   ...NETWORK_ACTIONS,
 ];
-
-const TOOLBAR_ACTION_IDS: ReadonlySet<string> = new Set(QUICK_NODE_ACTIONS.map(({ id }) => id));
 
 /** Returns the icon of a one-click action, or null for any other action. */
 export function getActionIcon({ id }: AnyMenuAction): LucideIcon | null {
@@ -65,21 +61,15 @@ export interface AvailableAction {
   readonly choices: readonly MenuActionChoice[];
 }
 
-/**
- * Returns the actions that currently apply to a target. Toolbar actions are left out unless
- * `includeToolbar` is set.
- */
+/** Returns the actions that currently apply to a target. */
 export function getAvailableActions(
   run: RunView,
   positions: ManualNodePositions,
   subject: ActionTarget,
-  includeToolbar: boolean,
   typed: PaletteQueryNumbers = NO_PALETTE_QUERY_NUMBERS,
 ): readonly AvailableAction[] {
   if (subject.of === 'node' && !run.world.ids.includes(subject.node)) return [];
-  return CLUSTER_ACTIONS.filter(
-    (act) => act.of === subject.of && (includeToolbar || !TOOLBAR_ACTION_IDS.has(act.id)),
-  )
+  return CLUSTER_ACTIONS.filter((act) => act.of === subject.of)
     .map((act) => ({ act, choices: act.choices(run, subject as never, typed, positions) }))
     .filter(({ choices }) => choices.length > 0);
 }

@@ -1,6 +1,6 @@
 /** Tests how shortcuts are formatted and bound, and when they are ignored. */
 import { describe, expect, it } from 'vitest';
-import { pageActionList, formatShortcutSequence } from './pageActions';
+import { pageActionList, formatActionKey } from './pageActions';
 import type { KeyPress } from '../../lib/keyboardShortcuts';
 import {
   createKeyBindingMap,
@@ -40,7 +40,7 @@ describe('page shortcuts', () => {
       alternative: 'Ctrl Shift Z',
       aria: 'Shift+U Control+Shift+Z',
     });
-    expect(formatShortcutSequence({ byKeys: ['partition'] })).toBe('K');
+    expect(formatActionKey({ pageAction: 'partition' })).toBe('K');
   });
 });
 

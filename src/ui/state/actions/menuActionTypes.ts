@@ -56,10 +56,8 @@ export interface MenuAction<K extends ActionTarget['of']> {
   readonly id: string;
   readonly of: K;
   readonly labelKey: string;
-  /**
-   * The page actions whose keyboard shortcuts perform this action when pressed one after another.
-   */
-  readonly byKeys?: readonly PageActionId[];
+  /** The page action whose shortcut does the same. */
+  readonly pageAction?: PageActionId;
   /** True if the menu lists the choices themselves, instead of a submenu. */
   readonly isInline?: boolean;
   /** Returns the choices that currently apply. An action without choices is hidden. */

@@ -34,7 +34,7 @@ function getTargets(session: Session): readonly ActionTarget[] {
 
 const getAllChoices = (session: Session): readonly (MenuActionChoice & { act: string })[] =>
   getTargets(session).flatMap((subject) =>
-    getAvailableActions(session, {}, subject, true, { percent: 33, ms: 7.5 }).flatMap(
+    getAvailableActions(session, {}, subject, { percent: 33, ms: 7.5 }).flatMap(
       ({ act, choices }) => choices.map((choice) => ({ ...choice, act: act.id })),
     ),
   );
@@ -98,8 +98,8 @@ describe('available actions', () => {
 
   it('are empty for an unknown node or a message that is no longer in flight', async () => {
     const session = await createSessionWithFaults();
-    expect(getAvailableActions(session, {}, { of: 'node', node: 'n9' }, true)).toEqual([]);
-    expect(getAvailableActions(session, {}, { of: 'message', sent: 0 }, true)).toEqual([]);
+    expect(getAvailableActions(session, {}, { of: 'node', node: 'n9' })).toEqual([]);
+    expect(getAvailableActions(session, {}, { of: 'message', sent: 0 })).toEqual([]);
   });
 });
 

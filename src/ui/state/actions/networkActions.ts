@@ -227,7 +227,7 @@ function createSettingsDialogAction<K extends 'link' | 'network'>(of: K): MenuAc
     id: of === 'link' ? 'rules' : 'rulesAll',
     of,
     labelKey: 'act.rules',
-    ...(of === 'network' && { byKeys: ['network'] }),
+    ...(of === 'network' && { pageAction: 'network' }),
     choices: (_run, subject: LinkSettingsTarget) => [{ id: '', words: null, rulesOf: subject }],
   };
 }
@@ -271,7 +271,7 @@ const heal: MenuAction<'network'> = {
   id: 'heal',
   of: 'network',
   labelKey: 'do.heal',
-  byKeys: ['heal'],
+  pageAction: 'heal',
   choices: (run) =>
     hasCutLinksOrBlockedMessages(run) ? createSingleMenuChoice({ do: 'heal' }) : [],
 };
@@ -289,7 +289,7 @@ const hold: MenuAction<'network'> = {
   id: 'hold',
   of: 'network',
   labelKey: 'act.hold',
-  byKeys: ['hold'],
+  pageAction: 'hold',
   choices: ({ world }) =>
     world.holding.length === 3 ? [] : createSingleMenuChoice({ do: 'hold' }),
 };

@@ -282,7 +282,7 @@ const linkTo: MenuAction<'node'> = {
   id: 'linkTo',
   of: 'node',
   labelKey: 'act.linkTo',
-  byKeys: ['linkTo'],
+  pageAction: 'linkTo',
   choices: ({ world }, { node, role }) =>
     role !== undefined
       ? []
@@ -319,7 +319,7 @@ const move: MenuAction<'node'> = {
   id: 'move',
   of: 'node',
   labelKey: 'act.move',
-  byKeys: ['move'],
+  pageAction: 'move',
   choices: (_run, { node, role }) =>
     role !== undefined ? [] : [{ id: '', words: null, views: { do: 'move', node } }],
 };

@@ -31,13 +31,9 @@ export function getActionShortcut(id: PageActionId): Shortcut {
   return formatShortcut(PAGE_ACTIONS[id]);
 }
 
-/** Formats the keys to press in sequence. Returns an empty string if there are none. */
-export function formatShortcutSequence({
-  byKeys = [],
-}: {
-  readonly byKeys?: readonly PageActionId[];
-}): string {
-  return byKeys.map((id) => getActionShortcut(id).shown).join(' ');
+/** Returns an empty string for an action without a shortcut. */
+export function formatActionKey({ pageAction }: { readonly pageAction?: PageActionId }): string {
+  return pageAction === undefined ? '' : getActionShortcut(pageAction).shown;
 }
 
 /** The i18n texts for all page actions: the full description and the button label. */

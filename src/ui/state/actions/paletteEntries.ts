@@ -88,7 +88,7 @@ export function buildPaletteActionEntries(
       .map(({ sent }): ActionTarget => ({ of: 'message', sent })),
   ];
   return subjects.flatMap((subject) =>
-    getAvailableActions(run, positions, subject, true, asked).flatMap(({ act, choices }) =>
+    getAvailableActions(run, positions, subject, asked).flatMap(({ act, choices }) =>
       choices
         // Skip choices that open a link's menu or a dialog, because the palette lists those
         // separately.

@@ -64,14 +64,12 @@ export interface PlaybackDriverDependencies {
   readonly frames: FrameLoop;
   /** Called when playback reaches the end of the run or a seek completes. */
   readonly onSettled: () => void;
-  /** Wall-clock time in ms. Used only to budget frames, and never affects the run. */
-  readonly now?: () => number;
   /** Overrides how the Auto speed is computed, for when it depends on more than this run. */
   readonly paceAt?: typeof computeAutoPlaybackSpeed;
 }
 
 export function createPlaybackDriver(ports: PlaybackDriverDependencies): PlaybackDriver {
-  const { session, stores, frames, onSettled, now = () => performance.now(), paceAt } = ports;
+  const { session, stores, frames, onSettled, paceAt } = ports;
   let goalUs: Micros | null = null;
   /** Simulated ms per real second, easing toward the target speed. */
   let currentSpeed = computeAutoPlaybackSpeed(session, session.playhead.us).msPerSecond;
@@ -89,7 +87,7 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   const continueSeek = (): boolean => {
     if (goalUs === null) return false;
     const goal = goalUs;
-    if (goal <= session.frontier.us || computeTo(session, goal, now)) {
+    if (goal <= session.frontier.us || computeTo(session, goal)) {
       session.seekUs(goal);
       goalUs = null;
       stores.player.setState({ computing: null });
@@ -244,11 +242,11 @@ function tickWhilePlaying(
 }
 
 /** Simulates for part of a frame. Returns true once the goal or the end of the run is reached. */
-function computeTo(session: Session, goal: Micros, now: () => number): boolean {
-  const from = now();
+function computeTo(session: Session, goal: Micros): boolean {
+  const from = performance.now();
   for (let time = 0; time < MAX_SEEK_BATCHES_PER_FRAME; time++) {
     if (session.computeTo(goal, SEEK_BATCH_SIZE)) return true;
-    if (now() - from >= SEEK_BUDGET_MS) return false;
+    if (performance.now() - from >= SEEK_BUDGET_MS) return false;
   }
   return false;
 }

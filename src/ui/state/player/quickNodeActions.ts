@@ -13,10 +13,8 @@ export interface QuickAction {
   readonly id: 'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'cutOff' | 'request';
   /** The i18n key of the label. */
   readonly labelKey: string;
-  /**
-   * The page actions whose keyboard shortcuts perform this action when pressed one after another.
-   */
-  readonly byKeys?: readonly ('crash' | 'pause' | 'timeout' | 'partition')[];
+  /** The page action whose shortcut does the same. */
+  readonly pageAction?: 'crash' | 'pause' | 'timeout' | 'partition';
   readonly icon: LucideIcon;
   /** True if the action currently applies. A null `node` targets the leader. */
   readonly appliesTo: (run: RunView, node: NodeId | null) => boolean;
@@ -72,7 +70,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'crash',
     labelKey: 'do.crash',
-    byKeys: ['crash'],
+    pageAction: 'crash',
     icon: PowerOff,
     appliesTo: isUp,
     createCommand: (_run, node) => ({ do: 'crash', node: node ?? 'leader' }),
@@ -80,7 +78,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'restart',
     labelKey: 'do.restart',
-    byKeys: ['crash'],
+    pageAction: 'crash',
     icon: Power,
     appliesTo: (run, node) =>
       node === null
@@ -91,7 +89,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'pause',
     labelKey: 'do.pause',
-    byKeys: ['pause'],
+    pageAction: 'pause',
     icon: CirclePause,
     appliesTo: (run, node) => isUp(run, node) && !isPaused(run, node),
     createCommand: (_run, node) => ({ do: 'pause', node: node ?? 'leader' }),
@@ -99,7 +97,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'resume',
     labelKey: 'do.resume',
-    byKeys: ['pause'],
+    pageAction: 'pause',
     icon: CirclePlay,
     appliesTo: isPaused,
     createCommand: (_run, node) => ({ do: 'resume', node: node ?? 'leader' }),
@@ -107,7 +105,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'timeout',
     labelKey: 'do.timeout',
-    byKeys: ['timeout'],
+    pageAction: 'timeout',
     icon: TimerReset,
     appliesTo: (run, node) => node !== null && isUp(run, node) && !isPaused(run, node),
     createCommand: (_run, node) => ({ do: 'timeout', node: node ?? 'leader' }),
@@ -115,7 +113,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'cutOff',
     labelKey: 'do.cutOff',
-    byKeys: ['partition'],
+    pageAction: 'partition',
     icon: Scissors,
     appliesTo: ({ world }, node) => {
       const id = node ?? findCurrentLeader(world);

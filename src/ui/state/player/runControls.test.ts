@@ -38,7 +38,7 @@ async function setUp(overrides: Partial<Scenario> = {}) {
     },
     cancel: () => undefined,
     hidden: () => false,
-    onVisibility: () => () => undefined,
+    onVisibility: () => undefined,
     report: (error) => {
       throw error;
     },

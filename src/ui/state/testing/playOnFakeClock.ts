@@ -21,7 +21,7 @@ export function playOnFakeClock(session: Session) {
     },
     cancel: noop,
     hidden: () => false,
-    onVisibility: () => noop,
+    onVisibility: noop,
   });
   createPlaybackDriver({ session, stores, frames, onSettled: noop });
   stores.player.setState({ playing: true });

@@ -83,7 +83,7 @@ export function EventsPanel(): ReactNode {
           onChange={setText}
         />
       </div>
-      <ActionButton action="done" showLabel className="events__done" />
+      <ActionButton action="done" showLabel />
       <EventListBox filter={filter} />
     </div>
   );

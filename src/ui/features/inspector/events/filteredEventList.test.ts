@@ -42,11 +42,8 @@ const MATCHER: EventMatcher = {
   concerns: (_event, actor) => actor === 2,
 };
 
-function filterEvents(
-  filter: Partial<EventFilter>,
-  lines: readonly Line[] = LINES,
-): readonly number[] {
-  const list = new FilteredEventList(fakeTrace(lines), { ...ALL, ...filter }, MATCHER);
+function filterEvents(filter: Partial<EventFilter>): readonly number[] {
+  const list = new FilteredEventList(fakeTrace(LINES), { ...ALL, ...filter }, MATCHER);
   list.scan(() => true);
   return Array.from({ length: list.count }, (_, line) => list.at(line));
 }

@@ -62,7 +62,7 @@ export function OverviewFormulas(): ReactNode {
               .map(({ case: kind, when, text, value }) => (
                 <div key={`${kind} ${when}`}>
                   <dt>{t(`formulas.${kind}`)}</dt>
-                  <dd className="formulas__value">
+                  <dd>
                     {text} = <b>{formatNumber(value, 0, i18n.language)}</b>
                   </dd>
                   <dd className="formulas__condition">{t('formulas.condition', { when })}</dd>

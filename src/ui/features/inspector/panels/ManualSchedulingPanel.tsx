@@ -165,7 +165,7 @@ function PendingList({ all }: { readonly all: readonly PendingEvent[] }): ReactN
             onPointerEnter={() => highlightPending(app.stores, pending)}
             onClick={() => choose(index)}
           >
-            <span className="mono muted choosing__digit" aria-hidden>
+            <span className="mono muted" aria-hidden>
               {index < 9 ? index + 1 : ''}
             </span>
             <PendingLabel pending={pending} />

@@ -8,7 +8,7 @@ const LEADING_KEYWORD = /^(if|else|or|on|when|every|instead|while|for)\b/;
 
 export function PseudocodeLines({ lines }: { readonly lines: readonly string[] }): ReactNode {
   return (
-    <div className="rule__lines">
+    <div>
       {lines.map((line) => {
         const text = line.trimStart();
         const level = (line.length - text.length) / 2;

@@ -1,4 +1,5 @@
 /** Opens and closes the lesson editor panel. */
+import { seekSessionToPosition } from '../../../../lessons';
 import { markSuggestionDone } from '../../../state/stores/completedSuggestionsStore';
 import { showNotice } from '../../../state/stores/noticeStore';
 import type { App } from '../../../state/context/appContext';
@@ -25,10 +26,8 @@ function takeBranchToSimulate({ router }: App): void {
     playhead: session.playhead,
     hasNoDetection: false,
   }));
-  const { event, us } = branch.session.playhead;
   copyRun(branch, simulate);
-  simulate.session.seekEvent(event);
-  simulate.session.advanceTo(us, 0);
+  seekSessionToPosition(simulate.session, branch.session.playhead);
   if (runs) comparison?.showBranch(simulate, runs);
   router.show('simulate');
   simulate.controls.changed('edited');
