@@ -63,7 +63,7 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
             {t('act.delayOne')}
           </Button>
           <TextField
-            label={t('message.delayMs')}
+            label={t('message.delayMs', { unit: times.unit })}
             hideLabel
             inputMode="decimal"
             unit={times.unit}

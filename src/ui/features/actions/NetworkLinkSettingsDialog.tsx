@@ -155,9 +155,9 @@ function NumberFields({ fields, onChange }: NumberFieldsProps): ReactNode {
       <div className="rules__line">
         <span>{t('rules.field.delay')}</span>
         <span className="rules__pair">
-          {renderInput('from', t('rules.field.from'))}
+          {renderInput('from', t('rules.field.from', { unit: times.unit }))}
           <span aria-hidden>–</span>
-          {renderInput('to', t('rules.field.to'))}
+          {renderInput('to', t('rules.field.to', { unit: times.unit }))}
           <span>{times.unit}</span>
         </span>
       </div>

@@ -153,14 +153,14 @@ export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
       <span className="row row--nowrap">
         <TextField
           {...NUMBER_INPUT}
-          label={t('setup.write.from')}
+          label={t('setup.write.from', { unit: times.unit })}
           value={fields.writeFrom}
           onChange={(writeFrom) => change({ writeFrom })}
         />
         <span aria-hidden>–</span>
         <TextField
           {...NUMBER_INPUT}
-          label={t('setup.write.to')}
+          label={t('setup.write.to', { unit: times.unit })}
           value={fields.writeTo}
           onChange={(writeTo) => change({ writeTo })}
         />
