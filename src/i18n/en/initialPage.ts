@@ -136,7 +136,7 @@ export const initialPageTexts = {
   'next.syllabus': 'See all units',
 
   'invite.course': 'New to leader election?',
-  'invite.courseStart': 'Start the 20-minute lesson',
+  'invite.courseStart': 'Start the first lesson',
   'invite.lessonOn': 'Continue lesson: {{at}} of {{of}}',
   'invite.why': 'See why {{node, node}} won.',
   'invite.share': 'Share this run as a link.',
