@@ -187,7 +187,7 @@ export class FaultFreePeriodTracker {
   findUnmetAssumption(us: Micros, params: object): string {
     const { timeLimitUs, maxDelayUs, recovers = true } = this.model;
     if (this.ongoingFault.now !== '') return this.ongoingFault.now;
-    if (!recovers && this.hasHadFault.now) return 'a fault or another intervention occurred';
+    if (!recovers && this.hasHadFault.now) return 'a fault or a manual action occurred';
     const glitch = this.glitch.now;
     if (glitch !== null && (!recovers || us <= glitch.us + timeLimitUs(params, this.graph)))
       return glitch.why;

@@ -27,7 +27,7 @@ function describeBrokenRounds(
   const { lastFaultUs, slowestPpm, fastestPpm } = faultStats;
   if (!optimized) return '';
   if (run.delayUs.max > roundUs) return 'a message can take longer than a round';
-  if (lastFaultUs !== null) return 'a fault or another intervention occurred';
+  if (lastFaultUs !== null) return 'a fault or a manual action occurred';
   return slowestPpm === fastestPpm ? describeCrashOrLoss(faultStats) : 'a clock drifted';
 }
 

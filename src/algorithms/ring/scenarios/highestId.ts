@@ -38,7 +38,7 @@ export const highestIdScenarios = defineScenarios(base, {
   'silent-winner': {
     title: 'Winner crash in mid-election',
     description:
-      'Node 80 puts its ID in the message and then crashes, so node 3 announces a dead node. Its first ping to node 80 gets no reply, and its second attempt elects node 32.',
+      'Node 80 puts its ID in the message and then crashes, so node 3 announces a crashed node. Its first ping to node 80 gets no reply, and its second attempt elects node 32.',
     highlight: {
       when: 'applies',
       rule: 'SU1',

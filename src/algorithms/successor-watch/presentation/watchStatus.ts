@@ -36,7 +36,7 @@ export function getWatchDecorations(
   ];
 }
 
-/** Describes the highest live node, on which the election depends while the network is whole. */
+/** Describes the highest live node, on which the election depends while all links are up. */
 export function explainNoLeader(world: WorldView): TranslatablePhrase | null {
   const chain = listAscending(world);
   const live = chain.filter((id) => world.node(id).up);

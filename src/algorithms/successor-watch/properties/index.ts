@@ -14,7 +14,7 @@ import { isMajorityRun } from './variants';
 
 const announce: LivenessPropertyOptions = {
   assumes:
-    'For the length of the time limit, no node crashes or pauses, the network is whole, no message is lost or late, and no clock drifts. The majority variant also needs a majority of the nodes.',
+    'For the length of the time limit, no node crashes or pauses, all network links are up, no message is lost or late, and no clock drifts. The majority variant also needs a majority of the nodes.',
   // Each node costs a timeout if it is down, or an interval to pass on the leader's name if it is up.
   timeLimitUs(params, { nodes }) {
     const { checkEveryUs, replyWaitUs, leaseUs = 0 } = params as Params & Partial<MajorityParams>;
