@@ -37,6 +37,18 @@ export function getSceneView({
   return [...continued, scene].findLast(({ show }) => show)?.show;
 }
 
+/** Returns the index of the latest earlier scene with rules, or -1. A lecture has the rules of several algorithms. */
+export function findEarlierRules(
+  scenes: readonly { readonly scene: LessonScene; readonly algorithm: { readonly id: string } }[],
+  at: number,
+): number {
+  if (scenes[at]?.scene.rules) return -1;
+  const current = scenes.slice(0, at + 1).findLast(({ scene }) => !scene.textOnly);
+  return scenes
+    .slice(0, at)
+    .findLastIndex(({ scene, algorithm }) => scene.rules && algorithm.id === current?.algorithm.id);
+}
+
 /** True if a scene's own text tells what happens, so that it needs neither captions nor givens. */
 export function isNarratedStep(scenes: readonly LessonScene[], at: number): boolean {
   const scene = scenes[at];

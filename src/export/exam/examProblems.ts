@@ -12,6 +12,7 @@ import {
 import { findPlaceholderNames } from '../../lessons/fillMetricPlaceholders';
 import { listFormerResponses } from '../../lessons/questions/listFormerResponses';
 import { getNumberTolerance, isCorrectResponse } from '../../lessons/questions/responses';
+import { findEarlierRules } from '../../lessons/sceneSteps';
 import { hasRounds } from '../../narration/rounds/rounds';
 import { findRandomSetting } from '../../scenario/findRandomSetting';
 import { findInitialLogsWarning } from '../../scenario/validation/initialTermsValidation';
@@ -19,7 +20,7 @@ import { createSession } from '../../session/createSession';
 import { formatBugLabel } from '../bugLabel';
 import { createExportTextFormatter } from '../exportTextFormatter';
 import { drawExamFigures } from './examFigures';
-import type { ExamAnswer, ExamPart, ExamProblem, ExamResult } from './examTypes';
+import type { ExamAnswer, ExamPart, ExamProblem, ExamResult, RuleCard } from './examTypes';
 
 const EVENTS_PER_SEARCH_STEP = 50;
 
@@ -139,6 +140,12 @@ const listScenesOfRun = (
     .map(({ scene }) => scene)
     .filter((scene) => (scene.sameRunAs ?? scene.title) === sameRunAs);
 
+/** Returns the card that applies to each scene. */
+function listRuleCards(scenes: readonly LoadedLessonScene[]): readonly (RuleCard | null)[] {
+  const cards = scenes.map(({ scene: { title, rules } }) => rules && { title, rules });
+  return scenes.map((_, at) => cards[at] ?? cards[findEarlierRules(scenes, at)] ?? null);
+}
+
 interface ProblemDraft extends ExamProblem {
   /** The last event that the givens cover. */
   readonly endEvent: number;
@@ -158,12 +165,15 @@ export async function buildExamProblems(
   const warnings: string[] = [];
   const leaveOut = (title: string): void =>
     void warnings.push(`“${title}” has no question or task, so it is left out.`);
-  for (const one of scenes) {
+  const cards = listRuleCards(scenes);
+  const printed = cards.filter((_, at) => scenes[at]?.scene.ask ?? scenes[at]?.scene.task);
+  for (const [index, one] of scenes.entries()) {
+    const card = cards[index] ?? null;
     const { title, sameRunAs, say = '', ask, task } = one.scene;
     const introducesOthers = scenes.some(({ scene }) => scene.sameRunAs === title);
     if (ask === undefined && task === undefined && !introducesOthers) {
       // One warning stands for all steps of a run.
-      if (!one.scene.continues) leaveOut(title);
+      if (!one.scene.continues && !(one.scene.rules && printed.includes(card))) leaveOut(title);
       continue;
     }
     const run = createSession(one.scenario, one.algorithm);
@@ -178,7 +188,7 @@ export async function buildExamProblems(
     warnings.push(...listWarnings(one, dryRun, parts));
     if (one.scene.textOnly) {
       const introduction = dryRun.fill(say);
-      drafts.set(title, { title, introduction, givens: [], figures: [], parts, endEvent: 0 });
+      drafts.set(title, { title, introduction, card, givens: [], figures: [], parts, endEvent: 0 });
       continue;
     }
     // Scenes that open at different times need different figures.
@@ -209,7 +219,7 @@ export async function buildExamProblems(
               : '',
           ].filter(Boolean);
     drafts.set(key, {
-      ...(earlier ?? { title, introduction, figures: drawExamFigures(run, from) }),
+      ...(earlier ?? { title, introduction, card, figures: drawExamFigures(run, from) }),
       givens,
       endEvent: Math.max(endEvent, earlier?.endEvent ?? 0),
       parts: [

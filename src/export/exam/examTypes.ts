@@ -40,10 +40,17 @@ export interface ExamFigure {
   readonly caption: string;
 }
 
+export interface RuleCard {
+  readonly title: string;
+  readonly rules: readonly string[];
+}
+
 /** One run, with all the questions about it. */
 export interface ExamProblem {
   readonly title: string;
   readonly introduction: string;
+  /** The card that a student could reopen in the player. Its problems share this object. */
+  readonly card: RuleCard | null;
   readonly givens: readonly string[];
   readonly figures: readonly ExamFigure[];
   readonly parts: readonly ExamPart[];

@@ -46,7 +46,7 @@ export function renderParagraphs(...texts: readonly string[]): string {
   return renderHtml(root);
 }
 
-/** Returns a question that stands alone, with the givens and figures of its run. */
+/** Returns a question that stands alone, with the rules, givens and figures of its run. */
 export function renderQuestion(
   { id, problem, part }: QuizVariant,
   imageFolder: string,
@@ -63,7 +63,9 @@ export function renderQuestion(
     });
     if (caption !== '') add(figures, 'p', {}, caption);
   }
+  const { card } = problem;
   const html = [
+    card === null ? '' : renderParagraphs(`**${card.title}**`, ...card.rules),
     renderParagraphs(problem.introduction, problem.givens.join(' ')),
     renderHtml(figures),
     renderParagraphs(part.introduction, part.text, getAnswerInstruction(part.answer)),

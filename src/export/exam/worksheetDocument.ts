@@ -5,7 +5,7 @@ import { addDrawing, renderPrintableHtml } from '../printableHtml';
 import { SvgNode, appendSvgNode as add } from '../svgTree';
 import { addAnswerKey, getPartLetter } from './answerKey';
 import { addLessonText, formatPoints, getAnswerInstruction } from './examText';
-import type { ExamAnswer, ExamPart, ExamProblem } from './examTypes';
+import type { ExamAnswer, ExamPart, ExamProblem, RuleCard } from './examTypes';
 import type { ProblemSlice } from './worksheetPages';
 import { hasSideFigures, needsWorkBox, paginateSheet } from './worksheetPages';
 import type { Worksheet, WorksheetSet } from './worksheets';
@@ -87,6 +87,12 @@ function addProblem(parent: SvgNode, { problem, number, firstPart, endPart }: Pr
   if (needsWorkBox(problem)) addWorkBox(column);
 }
 
+function addRuleCard(parent: SvgNode, { title, rules }: RuleCard): void {
+  const section = add(parent, 'section', { class: 'worksheet__problem' });
+  add(section, 'h2', {}, title);
+  for (const rule of rules) addLessonText(section, 'p', rule);
+}
+
 function addCover(
   page: SvgNode,
   { title, about, isFromRoster }: WorksheetSet,
@@ -122,7 +128,10 @@ function addSheet(
     add(label, 'b', {}, owner);
     add(label, 'span', {}, ` · Page ${at + 1} of ${pages.length}`);
     if (at === 0) addCover(page, set, sheet);
-    for (const slice of slices) addProblem(page, slice);
+    for (const slice of slices) {
+      if ('rules' in slice) addRuleCard(page, slice);
+      else addProblem(page, slice);
+    }
     if (slices.length === 0) addWorkBox(page);
   }
 }

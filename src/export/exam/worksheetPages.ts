@@ -6,7 +6,7 @@ import { estimateTextWidth } from '../../drawing/fontMetrics';
 import { wrapGreedily } from '../imageCaption';
 import { MAX_KEY_COLUMNS } from './answerKey';
 import { formatPoints, getAnswerInstruction } from './examText';
-import type { ExamAnswer, ExamFigure, ExamPart, ExamProblem } from './examTypes';
+import type { ExamAnswer, ExamFigure, ExamPart, ExamProblem, RuleCard } from './examTypes';
 import type { WorksheetSet } from './worksheets';
 
 /** What fits both A4, which is narrower, and Letter, which is shorter. */
@@ -34,7 +34,7 @@ export interface ProblemSlice {
 }
 
 /** An empty page is room for the student's work. */
-export type WorksheetPage = readonly ProblemSlice[];
+export type WorksheetPage = readonly (ProblemSlice | RuleCard)[];
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
@@ -76,12 +76,17 @@ function measurePart({ introduction, text, points, answer }: ExamPart, width: nu
   return GAP + words + measureAnswerSpace(answer, width);
 }
 
+const measureHeading = (text: string): number => 16 + 20 * countLines(text, PAGE_WIDTH - 80, 16);
+
+const measureCard = ({ title, rules }: RuleCard): number =>
+  measureHeading(title) + sum(rules.map((rule) => measureParagraph(rule, PAGE_WIDTH)));
+
 function measureSlice({ problem, firstPart, endPart }: ProblemSlice): number {
   const { title, introduction, givens, figures, parts } = problem;
   const isStart = firstPart === 0;
   const isBeside = isStart && hasSideFigures(problem);
   const width = PAGE_WIDTH - (isBeside ? getFiguresWidth(problem) : 0);
-  const heading = 16 + 20 * countLines(`00. ${title}`, PAGE_WIDTH - 80, 16);
+  const heading = measureHeading(`00. ${title}`);
   const answers =
     sum(parts.slice(firstPart, endPart).map((part) => measurePart(part, width))) +
     (needsWorkBox(problem) ? WORK_BOX_HEIGHT : 0);
@@ -93,28 +98,36 @@ function measureSlice({ problem, firstPart, endPart }: ProblemSlice): number {
   return heading + (isBeside ? Math.max(words + answers, pictures) : words + pictures + answers);
 }
 
-/** A problem stays on one page, unless it is longer than a page. */
+/** A problem stays on one page, unless it is longer than a page. A rule card precedes its first problem. */
 export function paginateSheet(
   { title, about }: Pick<WorksheetSet, 'title' | 'about'>,
   problems: readonly ExamProblem[],
   isDoubleSided: boolean,
 ): readonly WorksheetPage[] {
   const emptyRoom = PAGE_HEIGHT - HEADER_HEIGHT;
-  let page: ProblemSlice[] = [];
+  let page: (ProblemSlice | RuleCard)[] = [];
   const pages = [page];
   let room =
     emptyRoom -
     24 * countLines(title, PAGE_WIDTH, 21) -
     IDENTITY_HEIGHT -
     measureParagraph(about, PAGE_WIDTH);
+  const makeRoom = (height: number): void => {
+    if (page.length === 0 || height <= room) return;
+    pages.push((page = []));
+    room = emptyRoom;
+  };
   for (const [index, problem] of problems.entries()) {
+    const { card } = problem;
+    if (card !== null && !pages.flat().includes(card)) {
+      makeRoom(measureCard(card));
+      page.push(card);
+      room -= measureCard(card);
+    }
     const { length } = problem.parts;
     for (let firstPart = 0; firstPart < length;) {
       let slice = { problem, number: index + 1, firstPart, endPart: length };
-      if (page.length > 0 && measureSlice(slice) > room) {
-        pages.push((page = []));
-        room = emptyRoom;
-      }
+      makeRoom(measureSlice(slice));
       while (slice.endPart > firstPart + 1 && measureSlice(slice) > room)
         slice = { ...slice, endPart: slice.endPart - 1 };
       page.push(slice);

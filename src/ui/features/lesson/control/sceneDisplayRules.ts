@@ -1,6 +1,6 @@
 /** Decides how the open lesson scene is shown: as homework, as an exercise sheet, or with its run. */
 import type { LessonScene, LoadedLessonScene } from '../../../../lessons';
-import { isNarratedStep } from '../../../../lessons/sceneSteps';
+import { findEarlierRules, isNarratedStep } from '../../../../lessons/sceneSteps';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 
 type Position = Pick<ActiveLesson, 'loaded' | 'instance' | 'at'>;
@@ -58,14 +58,8 @@ export const needsGivens = (active: Position): boolean =>
     isVaryingScene(active) ||
     isRunWithheld(active));
 
-/** Returns the index of the latest earlier scene with rules, or -1. A lecture has the rules of several algorithms. */
-export function findRulesScene({ loaded: { scenes }, at }: Position): number {
-  if (scenes[at]?.scene.rules) return -1;
-  const current = scenes.slice(0, at + 1).findLast(({ scene }) => !scene.textOnly);
-  return scenes
-    .slice(0, at)
-    .findLastIndex(({ scene, algorithm }) => scene.rules && algorithm.id === current?.algorithm.id);
-}
+export const findRulesScene = ({ loaded, at }: Position): number =>
+  findEarlierRules(loaded.scenes, at);
 
 /** True if the homework scene's run must not be played, because it would answer a question. */
 export function isRunWithheld(active: Position): boolean {
