@@ -130,7 +130,7 @@ export function runScriptedTest(
       const position = { index, count };
       budget.renew();
       const played = budget.apply(() => playSteps(subject, subject.scenario, steps, position));
-      onProgress({ phase: played.failure === null ? 'running' : 'shrinking', done: runs / total });
+      onProgress({ done: runs / total });
       if (played.failure !== null) {
         const started = steps.slice(0, played.steps);
         const failure = shrinkFailure(subject, started, played.failure, position, budget);

@@ -53,7 +53,7 @@ export async function runSearchTest(
   let isCutShort = false;
   const report = (part: keyof typeof done, share: number): void => {
     done[part] = Math.min(1, share);
-    onProgress({ phase: 'running', done: (done.random + done.systematic) / 2 });
+    onProgress({ done: (done.random + done.systematic) / 2 });
   };
   const searchRandomly = (job: SearchJob & { readonly task: 'search' }): SearchRangeResult => {
     try {
@@ -69,7 +69,7 @@ export async function runSearchTest(
   };
   const runJob = (job: SearchJob): SearchJobResult => {
     if (job.task === 'search') return searchRandomly(job);
-    if (job.task === 'shrink') onProgress({ phase: 'shrinking', done: 1 });
+    if (job.task === 'shrink') onProgress({ done: 1 });
     // These jobs limit their own work.
     const result = runSearchJob(target, job, (share) => report('systematic', share));
     if (job.task === 'explore') report('systematic', 1);

@@ -206,7 +206,6 @@ export interface TestJob {
 export type AssignmentJob = Omit<TestJob, 'test'>;
 
 export interface TestProgress {
-  readonly phase: 'running' | 'shrinking';
   /** The share of this test's runs that has finished, from 0 to 1. */
   readonly done: number;
 }

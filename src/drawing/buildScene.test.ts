@@ -131,7 +131,7 @@ describe('buildScene', () => {
     });
   });
 
-  it('draws steady-state heartbeats as ticks and counts them', async () => {
+  it('draws steady-state heartbeats as ticks', async () => {
     const session = await createTestSession();
     session.seekUs(1_000_000);
     const leader = session.world.leaderships[0]!;
@@ -141,10 +141,10 @@ describe('buildScene', () => {
     ).find((sent) => sent.from === leader.node && sent.sentUs > leader.sinceUs + 60_000)!;
     session.seekUs(heartbeat.sentUs + 1000);
     const focus = buildStageScene(session, createTestViewOptions(), cache);
-    expect(focus.counts).toEqual({ shown: 0, quiet: 4, ticks: 4 });
+    expect(focus.shownCount).toBe(0);
     expect(focus.messages.map((mark) => mark.form)).toEqual(['tick', 'tick', 'tick', 'tick']);
     const all = buildStageScene(session, createTestViewOptions({ messages: 'all' }), cache);
-    expect(all.counts).toEqual({ shown: 4, quiet: 0, ticks: 0 });
+    expect(all.shownCount).toBe(4);
     expect(all.messages.every((mark) => mark.form === 'pill')).toBe(true);
   });
 

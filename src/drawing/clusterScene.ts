@@ -338,7 +338,7 @@ export function buildClusterScene(
   const paths = getMessagePaths(plan, positions, cache);
   // Edges often have room for a message's value, even in a large cluster.
   const messageDetail = hasEdges(topology) && plan.detail === 'dots' ? 'compact' : plan.detail;
-  const { marks, counts } = buildInFlightMessageMarks(
+  const { marks, shownCount } = buildInFlightMessageMarks(
     run,
     view.zoom ? view : { ...view, ...layout.cluster },
     messageDetail,
@@ -390,6 +390,6 @@ export function buildClusterScene(
     centerText: view.isBare
       ? null
       : buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),
-    counts,
+    shownCount,
   };
 }

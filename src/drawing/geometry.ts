@@ -105,3 +105,8 @@ export function doesSegmentIntersectBox(a: Point, b: Point, box: Box): boolean {
 export function isBoxWithinBounds(inner: Box, width: number, height: number): boolean {
   return inner.x >= 0 && inner.y >= 0 && inner.x + inner.w <= width && inner.y + inner.h <= height;
 }
+
+export const getPointBetween = (a: Point, b: Point, share = 0.5): Point => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+});

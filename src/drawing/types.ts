@@ -450,15 +450,6 @@ export interface MessageDropMark {
   readonly age: number;
 }
 
-/**
- * Counts of the messages in flight, with routine messages such as heartbeats counted separately.
- */
-export interface InFlightMessageCounts {
-  readonly shown: number;
-  readonly quiet: number;
-  readonly ticks: number;
-}
-
 /** The line that the user is drawing across the cluster, and the links that it would cut. */
 export interface PartitionStrokePreview {
   readonly points: readonly Point[];
@@ -536,5 +527,6 @@ export interface StageScene {
   readonly panels: readonly PanelMark[];
   readonly cards: readonly RecordCardMark[];
   readonly centerText: CenterTextMark | null;
-  readonly counts: InFlightMessageCounts;
+  /** The number of messages in flight that are drawn in full, and not as routine traffic. */
+  readonly shownCount: number;
 }

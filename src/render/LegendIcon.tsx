@@ -73,9 +73,9 @@ function renderRing(name: string, fraction: number): ReactNode {
   );
 }
 
-function renderText(text: string, className = ''): ReactNode {
+function renderText(text: string): ReactNode {
   return (
-    <text className={`label-text ${className}`} fontSize={13} textAnchor="middle" y={4.5}>
+    <text className="label-text" fontSize={13} textAnchor="middle" y={4.5}>
       {text}
     </text>
   );

@@ -1,6 +1,6 @@
 /** Paints the lines, tags and headings of a declared layout. */
 import type { FigureLineMark, FigureMarks } from '../drawing/figureTypes';
-import { distance, trimSegment } from '../drawing/geometry';
+import { distance, trimSegment, getPointBetween } from '../drawing/geometry';
 import type { Point } from '../drawing/types';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
@@ -20,7 +20,7 @@ function buildLinePath(points: readonly Point[], cornerRadius = Infinity): strin
     const toward = (other: number): string => {
       const to = points[other] as Point;
       const share = Math.min(other % last === 0 ? 1 : 0.5, cornerRadius / (distance(at, to) || 1));
-      return formatPoint({ x: at.x + (to.x - at.x) * share, y: at.y + (to.y - at.y) * share });
+      return formatPoint(getPointBetween(at, to, share));
     };
     return `L${toward(index - 1)}Q${formatPoint(at)} ${toward(index + 1)}`;
   });

@@ -113,7 +113,7 @@ export class MessagePainter {
   paint(scene: StageScene): void {
     for (const batch of this.allBatches) batch.d = '';
     this.pills.begin();
-    const { shown } = scene.counts;
+    const shown = scene.shownCount;
     this.small.set('class', shown > MAX_MESSAGES_WITH_TRAIL ? 'is-storm' : '');
     const isCrowded = scene.messages.length > MAX_MESSAGES_IN_ONE_PATH;
     for (const mark of scene.messages) {

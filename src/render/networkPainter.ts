@@ -2,7 +2,7 @@
  * Paints the network behind the nodes: the paper of a full mesh, the links and any partition. Links in
  * the same state share one SVG path, which is rewritten only when the links change.
  */
-import { distance } from '../drawing/geometry';
+import { distance, getPointBetween } from '../drawing/geometry';
 import { getMessageLaneNormal } from '../drawing/messages/messagePaths';
 import { buildJaggedLine } from '../drawing/network/partitionGapGeometry';
 import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../drawing/types';
@@ -17,10 +17,6 @@ interface TintElement {
 /** Half the width of the gap in a cut link, in px. */
 const CUT_HALF_GAP = 9;
 
-function interpolate(from: Point, to: Point, fraction: number): Point {
-  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
-}
-
 function buildSegmentPath(a: Point, b: Point): string {
   return buildPolylinePath([a, b]);
 }
@@ -29,8 +25,8 @@ function buildSegmentPath(a: Point, b: Point): string {
 function buildCutLinkPath(link: NetworkLinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const half = Math.min(0.15, CUT_HALF_GAP / length);
-  const p = interpolate(link.from, link.to, Math.max(0.03, link.partitionLineAt - half));
-  const q = interpolate(link.from, link.to, Math.min(0.97, link.partitionLineEnd + half));
+  const p = getPointBetween(link.from, link.to, Math.max(0.03, link.partitionLineAt - half));
+  const q = getPointBetween(link.from, link.to, Math.min(0.97, link.partitionLineEnd + half));
   const nx = (-(link.to.y - link.from.y) / length) * 5;
   const ny = ((link.to.x - link.from.x) / length) * 5;
   const bar = (at: Point): string =>
@@ -63,7 +59,7 @@ function buildOpenDirectionPath(link: NetworkLinkMark): string {
   const uy = (to.y - from.y) / length;
   let d = buildSegmentPath(from, to);
   for (const fraction of [0.3, 0.56, 0.82]) {
-    const tip = interpolate(from, to, fraction);
+    const tip = getPointBetween(from, to, fraction);
     const wing = (side: number): Point => ({
       x: tip.x - ux * 10 - uy * 6 * side,
       y: tip.y - uy * 10 + ux * 6 * side,
@@ -89,7 +85,7 @@ function buildTearPath([a, b]: readonly [Point, Point]): string {
   const steps = Math.max(3, Math.round(length / 8));
   return buildPolylinePath(
     Array.from({ length: steps + 1 }, (_, step) => {
-      const { x, y } = interpolate(a, b, step / steps);
+      const { x, y } = getPointBetween(a, b, step / steps);
       const swing = (step % 2 === 0 ? 2 : -2) / length;
       return { x: x + (a.y - b.y) * swing, y: y + (b.x - a.x) * swing };
     }),

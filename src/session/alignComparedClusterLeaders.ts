@@ -30,9 +30,9 @@ const keepsRoles = (...clusters: readonly ComparedCluster[]): boolean =>
   clusters.some(({ scenario }) => scenario.timing === 'textbook');
 
 /** A program's error only ends this trial. The cluster's own run reports it. */
-function stepUnlessProgramFails(kernel: Kernel, limitUs?: number): boolean {
+function stepUnlessProgramFails(kernel: Kernel): boolean {
   try {
-    return kernel.step(limitUs);
+    return kernel.step();
   } catch (error) {
     if (error instanceof ProgramError) return false;
     throw error;

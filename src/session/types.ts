@@ -198,7 +198,7 @@ export interface UserActionResult {
   readonly dropped: readonly CommandRecord[];
 }
 
-/** Describes one change to the run, for the undo and redo labels. */
+/** The change that an undo or a redo applied to. */
 export interface UndoableChange {
   readonly kind: 'act' | 'edit';
   readonly action: CommandAction | null;

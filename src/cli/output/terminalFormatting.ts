@@ -28,8 +28,8 @@ export function formatNumber(value: number): string {
 export const formatMs = (ms: number): string => `${formatNumber(ms)} ms`;
 
 /** Formats a count with a singular or plural noun, such as `1 run` or `2,000 runs`. */
-export function formatCountWithNoun(count: number, noun: string, plural = `${noun}s`): string {
-  return `${formatNumber(count)} ${count === 1 ? noun : plural}`;
+export function formatCountWithNoun(count: number, noun: string): string {
+  return `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** Breaks text at spaces. The first line starts with `prefix`, and the others are indented to match. */

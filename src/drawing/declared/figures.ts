@@ -4,7 +4,7 @@ import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import type { RunView } from '../../session/types';
 import type { FigureLineMark, FigureTagMark } from '../figureTypes';
 import { estimateTextWidth } from '../fontMetrics';
-import { distance } from '../geometry';
+import { distance, getPointBetween } from '../geometry';
 import type { NodeLayout } from '../layout/nodeLayout';
 import { getNodeRadiusWithRing } from '../layout/nodeSizes';
 import { NODE_LABEL_SIZE_BY_DETAIL_LEVEL } from '../nodes/labelSizes';
@@ -77,11 +77,6 @@ export function buildTag(text: string, { x, y }: Point, fontPx: number): FigureT
     text: { text, x: x - width / 2, y, fontPx, isBold: true },
   };
 }
-
-export const getPointBetween = (a: Point, b: Point, share = 0.5): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
-});
 
 export const isCut = ({ linked }: WorldView, a: NodeId, b: NodeId): boolean =>
   !linked(a, b) || !linked(b, a);

@@ -269,7 +269,7 @@ describe('message display form', () => {
     for (const us of sample(storm.instants, 60)) {
       storm.session.seekUs(us);
       const scene = buildStageScene(storm.session, createTranslatedView(storm.session), cache);
-      if (scene.counts.shown <= 60) continue;
+      if (scene.shownCount <= 60) continue;
       dots++;
       expect(scene.messages.every((mark) => mark.form !== 'pill')).toBe(true);
     }
@@ -320,19 +320,14 @@ describe('message counts', () => {
       const flights = session.flights();
       const significantCount = flights.filter((flight) => isNotableMessage(session, flight)).length;
       const scene = buildStageScene(session, createTranslatedView(session), cache);
-      const ticks = scene.messages.filter((mark) => mark.form === 'tick').length;
-      expect(scene.counts).toEqual({
-        shown: significantCount,
-        quiet: flights.length - significantCount,
-        ticks,
-      });
+      expect(scene.shownCount).toBe(significantCount);
       expect(scene.messages.filter((mark) => mark.form !== 'tick')).toHaveLength(significantCount);
       const all = buildStageScene(
         session,
         createTranslatedView(session, { messages: 'all' }),
         cache,
       );
-      expect(all.counts).toEqual({ shown: flights.length, quiet: 0, ticks: 0 });
+      expect(all.shownCount).toBe(flights.length);
       shown += significantCount;
       quiet += flights.length - significantCount;
     }

@@ -39,7 +39,6 @@ import type { CutLinksChange } from './messageProgress';
 import type {
   Box,
   LabelDetailLevel,
-  InFlightMessageCounts,
   MessageDisplayForm,
   MessageDrawingData,
   StageViewOptions,
@@ -51,7 +50,7 @@ export const MAX_DRAWN_MESSAGES = 1500;
 
 export interface MessageMarks {
   readonly marks: readonly MessageDrawingData[];
-  readonly counts: InFlightMessageCounts;
+  readonly shownCount: number;
 }
 
 interface VisibleMessage {
@@ -66,7 +65,7 @@ interface VisibleMessage {
 
 interface VisibleMessages {
   readonly chosen: readonly VisibleMessage[];
-  readonly counts: InFlightMessageCounts;
+  readonly shownCount: number;
   /** True if routine messages, such as heartbeats, are drawn like all other messages. */
   readonly all: boolean;
 }
@@ -121,15 +120,13 @@ function selectVisibleMessages(
 ): VisibleMessages {
   const workloadMessages = run.algorithm.workload?.messages ?? [];
   const chosen: VisibleMessage[] = [];
-  let shown = 0;
-  let quiet = 0;
+  let shownCount = 0;
   for (const flight of run.flights()) {
     if (flight.from === flight.to) continue;
     const look = getInFlightMessageAppearance(run, flight);
     const picked = flight.sent === pickedMessage;
     const isSignificant = all || picked || isNotableMessage(run, flight);
-    if (isSignificant) shown++;
-    else quiet++;
+    if (isSignificant) shownCount++;
     const isRoutineReply = !isSignificant && isReply(run, flight, look);
     if (isRoutineReply && !showsRoutineReplies) continue;
     // A leader's heartbeat keeps its heart when it matters, such as the first after an election.
@@ -139,9 +136,8 @@ function selectVisibleMessages(
     const isHeartbeat = isPeriodic && !workloadMessages.includes(look.type);
     chosen.push({ flight, look, story: isSignificant, isHeartbeat, picked, bare: null });
   }
-  const counts = { shown, quiet, ticks: chosen.length - shown };
   if (chosen.length > MAX_DRAWN_MESSAGES) chosen.length = MAX_DRAWN_MESSAGES;
-  return { chosen, counts, all };
+  return { chosen, shownCount, all };
 }
 
 function isWaiting({ waiting, held, arrivesUs }: InFlightMessage, us: Micros): boolean {
@@ -404,14 +400,14 @@ export function buildInFlightMessageMarks(
   places: ReadonlyMap<NodeId, NodeLabelPlacement>,
   cache: MessageMarkCache,
 ): MessageMarks {
-  const { chosen, counts, all } = getVisibleMessages(run, view, paths, cache);
+  const { chosen, shownCount, all } = getVisibleMessages(run, view, paths, cache);
   const { us } = run.playhead;
   const routes = getRouteFinder(run, view, paths.plan, places, cache);
   const waiting: WaitingMessage[] = chosen.filter(
     (visible) => visible.story && isWaiting(visible.flight, us),
   );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
-  const flying = counts.shown - waiting.length;
+  const flying = shownCount - waiting.length;
   // For consistency, moving messages never get longer labels than the messages that are already
   // waiting at a receiver.
   const burst = layoutInFlightMessages(
@@ -426,5 +422,5 @@ export function buildInFlightMessageMarks(
   const builder = new MessageMarkBuilder(run, view, paths, routes, burst, queues);
   const marks = chosen.map((visible) => builder.buildMark(visible));
   builder.nameRequests(chosen, marks);
-  return { marks, counts };
+  return { marks, shownCount };
 }

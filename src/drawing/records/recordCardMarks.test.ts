@@ -56,7 +56,7 @@ function draw(card: RecordCard, w: number, rowHeight: number) {
   return buildRecordCardMark(
     run,
     card,
-    { box: { x: 0, y: 0, w, h }, rows: card.rows, folded: 5 },
+    { box: { x: 0, y: 0, w, h }, rows: card.rows, folded: 5, headingHeight: 40 },
     String,
   );
 }

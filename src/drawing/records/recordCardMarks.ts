@@ -11,7 +11,6 @@ import type { StyledText } from './recordTexts';
 import type { RecordCardMark, RecordContent, RecordShapeMark } from './types';
 
 export const BANNER_HEIGHT = 32;
-const HEADING_HEIGHT = 40;
 const CORNER_RADIUS = 14;
 const WARNING_WIDTH = 25;
 const MIN_NAME_WIDTH = 88;
@@ -23,7 +22,7 @@ interface CardPlacement {
   /** The number of records that a last row, such as "5 more", stands for. */
   readonly folded?: number;
   /** With 0, the card has no heading. */
-  readonly headingHeight?: number;
+  readonly headingHeight: number;
   /** Defaults to an equal share of the box. */
   readonly rowHeight?: number;
   /** Space to the left of the rows, which the caller fills. */
@@ -127,7 +126,7 @@ function chooseRowStyle(
 export function buildRecordCardMark(
   run: RunView,
   card: RecordCard,
-  { box, rows, folded = 0, headingHeight = HEADING_HEIGHT, rowHeight, indent = 0 }: CardPlacement,
+  { box, rows, folded = 0, headingHeight, rowHeight, indent = 0 }: CardPlacement,
   words: StageViewOptions['words'],
 ): RecordCardMark {
   const bannerBox = { ...box, y: box.y + headingHeight, h: card.alarm ? BANNER_HEIGHT : 0 };
@@ -150,7 +149,6 @@ export function buildRecordCardMark(
   return {
     box,
     rows: marks,
-    fold: folded > 0 ? last : null,
     isUnavailable: card.unavailable !== undefined,
     shapes: [
       buildStripe('card', box, box),

@@ -35,8 +35,6 @@ export interface RecordRowMark
 export interface RecordCardMark extends RecordContent {
   readonly box: Box;
   readonly rows: readonly RecordRowMark[];
-  /** The row that stands for the folded records, such as "5 more". */
-  readonly fold: Box | null;
   readonly isUnavailable: boolean;
 }
 

@@ -13,8 +13,7 @@ async function drawViolation(document: object) {
   return { run, steps, ...buildStepDiagram(run, steps, violation.nodes) };
 }
 
-const drawExample = (bug: string, more: object = {}) =>
-  drawViolation({ ...BUG_EXAMPLES[bug]!.scenario, bug, ...more });
+const drawExample = (bug: string) => drawViolation({ ...BUG_EXAMPLES[bug]!.scenario, bug });
 
 it.for(Object.keys(BUG_EXAMPLES))('draws only messages that were sent with %s', async (bug) => {
   const { run, steps, lanes, arrows } = await drawExample(bug);

@@ -123,7 +123,6 @@ export function buildTimelineScene(
   const rows = ids.map((_, lane) => timelineLaneToY(plot, lane));
   return {
     plot,
-    rows,
     lines,
     bands: isDense ? buildHistograms(sources, plot, view) : [],
     dots,
@@ -135,7 +134,6 @@ export function buildTimelineScene(
     playheadX: timeToTimelineX(plot, run.playhead.us),
     loop: buildLoopMarks(plot, view),
     dims: cone !== null,
-    us: run.playhead.us,
     cursor: getCursorPosition(run, plot, view),
     unknown,
   };

@@ -15,7 +15,6 @@ const FATES: readonly MessageDeliveryStatus[] = [
 
 /** The messages that were in flight just before an event. */
 interface Checkpoint {
-  readonly events: number;
   readonly sends: number;
   readonly open: Int32Array;
 }
@@ -73,7 +72,7 @@ export class TimelineMessageIndex {
   private indexEvent(event: number): void {
     const { trace } = this.run;
     if (event % CHECKPOINT_INTERVAL === 0) {
-      this.checkpoints.push({ events: event, sends: this.sends, open: Int32Array.from(this.open) });
+      this.checkpoints.push({ sends: this.sends, open: Int32Array.from(this.open) });
     }
     const message = trace.messageOf(event);
     if (message >= 0) {

@@ -123,7 +123,6 @@ export interface NodeTrafficHistogram {
 
 export interface TimelineScene {
   readonly plot: TimelinePlotArea;
-  readonly rows: readonly number[];
   readonly lines: readonly TimelineMessageLine[];
   /** Histograms that replace the message lines when there are too many to draw. */
   readonly bands: readonly NodeTrafficHistogram[];
@@ -139,7 +138,6 @@ export interface TimelineScene {
   readonly loop: readonly PlaybackLoopMark[];
   /** True if an event's causal past and future are highlighted, so everything else is dimmed. */
   readonly dims: boolean;
-  readonly us: Micros;
   /** Position of the event that has keyboard focus, or null. */
   readonly cursor: { readonly x: number; readonly y: number } | null;
   /** The visible messages whose kind is not yet known, as indexes in send order. */

@@ -26,12 +26,12 @@ export class SelfDeclaredLeaderTracker {
   }
 }
 
-/** True if two live nodes both believed that they led at any time from `fromUs` on. */
-export function hadSplitBrain({ facts }: PropertyCheckedRun, fromUs: Micros = 0): boolean {
+/** True if two live nodes both believed that they led at any time. */
+export function hadSplitBrain({ facts }: PropertyCheckedRun): boolean {
   const believers = new SelfDeclaredLeaderTracker();
   return facts.some((fact) => {
     believers.note(fact);
-    return fact.us >= fromUs && believers.count > 1;
+    return believers.count > 1;
   });
 }
 

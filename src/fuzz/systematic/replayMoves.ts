@@ -89,10 +89,11 @@ class Rehearsal {
     return { do: 'pause', node, resumeFirst: 'messages' };
   }
 
-  private advanceUntil(isDone: () => boolean, fromUs = this.steered.us): boolean {
+  private advanceUntil(isDone: () => boolean): boolean {
     const { detectionMs } = this.given.context.space;
     let hasHappened = false;
-    const untilUs = fromUs + Math.ceil(PATIENCE_TIMEOUTS * detectionMs * MS) + 2 * this.delayUs;
+    const untilUs =
+      this.steered.us + Math.ceil(PATIENCE_TIMEOUTS * detectionMs * MS) + 2 * this.delayUs;
     this.steered.advance(untilUs, () => (hasHappened = isDone()));
     return hasHappened;
   }

@@ -93,8 +93,6 @@ interface LastingState {
   readonly any: string;
   /** Verb phrase that follows a node's name. Omitted if the state is not about a single node. */
   readonly does?: string;
-  /** The subject and verb phrase of the label, for states that involve several nodes. */
-  readonly all?: readonly [string, string];
   /**
    * Returns the state's time ranges before `endUs`. Unless `named` is null, one of those nodes must
    * be involved.

@@ -3,6 +3,7 @@
  * algorithm using facts, elections, property results and the trace. To add a kind, add one entry to
  * the table.
  */
+import { countChanges } from '../../measure/statusHistory';
 import type { EventConditionName, EventKind, Fact, NodeId } from '../../engine/protocol';
 import { hasVoteGrantMessages, isVoteGrantMessage } from './isVoteGrantMessage';
 import type { RunView } from '../types';
@@ -70,25 +71,13 @@ interface EventConditionKind {
 const matchesNode = ({ nodes }: EventFilter, node: NodeId): boolean =>
   nodes?.includes(node) ?? true;
 
-/** Binary search for the index of the first fact at or after `event`. Facts are sorted by event. */
-function findFirstFactIndex(facts: readonly Fact[], event: number): number {
-  let low = 0;
-  let high = facts.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((facts[middle] as Fact).event < event) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 function findFactEvent(
   { facts }: RunDataForConditions,
   from: number,
   to: number,
   isMet: (fact: Fact) => boolean,
 ): number {
-  for (let at = findFirstFactIndex(facts, from); at < facts.length; at++) {
+  for (let at = countChanges(facts, from); at < facts.length; at++) {
     const fact = facts[at] as Fact;
     if (fact.event >= to) break;
     if (isMet(fact)) return fact.event;

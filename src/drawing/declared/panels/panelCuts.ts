@@ -1,7 +1,8 @@
 /** Keeps the lines of a partition from running across a workload's card. */
 import type { WorldView } from '../../../engine/protocol';
+import { getPointBetween } from '../../geometry';
 import type { Box, Point, StageScene } from '../../types';
-import { areApart, getPointBetween } from '../figures';
+import { areApart } from '../figures';
 
 type Line = readonly [Point, Point];
 

@@ -69,7 +69,7 @@ function divideSpace(
   const boxes = layOutPanels(panels, view, crowd + (store ? STORE_HEIGHT : 0));
   const storeBox = { x: MARGIN, y: MARGIN, w: boxes.free.w - 2 * MARGIN };
   const servers = store ? foldServers(world, view, store, storeBox.w) : [];
-  const wanted = store && arrangeSmallStore(store, storeBox, undefined, servers);
+  const wanted = store && arrangeSmallStore(store, storeBox, servers);
   const small =
     wanted && wanted.box.h + MIN_HEIGHT_BELOW_STORE + crowd / 2 <= boxes.free.h
       ? wanted

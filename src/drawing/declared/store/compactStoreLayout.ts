@@ -34,8 +34,8 @@ export function getCompactStoreFrame(
   const small = arrangeSmallStore(
     store,
     { x, y: MARGIN + getCrownRoom(world, store), w },
-    radius,
     servers,
+    radius,
   );
   const y = Math.min(view.height - MARGIN - radius, small.box.h + MAX_LANE_LENGTH);
   const candidates = world.ids.filter((id) => !store.nodes.includes(id));

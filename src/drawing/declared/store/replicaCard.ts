@@ -61,5 +61,5 @@ export function buildReplicaCard(
   write(getRow(table, 0), replica.labels.table, { isBold: true });
   for (const [line, { name, value }] of replica.table.entries())
     write(write(getRow(table, line + 1), name), value, { isBold: true, align: 'end' });
-  return { box, shapes, texts, rows: [], fold: null, isUnavailable: !isUp };
+  return { box, shapes, texts, rows: [], isUnavailable: !isUp };
 }

@@ -3,7 +3,7 @@ import type { NodeId, StorePanel, WorldView } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { FigureLineMark, FigureMarks } from '../../figureTypes';
 import { estimateTextWidth } from '../../fontMetrics';
-import { trimSegment } from '../../geometry';
+import { trimSegment, getPointBetween } from '../../geometry';
 import type { LinkCourse } from '../../layout/nodeLayout';
 import type {
   Box,
@@ -20,7 +20,6 @@ import {
   buildTag,
   buildTear,
   getFoldRank,
-  getPointBetween,
   isCut,
   listUnfolded,
 } from '../figures';

@@ -50,8 +50,8 @@ function getLane({ x, y, w, h }: Box, at: Point, radius: number): readonly [Poin
 export function arrangeSmallStore(
   { nodes: servers }: StorePanel,
   { x, y, w }: Omit<Box, 'h'>,
+  shown: readonly (NodeId | null)[],
   nodeRadius = 24,
-  shown: readonly (NodeId | null)[] = servers,
 ): SmallStoreArrangement {
   const free = w - 122 - 54 * shown.length - PADDING;
   const beside = free < MIN_CARD_WIDTH ? 0 : Math.min(MAX_CARD_WIDTH, free);

@@ -3,17 +3,10 @@ import type { NodeId, StorePanel } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { FigureLineMark, FigureTagMark } from '../../figureTypes';
 import { MIN_FONT_PX } from '../../fontMetrics';
-import { distance, trimSegment } from '../../geometry';
+import { distance, trimSegment, getPointBetween } from '../../geometry';
 import { findNodeDecoration } from '../../nodes/timerAndVoteRingMarks';
 import type { NetworkLinkMark, Point, StageScene, StageViewOptions } from '../../types';
-import {
-  areApart,
-  buildLink,
-  buildTag,
-  buildTear,
-  getPointBetween,
-  getWatchStyle,
-} from '../figures';
+import { areApart, buildLink, buildTag, buildTear, getWatchStyle } from '../figures';
 import type { StoreArrangement } from './storeGeometry';
 import type { Slot } from './storeSlots';
 import { FOLD } from './storeSlots';

@@ -2,13 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../scenario/types';
 import { buildStageScene, createStageSceneCache } from '../../buildScene';
-import { distance, doBoxesOverlap, isBoxWithinBounds } from '../../geometry';
+import { distance, doBoxesOverlap, isBoxWithinBounds, getPointBetween } from '../../geometry';
 import { findLinkAtPoint, findNodeAtPoint, isPointOnPartition } from '../../hitTest';
 import { buildStageLegend } from '../../legend/buildLegend';
 import { findLayoutProblems } from '../../testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from '../../testing/fixtures';
 import type { StageScene, StageViewOptions } from '../../types';
-import { getPointBetween } from '../figures';
 
 async function open(ms: number, scenario: Partial<Scenario> = {}) {
   const run = await createTestSession({ algorithm: 'zookeeper', ...scenario });

@@ -1,9 +1,8 @@
 /** Routes the messages between workers over the nodes and labels in between. */
-import { distance, trimSegment } from '../../geometry';
+import { distance, trimSegment, getPointBetween } from '../../geometry';
 import type { LinkCourse } from '../../layout/nodeLayout';
 import { getNodeRadiusWithRing } from '../../layout/nodeSizes';
 import type { Point } from '../../types';
-import { getPointBetween } from '../figures';
 import type { ColumnGeometry } from './columnGeometry';
 
 /** Half the height of a message, and a gap. */

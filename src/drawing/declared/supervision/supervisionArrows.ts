@@ -2,10 +2,10 @@
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import type { FigureLineMark } from '../../figureTypes';
 import { MIN_FONT_PX, estimateTextWidth, fitFontPx } from '../../fontMetrics';
-import { distance } from '../../geometry';
+import { distance, getPointBetween } from '../../geometry';
 import { getNodeRadiusWithRing } from '../../layout/nodeSizes';
 import type { Point, TextMark } from '../../types';
-import { areApart, getPointBetween, getWatchStyle, isCut } from '../figures';
+import { areApart, getWatchStyle, isCut } from '../figures';
 import type { ColumnGeometry } from './columnGeometry';
 import type { ColumnSlots, Slot } from './supervisionSlots';
 

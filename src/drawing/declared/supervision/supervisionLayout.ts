@@ -130,12 +130,7 @@ function fitStore(run: RunView, view: StageViewOptions, bounds: Box) {
   const { world } = run;
   const store = getStore(run);
   if (!store || store.nodes.some((id) => world.node(id).candidate)) return null;
-  const small = arrangeSmallStore(
-    store,
-    bounds,
-    undefined,
-    foldServers(world, view, store, bounds.w),
-  );
+  const small = arrangeSmallStore(store, bounds, foldServers(world, view, store, bounds.w));
   return bounds.h - small.box.h < (view.isBare ? MIN_BARE_HEIGHT : MIN_HEIGHT)
     ? null
     : { store, small };

@@ -3,7 +3,7 @@ import type { NodeId, Supervision, WorldView } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { FigureLineMark, FigureTagMark } from '../../figureTypes';
 import { MIN_FONT_PX, estimateTextWidth } from '../../fontMetrics';
-import { distance, trimSegment } from '../../geometry';
+import { distance, trimSegment, getPointBetween } from '../../geometry';
 import { getNodeRadiusWithRing } from '../../layout/nodeSizes';
 import { getCurrentNetworkSettings } from '../../network/currentNetworkSettings';
 import { buildCountdownMark } from '../../nodes/countdownBars';
@@ -17,7 +17,7 @@ import type {
   StageViewOptions,
   TextMark,
 } from '../../types';
-import { areApart, buildLink, buildTag, buildTear, getPointBetween, isCut } from '../figures';
+import { areApart, buildLink, buildTag, buildTear, isCut } from '../figures';
 import { createMemo } from '../frameMemo';
 import type { ColumnGeometry } from './columnGeometry';
 import { LABEL_GAP } from './columnGeometry';
