@@ -8,7 +8,7 @@ export const countDuplicateCharges = (times: number): number => Math.max(0, time
 
 /**
  * Totals for the whole run: `charges` and `doubleCharges` at the bank, `invoices` created, invoices
- * `paid`, and charges `refused`. A crash of a customer or the bank resets its share of the last two.
+ * `paid`, and charges `refused`.
  */
 export function computeMetrics(world: WorldView): { readonly [name: string]: number } {
   let charges = 0;

@@ -52,6 +52,7 @@ function onCharge(
 }
 
 export const bank = defineLayer({
+  history: ['refusals'],
   manualStatus: true,
   messages: BANK_MESSAGES,
   sends: { ChargeReply: SERVER_MESSAGES.ChargeReply },

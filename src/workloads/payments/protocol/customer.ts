@@ -47,6 +47,7 @@ function onPaid(s: CustomerState, { invoice }: Messages['Paid'], ctx: CustomerCo
 
 export const customer = defineLayer({
   manualStatus: true,
+  history: ['paid'],
   messages: CUSTOMER_MESSAGES,
   sends: { Order: SERVER_MESSAGES.Order },
   initialState: (_env: NodeEnv<WithWorkloadParams<Params>>): CustomerState => ({

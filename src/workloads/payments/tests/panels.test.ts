@@ -73,3 +73,12 @@ it('forgets a duplicate that an action in the past prevents', async () => {
   run.seekUs(2_000_000);
   expect(readPanels(run)).not.toContain('Charged twice');
 });
+
+it('keeps the totals when the bank and the customer crash', async () => {
+  const run = await openPreset(scenarios, 'fenced-bank');
+  run.seekUs(1_250_000);
+  const before = computeMetrics(run.world);
+  expect(before).toMatchObject({ paid: 3, refused: 1 });
+  for (const node of run.world.ids) run.act({ do: 'crash', node });
+  expect(computeMetrics(run.world)).toEqual(before);
+});
