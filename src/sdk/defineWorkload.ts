@@ -52,7 +52,8 @@ export interface WorkloadPresentationOptions
 }
 
 /** Every layer needs `manualStatus`, because only the election may report who leads. */
-export interface WorkloadDefinition extends Omit<WorkloadRuntimeInfo, 'params'> {
+export interface WorkloadDefinition
+  extends Omit<WorkloadRuntimeInfo, 'params'>, Pick<Workload, 'getParamWarnings'> {
   /** The purpose of the workload, in one sentence. */
   readonly description: string;
   /** Handlers find the resolved values in `ctx.params.workload`. */

@@ -144,6 +144,10 @@ function buildVariantOverrides(
         candidates,
       }),
     }),
+    getParamWarnings: (params) => [
+      ...(algorithm.getParamWarnings?.(params) ?? []),
+      ...(workload.getParamWarnings?.(Reflect.get(params, 'workload')) ?? []),
+    ],
     rules: mergePseudocode(algorithm, workload),
     presentation: mergePresentations(algorithm.presentation, workload),
   };

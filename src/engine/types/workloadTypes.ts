@@ -71,6 +71,8 @@ export interface WorkloadPresentation {
 
 /** A workload definition, as loaded from the registry. */
 export interface Workload extends WorkloadRuntimeInfo {
+  /** Returns the text keys of warnings about the workload's resolved parameters. */
+  getParamWarnings?(params: object): readonly string[];
   /** The purpose of the workload, in one sentence. */
   readonly idea: string;
   /**

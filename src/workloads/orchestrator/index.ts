@@ -7,7 +7,7 @@ import { computeMetrics, listStillGrowingMetrics } from './metrics';
 import { presentation } from './presentation/index';
 import { rules } from './presentation/rules';
 import { apiServer } from './protocol/apiServer';
-import { listApiServers, params } from './protocol/params';
+import { getParamWarnings, listApiServers, params } from './protocol/params';
 import { worker } from './protocol/worker';
 import { scenarios } from './scenarios';
 
@@ -17,6 +17,7 @@ export const workload = defineWorkload({
   description:
     'Workers monitor and restart API servers, and the elected leader monitors the workers.',
   params,
+  getParamWarnings,
   candidateLayer: worker,
   nodeKinds: { api: { layer: apiServer, nodes: listApiServers } },
   metrics: computeMetrics,

@@ -2,6 +2,8 @@
 import type { Texts } from '../../../engine/protocol';
 
 export const texts: Texts = {
+  'orchestrator.warning.timeout':
+    'Each health check replaces the previous one before it times out, so no node is restarted. Make the timeout shorter than the interval.',
   'orchestrator.serves': 'it is serving users',
   'orchestrator.told': 'it was ordered to stop',
 

@@ -64,3 +64,6 @@ export const params = {
 export type Params = ResolvedParams<typeof params>;
 
 export const listApiServers: NodeList = ({ apis }) => numberNodes('a', apis, MAX_APIS);
+
+export const getParamWarnings = ({ pingEveryUs, pingWaitUs }: Params): readonly string[] =>
+  pingWaitUs >= pingEveryUs ? ['orchestrator.warning.timeout'] : [];

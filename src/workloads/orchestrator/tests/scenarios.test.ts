@@ -1,6 +1,8 @@
 /** Each orchestrator scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/runSummary';
+import { listScenarioWarnings } from '../../../scenario/validation/scenarioWarnings';
+import { openPreset } from '../../testing/readPanels';
 import { runPresetAndSummarize } from '../../testing/runAndSummarize';
 import { scenarios } from '../scenarios';
 
@@ -61,4 +63,17 @@ describe('orchestrator scenarios', () => {
     const healed = await outcome('one-of-two');
     expect(healed.workload).toMatchObject({ apisUp: 3, respawns: 5 });
   });
+});
+
+it.each([
+  [199, 0, true],
+  [200, 1, false],
+])('a health check timeout of %i ms gets %i warnings', async (pingWaitMs, count, recovers) => {
+  const workload = { kind: 'orchestrator', pingWaitMs };
+  const run = await openPreset(scenarios, 'respawn', { workload });
+  run.seekUs(2_500_000);
+  expect(run.world.ids.every((id) => run.world.node(id).up)).toBe(recovers);
+  expect(listScenarioWarnings(run.scenario, run.algorithm).map(({ problem }) => problem)).toEqual(
+    Array(count).fill(expect.stringContaining('shorter than the interval')),
+  );
 });
