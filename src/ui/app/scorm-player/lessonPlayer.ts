@@ -6,7 +6,7 @@ import { sumPoints } from '../../../lessons/sumPoints';
 import { downloadText, toFileName } from '../../lib/download';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
-import { movedScenes } from '../../state/stores/movedScenes.precomputed';
+import { findMovedScenes, followMovedScenes } from '../../state/stores/lessonProgress';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';
@@ -24,21 +24,15 @@ interface Progress
 }
 
 /** A lecturer can replace a built-in lesson's package with a new export, in which scenes and options have moved. */
-function followMovedScenes(saved: Progress, { title, scenes }: Lesson): Progress {
-  const editions = movedScenes[builtInLessons.find((one) => one.title === title)?.id ?? ''];
-  const indexes = editions?.find(({ length }) => saved.of === undefined || length === saved.of + 1);
+function upgradeProgress(saved: Progress, { title, scenes }: Lesson): Progress {
+  const id = builtInLessons.find((one) => one.title === title)?.id ?? '';
+  const indexes = findMovedScenes(id, saved.of);
   if (indexes?.at(-1) !== scenes.length || saved.of === scenes.length) return saved;
   const move = (at: number): number => indexes[at] ?? scenes.length;
   return {
-    ...saved,
-    at: move(saved.at),
+    ...followMovedScenes(saved, indexes),
     furthest: move(saved.furthest),
     solved: saved.solved.map(move),
-    tried: Object.fromEntries(
-      Object.entries(saved.tried).map(([at, right]) => [move(Number(at)), right]),
-    ),
-    responses: {},
-    of: scenes.length,
   };
 }
 
@@ -88,7 +82,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
     furthest: 0,
   };
   let progress = (context.saved ?? fresh) as Progress;
-  if (purpose === 'lesson') progress = followMovedScenes(progress, template.lesson);
+  if (purpose === 'lesson') progress = upgradeProgress(progress, template.lesson);
   let { lesson } = requireValue(await instantiateLesson(template, progress.key));
   app.stores.lesson.subscribe(({ active }) => {
     if (!active?.instance) return;

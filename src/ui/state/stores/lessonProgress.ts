@@ -58,20 +58,27 @@ export function parseLessonProgress(text: string | null): readonly LessonProgres
   return parsed
     .filter(isLessonProgress)
     .filter(({ at, tried }) => at > 0 || tried !== undefined)
-    .map(followMovedScenes);
+    .map((stored) => followMovedScenes(stored, findMovedScenes(stored.id, stored.of)));
+}
+
+/** Returns today's index for each scene of the earlier edition with `count` scenes, by default the latest. */
+export function findMovedScenes(id: string, count?: number): readonly number[] | undefined {
+  const editions = Object.hasOwn(movedScenes, id) ? movedScenes[id] : undefined;
+  return editions?.find(({ length }) => count === undefined || length === count + 1);
 }
 
 /** Keeps the position and the answers with their scenes. A complete lesson stays complete. */
-function followMovedScenes(stored: LessonProgress): LessonProgress {
-  const editions = Object.hasOwn(movedScenes, stored.id) ? movedScenes[stored.id] : undefined;
-  const indexes = editions?.find(({ length }) => length === stored.of + 1);
+export function followMovedScenes<Stored extends Pick<LessonProgress, 'at' | 'tried'>>(
+  stored: Stored,
+  indexes: readonly number[] | undefined,
+): Stored {
   if (indexes === undefined) return stored;
   const answers = Object.entries(stored.tried ?? {});
   const tried = Object.fromEntries(answers.map(([at, right]) => [indexes[Number(at)], right]));
   const hasBegun = stored.at > 0 || answers.length > 0;
+  const of = indexes.at(-1);
   // Options may have moved too.
-  const { responses: _, ...kept } = stored;
-  return { ...kept, at: hasBegun ? indexes[stored.at]! : 0, of: indexes[stored.of]!, tried };
+  return { ...stored, at: hasBegun ? (indexes[stored.at] ?? of) : 0, of, tried, responses: {} };
 }
 
 function isLessonProgress(value: unknown): value is LessonProgress {
