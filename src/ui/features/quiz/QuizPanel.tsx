@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { Button } from '../../components/Button';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -18,8 +19,6 @@ import type { Quiz } from './quiz';
 import './quiz.css';
 
 export { toggleQuiz } from './openQuiz';
-
-const LETTERS = 'ABCD';
 
 interface QuestionProps {
   readonly quiz: Quiz;
@@ -125,7 +124,7 @@ function Asking({ quiz, question }: QuestionProps): ReactNode {
               className="quiz__option"
               onClick={() => quiz.answer(index)}
             >
-              <span className="quiz__letter">{LETTERS[index]}</span> {text}
+              <span className="quiz__letter">{getOptionLetter(index)}</span> {text}
             </button>
           ))}
         </div>
@@ -153,7 +152,7 @@ function Answered({
     <p className="quiz__verdict" data-right={index === answer}>
       {index === answer ? <Check aria-hidden /> : <X aria-hidden />}
       <span>
-        <small>{label}</small> {LETTERS[index]}. {options[index]}
+        <small>{label}</small> {getOptionLetter(index)}. {options[index]}
       </span>
     </p>
   );

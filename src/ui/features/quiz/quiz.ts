@@ -19,9 +19,6 @@ export type QuizView =
   | { readonly phase: 'asking'; readonly question: Question }
   | { readonly phase: 'answered'; readonly question: Question; readonly choice: number | null };
 
-/** A command at the end of the simulated part replaces nothing, so it need not be a new revision. */
-const getVersion = ({ session }: App): string => `${session.revision} ${session.commands.length}`;
-
 export class Quiz {
   readonly view = createStore<QuizView>(() => ({ phase: 'paused' }));
   readonly score = createStore(() => ({ streak: 0, best: 0, right: 0, answered: 0 }));
@@ -30,14 +27,14 @@ export class Quiz {
   /** The events of those questions, also after a rewind. Only a first answer scores. */
   private readonly revealed = new Set<number>();
   /** Where the quiz left the run. */
-  private place: Playhead & { readonly version: string };
+  private place: Playhead & { readonly revision: number };
 
   constructor(public app: App) {
-    this.place = { ...app.session.playhead, version: getVersion(app) };
+    this.place = { ...app.session.playhead, revision: app.session.revision };
   }
 
   private show(view: QuizView): void {
-    this.place = { ...this.app.session.playhead, version: getVersion(this.app) };
+    this.place = { ...this.app.session.playhead, revision: this.app.session.revision };
     this.view.setState(view, true);
   }
 
@@ -122,7 +119,7 @@ export class Quiz {
     const { playing, moving } = app.stores.player.getState();
     const { phase } = this.view.getState();
     const hasMoved = playhead.event !== this.place.event || playhead.us !== this.place.us;
-    if (app !== this.app || getVersion(app) !== this.place.version) {
+    if (app !== this.app || app.session.revision !== this.place.revision) {
       this.app = app;
       this.asked = [];
       this.revealed.clear();
