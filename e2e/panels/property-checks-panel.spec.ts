@@ -4,12 +4,14 @@
  */
 import type { Scenario } from '../../src/scenario/types';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { getBottom, getBox } from '../support/geometry';
 import { getBullyScenario, openRaftRun, openRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { ChecksPanel } from '../support/panelPageObjects';
 import { parseFirstDisplayedTimeMs } from '../support/parseDisplayedTime';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
+import { PHONE } from '../support/screens';
 
 const ELECTION_SAFETY = 'Election Safety: at most one leader is elected in each term.';
 
@@ -70,4 +72,9 @@ test('a difference from the real system is announced and listed', FULL, async ({
   const difference = 'a Raft leader with a stalled disk keeps its leadership';
   await expect(conclave.notices).toContainText(difference);
   await expect((await new ChecksPanel(conclave).open()).body).toContainText(difference);
+
+  await page.setViewportSize(PHONE);
+  await page.reload();
+  const notice = await getBox(conclave.notices.getByText(difference));
+  expect(getBottom(notice)).toBeLessThan((await getBox(conclave.nodes.first())).y);
 });

@@ -15,7 +15,7 @@ export function watchModelDeviations(
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
-    // In a lesson or its branch, the notice could give away an answer, and covers a phone's controls.
+    // In a lesson or its branch, the notice could give away an answer.
     const isInLesson =
       stores.lesson.getState().active !== null || stores.branch.getState()?.origin === 'learn';
     if (isInLesson || !isShown()) return;
