@@ -65,6 +65,7 @@ export function ComparisonPage({
   const hasLesson = useStore(useApp().stores.lesson, isLessonPanelOpen);
   useLayoutFlag('comparison');
   useLayoutFlag('lesson', hasLesson);
+  useLayoutFlag('focused-lesson', hasLesson && !present);
   if (now === null) return null;
   return (
     <div
