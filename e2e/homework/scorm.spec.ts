@@ -151,6 +151,31 @@ test('a lesson counts first answers, also after starting again', FULL, async ({ 
   expect(await lms.submit()).toBe('75');
 });
 
+test('homework resumes at a step, and grades a task that continues it', FULL, async ({ page }) => {
+  const scenario = { v: 2, algorithm: 'bully', nodes: 3, initial: { leader: 'n3' }, untilMs: 9000 };
+  const task = { text: 'Elect n2.', goal: { when: 'seated', node: 'n2' }, actions: ['crash'] };
+  const scenes = [
+    { title: 'Still', scenario, until: { atMs: 0 } },
+    { title: 'Step', continues: true, until: { atMs: 200 } },
+    // The run is too slow to reach the goal before the student moves on.
+    { title: 'Task', continues: true, task, show: { pace: 1 } },
+  ];
+  const lms = await launch(
+    page,
+    await exportWithCli({ v: 1, title: 'Steps', mode: 'homework', scenes }),
+  );
+  await lms.button('Next').click();
+  await lms.visitAgain();
+  await lms.frame.locator('footer').getByRole('button', { name: 'Replay' }).click();
+  await lms.button('Next').click();
+  await lms.button('Crash').click();
+  await lms.frame.getByRole('menuitem', { name: 'n3' }).click();
+  await expect(lms.frame.getByText('That will work.')).toBeVisible();
+  await lms.button('Review').click();
+  await expect(lms.frame.getByText('Task solved')).toBeVisible();
+  expect(await lms.submit()).toBe('100');
+});
+
 test('practice keeps its tally, and goes full screen', FULL, async ({ page }) => {
   const lms = await launch(page, await exportWithCli('practice:bully'));
   const givens = await lms.frame.getByRole('list', { name: 'Givens' }).innerText();

@@ -241,6 +241,7 @@ test(
   'a task reports a failed attempt, and keeps its hints for the next try',
   FULL,
   async ({ page }) => {
+    await page.setViewportSize(PHONE);
     const lesson = new LessonPage(await openRun(page, '#learn=course/3-the-herd'));
     await lesson.goToScene('A crash with no notifications');
     await lesson.option('Hint').click();
@@ -251,11 +252,12 @@ test(
       /Not solved\. n7 .* the leader \d+ ms after/,
       PLAYBACK,
     );
-    await expect(lesson.option('Try again')).toBeFocused();
+    await expect(lesson.retry).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(lesson.panel).toContainText('Actions used: 0 of 1');
     await lesson.option('Next hint').click();
-    await expect(lesson.panel).toContainText('Hint 2 of 3');
+    await expect(lesson.panel.getByText('Hint 2 of 3')).toBeInViewport();
+    await expect(lesson.option(/^Crash$/).last()).toBeInViewport({ ratio: 1 });
     await lesson.chooseTaskAction('Crash', 'n3');
     await expect(lesson.verdict).toContainText('Done.', PLAYBACK);
   },

@@ -11,7 +11,7 @@ export class TaskSubmissionPage {
   readonly nameField: Locator;
 
   constructor(readonly conclave: ConclavePage) {
-    this.submitUnfinished = conclave.button('Submit unfinished');
+    this.submitUnfinished = conclave.button('Share my attempt');
     this.nameField = conclave.page.getByLabel('Your name (optional)');
   }
 

@@ -62,7 +62,7 @@ export class LessonPage {
     this.jumpToResult = conclave.button('Jump to the result');
     this.seeWhy = this.panel.getByRole('button', { name: /^See why/ });
     this.backToQuestion = conclave.button('Back to the question');
-    this.submit = conclave.button('Submit my answer');
+    this.submit = conclave.button('Share my solution');
     this.explore = conclave.button('Explore this run');
     this.backToLesson = conclave.button('Back to lesson');
     this.offScript = page.getByRole('heading', { name: 'Off script' });

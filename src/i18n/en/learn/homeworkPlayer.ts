@@ -26,7 +26,6 @@ export const homeworkPlayerTexts = {
     'This browser cannot save your work. Keep this page open until you have copied or downloaded your submission.',
   'student.review': 'Review and submit',
   'student.reviewShort': 'Review',
-  'student.clearAttempt': 'Discard your actions and retry this task',
   'student.allAnswered': 'You have answered everything.',
   'student.open': 'Not answered: {{count}} of {{all}}. You can still submit.',
   'student.question': 'Question',

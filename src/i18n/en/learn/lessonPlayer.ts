@@ -51,8 +51,7 @@ export const lessonPlayerTexts = {
   'lesson.acts_other': '{{count}} actions so far',
   'lesson.hint': 'Hint',
   'task.nextHint': 'Next hint',
-  'task.hideHints_one': 'Hide hint',
-  'task.hideHints_other': 'Hide hints',
+  'task.hideHint': 'Hide hint',
   'task.hintPlace': 'Hint {{at}} of {{of}}:',
   'task.actions': 'Actions',
   'task.cut': 'Cut link',
@@ -69,11 +68,13 @@ export const lessonPlayerTexts = {
   'task.remains_one': '{{node, Node}} remains the leader.',
   'task.remains_other': '{{nodes}} keep leading at the same time.',
   'task.willLead_one': '{{node, Node}} will become the leader {{time}} after your last action.',
-  'task.willLead_other': '{{nodes}} will lead at once, {{time}} after your last action.',
+  'task.willLead_other':
+    '{{nodes}} will lead at the same time, starting {{time}} after your last action.',
   'task.led_one': '{{node, Node}} became the leader {{time}} after your last action.',
-  'task.led_other': '{{nodes}} began to lead at once, {{time}} after your last action.',
+  'task.led_other':
+    '{{nodes}} were leading at the same time, starting {{time}} after your last action.',
   'task.changesAgain': 'That does not last.',
-  'task.tryAgain': 'Try again',
+  'task.retry': 'Discard your actions and retry this task',
 
   'lesson.back': 'Back',
   'lesson.again': 'Retry this scene',

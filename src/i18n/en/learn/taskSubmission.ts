@@ -2,8 +2,8 @@
 export const taskSubmissionTexts = {
   'answer.name': 'Your name (optional)',
   'answer.copy': 'Copy my answer',
-  'answer.submit': 'Submit my answer',
-  'answer.unfinished': 'Submit unfinished',
+  'answer.submit': 'Share my solution',
+  'answer.unfinished': 'Share my attempt',
   'answer.copied': 'Copied',
   'answer.solved': 'Solved. The link includes all of your actions.',
   'answer.unsolved': 'Not solved yet. The link shows how far you got.',

@@ -1,6 +1,6 @@
 /** Plays steps, still scenes and rules, and returns to answered questions. */
 import { expect, it, vi } from 'vitest';
-import { computeCorrectResponse, loadBuiltInLesson } from '../../../lessons';
+import { computeCorrectResponse, loadBuiltInLesson, readLesson } from '../../../lessons';
 import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
 import type { PlayerContext } from '../scorm-player/activityPlayer';
 import { createPlayer } from '../scorm-player/lessonPlayer';
@@ -15,6 +15,7 @@ import { answerQuestion } from '../../features/lesson/control/sceneAnswers';
 import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 import { runClickerAction } from '../../features/present/runClickerAction';
+import { requireValue } from '../../lib/labels/formatProblems';
 import { getActiveApp } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { Tab } from '../testing/appInFakeBrowser';
@@ -73,6 +74,25 @@ it('animates a step on Next, even during another step, but not on Back', async (
   expect(await read()).toEqual([500, true]);
   goToPreviousScene(tab.app);
   expect(await read()).toEqual([500, false]);
+});
+
+it('does not go back to the end of a run that homework asks about', async () => {
+  const tab = await openSteps();
+  const question = { title: 'Asked', sameRunAs: 'Still', ask: createQuestion(true, false) };
+  const own = [{ ...scenes[0], until: { atMs: 0.5 } }, scenes[2], question];
+  const template = requireValue(
+    await readLesson({ v: 1, title: 'Own', mode: 'homework', scenes: own }),
+  );
+  await openLessonInstance(
+    tab.app,
+    { template, key: '7', purpose: 'homework' },
+    { id: 'file Own', at: 1 },
+  );
+  await settle();
+  goToPreviousScene(tab.app);
+  await settle();
+  expect(getLesson(tab)).toMatchObject({ at: 0, phase: 'stands' });
+  expect(tab.app.session.playhead.us).toBe(0);
 });
 
 it('presents each step and each page of rules with one press, in both directions', async () => {

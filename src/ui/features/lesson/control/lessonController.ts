@@ -9,7 +9,7 @@ import { markSuggestionDone } from '../../../state/stores/completedSuggestionsSt
 import { pageStore } from '../../../state/stores/globalUiStore';
 import type { App } from '../../../state/context/appContext';
 import { runInTimeSlices } from '../../../lib/timeSlicing';
-import { findSavedWork } from '../../../state/stores/homeworkStore';
+import { findSavedWork, saveWork } from '../../../state/stores/homeworkStore';
 import type { ActiveLesson, LessonInstance } from '../../../state/stores/lessonStore';
 import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import type { LessonProgress } from '../../../state/stores/lessonProgress';
@@ -79,14 +79,18 @@ export function goToPreviousScene(app: App): void {
   const { active } = app.stores.lesson.getState();
   if (active === null) return;
   const at = active.at - 1;
-  void openScene(app, active, at, { seen: isNarratedStep(active.loaded.lesson.scenes, at) });
+  const seen = isNarratedStep(active.loaded.lesson.scenes, at) && !isRunWithheld({ ...active, at });
+  void openScene(app, active, at, { seen });
 }
 
 /** Restarts the open scene, with its question unanswered. */
 export function retryScene(app: App): void {
   const { active } = app.stores.lesson.getState();
   if (active === null) return;
-  const { at, questionIndex } = active;
+  const { at, questionIndex, loaded } = active;
+  const scene = loaded.scenes[at];
+  // Homework would reopen with the saved actions.
+  if (isHomework(active) && scene?.scene.task) saveWork(scene, { attempt: undefined });
   const { [at]: _, ...responses } = active.responses;
   void openScene(app, { ...active, responses }, at, { questionIndex });
 }

@@ -113,7 +113,7 @@ it('waits for a goal that is decided at the end', async () => {
 it('reports a split brain, and a cluster without a leader', async () => {
   const scene = await loadTask({});
   expect(attempt(scene, { do: 'partition', groups: [['n5'], ['rest']] }).details).toMatch(
-    /^n4 and n5 will lead at once/,
+    /^n4 and n5 will lead at the same time/,
   );
   expect(attempt(scene, ...['n1', 'n2', 'n3', 'n4', 'n5'].map(crash)).details).toContain(
     'without a working leader',

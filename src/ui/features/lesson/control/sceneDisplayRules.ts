@@ -58,6 +58,12 @@ export const needsGivens = (active: Position): boolean =>
     isVaryingScene(active) ||
     isRunWithheld(active));
 
+/** True if there is nothing to replay. It predicts that while the scene opens, so that no button flickers. */
+export function isStillPicture({ run, isNarrated, loaded, at }: ActiveLesson): boolean {
+  const { rules, continues } = loaded.lesson.scenes[at] ?? {};
+  return run?.isStill ?? (isNarrated === true && (rules !== undefined || !continues));
+}
+
 export const findRulesScene = ({ loaded, at }: Position): number =>
   findEarlierRules(loaded.scenes, at);
 

@@ -2,7 +2,7 @@
  * The lesson player panel beside the cluster view. It shows the progress, the current scene's text
  * and the navigation buttons.
  */
-import { ArrowLeft, RotateCcw, SlidersHorizontal } from 'lucide-react';
+import { ArrowLeft, SlidersHorizontal } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect } from 'react';
 import { flushSync } from 'react-dom';
@@ -17,22 +17,21 @@ import { Button } from '../../../components/Button';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { PresentedLesson } from './PresentationLessonView';
-import {
-  exploreScene,
-  goToLessonScene,
-  goToPreviousScene,
-  retryScene,
-} from '../control/lessonController';
+import { exploreScene, goToLessonScene, goToPreviousScene } from '../control/lessonController';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { LessonLoading } from './LessonLoading';
 import { LessonHeader } from './LessonHeader';
 import { AnotherOneButton, PracticeStatus } from './PracticeControls';
 import { savePracticeProgress } from '../control/lessonMode';
+import type { AttemptProps } from './RetryButton';
+import { RetryButton } from './RetryButton';
+import { useAttemptReport } from './useAttemptReport';
 import { SceneBody } from './SceneBody';
 import {
   isPractice,
   isSheetShown,
+  isStillPicture,
   offersAnotherInstance,
   usesExerciseSheet,
 } from '../control/sceneDisplayRules';
@@ -73,6 +72,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   const app = useApp();
   const { t } = useTranslation();
   const root = useFocusOnNext(activeLesson);
+  const report = useAttemptReport(activeLesson);
   const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   const isFullPage = scene ? isSheetShown(activeLesson) : loaded.lesson.end !== undefined;
@@ -121,13 +121,17 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
               tabIndex={scene.rules && 0}
               data-scrolls
             >
-              <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
+              <SceneBody
+                activeLesson={activeLesson}
+                report={report}
+                Question={LessonSceneQuestion}
+              />
               {isPracticeAnswered(activeLesson) && (
                 <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
               )}
             </div>
           </div>
-          <LessonNavigation activeLesson={activeLesson} />
+          <LessonNavigation activeLesson={activeLesson} report={report} />
         </>
       )}
     </div>
@@ -172,12 +176,12 @@ export function ExploreButton(): ReactNode {
 }
 
 /** The Back, Retry and Next buttons, which stay visible while the text scrolls. */
-function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
+function LessonNavigation({ activeLesson, report }: AttemptProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const { at, phase, questionIndex, loaded, run, isNarrated } = activeLesson;
+  const { at, phase, questionIndex, loaded, isNarrated } = activeLesson;
   const isLast = at === loaded.scenes.length - 1;
-  const { ask, task, continues, rules } = loaded.lesson.scenes[at] ?? {};
+  const { ask, task, continues } = loaded.lesson.scenes[at] ?? {};
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
   const isChecked = activeLesson.response !== null && usesExerciseSheet(activeLesson);
   const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands') && !isChecked;
@@ -185,7 +189,6 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
   const offersCheck = isUnanswered && ask.options === undefined && isSheetShown(activeLesson);
   // The buttons must not change while a step opens and plays.
   const isStep = isNarrated === true && (continues === true || phase === 'opens');
-  const isStill = run?.isStill ?? (isNarrated && (rules !== undefined || !continues));
   const isDone = phase === 'seen' || isChecked || isStep;
   const isFinished = isDone || isWatched;
   // Practice has no end, so after its last question the way on is another instance.
@@ -203,14 +206,8 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
           {t('lesson.back')}
         </Button>
       )}
-      {!isUnanswered && !isStill && !(offersAnother && ask !== undefined) && (
-        <Button
-          label={t(isNarrated ? 'lesson.replay' : 'lesson.again')}
-          icon={RotateCcw}
-          onPress={() => retryScene(app)}
-        >
-          {t(isNarrated ? 'lesson.replay' : 'lesson.againShort')}
-        </Button>
+      {!isUnanswered && !isStillPicture(activeLesson) && !(offersAnother && ask && !task) && (
+        <RetryButton activeLesson={activeLesson} report={report} />
       )}
       <span className="lesson__on">
         {offersAnother && questionIndex === null && (

@@ -5,6 +5,7 @@ import { useApp } from '../../../state/context/appContext';
 import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { AttemptFeedback } from './AttemptFeedback';
+import { RetryButton } from './RetryButton';
 import { TaskActionButtons } from './TaskActionButtons';
 import { useAttemptReport } from './useAttemptReport';
 
@@ -30,6 +31,7 @@ export function PresentedTask({
         <TaskActionButtons kinds={actions} />
       )}
       <div role="status">{shown !== null && <AttemptFeedback report={shown} />}</div>
+      {shown !== null && <RetryButton activeLesson={activeLesson} report={shown} />}
     </div>
   );
 }

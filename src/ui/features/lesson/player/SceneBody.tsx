@@ -5,6 +5,7 @@ import type { LessonQuestion, SceneDryRun } from '../../../../lessons';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { findPlaceholderNames } from '../../../../lessons/fillMetricPlaceholders';
 import { EarlierRules, RulesCard } from './RulesCard';
+import type { AttemptProps } from './RetryButton';
 import { LessonText } from './LessonText';
 import { PlaySceneButton } from './PlaySceneButton';
 import {
@@ -22,12 +23,11 @@ export interface QuestionProps {
   readonly ask: LessonQuestion;
 }
 
-interface Props {
-  readonly activeLesson: ActiveLesson;
+interface Props extends AttemptProps {
   readonly Question: (props: QuestionProps) => ReactNode;
 }
 
-export function SceneBody({ activeLesson, Question }: Props): ReactNode {
+export function SceneBody({ activeLesson, report, Question }: Props): ReactNode {
   const { t } = useTranslation();
   const { phase, run, loaded, at, isNarrated } = activeLesson;
   if (phase === 'failed') {
@@ -88,7 +88,9 @@ export function SceneBody({ activeLesson, Question }: Props): ReactNode {
       {rules && <RulesCard rules={rules} />}
       {givens}
       {question}
-      {task !== undefined && <LessonSceneTask activeLesson={activeLesson} run={run} task={task} />}
+      {task !== undefined && (
+        <LessonSceneTask activeLesson={activeLesson} report={report} run={run} task={task} />
+      )}
       {isOnlyWatched && !continues && <WatchPrompt activeLesson={activeLesson} />}
       <EarlierRules activeLesson={activeLesson} />
     </>

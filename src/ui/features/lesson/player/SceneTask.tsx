@@ -17,23 +17,20 @@ import { FaultButtons } from '../../actions/FaultButtons';
 import { Button } from '../../../components/Button';
 import { getLessonTaskState } from '../control/sceneProgress';
 import { TaskSubmission } from './TaskSubmissionForm';
-import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isBuiltInLesson } from '../../../state/stores/lessonProgress';
 import { LessonText } from './LessonText';
 import { scrollLessonTo } from './PlaySceneButton';
 import { isHomework, isVaryingScene } from '../control/sceneDisplayRules';
 import { AnswerVerdict } from './AnswerVerdict';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import { useKeptState } from '../../../lib/useKeptState';
 import { listTaskHints } from '../../../../lessons/listTaskHints';
 import { ActionButton } from '../../actions/ActionButton';
 import { AttemptFeedback } from './AttemptFeedback';
 import { TaskActionButtons } from './TaskActionButtons';
-import { useAttemptReport } from './useAttemptReport';
+import type { AttemptProps } from './RetryButton';
 import './task.css';
 
-interface Props {
-  readonly activeLesson: ActiveLesson;
+interface Props extends AttemptProps {
   readonly run: SceneDryRun;
   readonly task: LessonTask;
 }
@@ -42,21 +39,21 @@ interface Props {
 const hintCounts = new WeakMap<object, number>();
 const openSubmissions = new WeakMap<object, boolean>();
 
-export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
+export function LessonSceneTask({ activeLesson, report, run, task }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const [hintCount, setHintCount] = useKeptState(hintCounts, task, 0);
   const [isSubmitting, setSubmitting] = useKeptState(openSubmissions, run, false);
   useSessionTick();
-  useLayoutFlag('task-controls');
   const { acts: count = 0 } = getLessonTaskState(app) ?? {};
   const { phase, solved, loaded } = activeLesson;
   const { actions, atMost: most } = task;
   const hints = listTaskHints(task);
   const hasMoreHints = hintCount < hints.length;
   const isDone = phase === 'seen';
-  const report = useAttemptReport(activeLesson);
   const verdict = report?.verdict;
+  const offersActions = actions !== undefined && !isDone && verdict !== 'failed';
+  const hint = isDone ? undefined : hints[hintCount - 1];
   const hasStarted = app.session.commands.some(({ origin }) => origin === 'hand');
   // Treat a teacher's own lesson as an assignment that expects a submitted answer. Built-in lessons
   // are mostly for self-study.
@@ -69,42 +66,36 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   // In any other task, a primary button would suggest a solution.
   const namesCrashButton = task.text.includes(t('faults.crash'));
   const status = useRef<HTMLDivElement>(null);
-  const lastHint = useRef<HTMLParagraphElement>(null);
+  const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // While the learner can still act, the card's buttons matter more than Try again.
-    const shown = verdict === 'needsAction' ? status.current?.querySelector('p') : status.current;
-    if ((isDone || verdict !== undefined) && shown) scrollLessonTo(shown);
+    if ((isDone || verdict !== undefined) && status.current) scrollLessonTo(status.current);
   }, [isDone, verdict]);
-  // On a phone, a long caption takes room from the lesson, which could hide Try again.
-  useEffect(() => {
-    const feedback = status.current;
-    if (verdict !== 'failed' || hintCount > 0 || !feedback?.parentElement) return undefined;
-    const observer = new ResizeObserver(() => scrollLessonTo(feedback));
-    observer.observe(feedback.parentElement);
-    return () => observer.disconnect();
-  }, [verdict, hintCount]);
   const showNextHint = (): void => {
     flushSync(() => setHintCount(hasMoreHints ? hintCount + 1 : 0));
-    if (lastHint.current !== null) scrollLessonTo(lastHint.current);
+    if (card.current !== null) scrollLessonTo(card.current);
   };
   return (
     <>
-      <div className="lesson__task">
+      <div ref={card} className="lesson__task">
         <p dir="auto" className="lesson__ask" id="lesson-task">
           <LessonText text={run.fill(task.text)} />
+        </p>
+        <p dir="auto" className="task-hint" aria-live="polite" aria-atomic>
+          {hint !== undefined && hints.length > 1 && (
+            <strong>{t('task.hintPlace', { at: hintCount, of: hints.length })} </strong>
+          )}
+          {hint !== undefined && <LessonText text={run.fill(hint)} />}
         </p>
         {actions === undefined && layout === 'focused' && comparison === null && (
           <FaultButtons offersRestart isCrashPrimary={namesCrashButton && !hasStarted} />
         )}
-        {actions !== undefined && !isDone && verdict !== 'failed' && (
-          <TaskActionButtons kinds={actions} />
-        )}
-        {actions !== undefined && !isDone && hasStarted && <ActionButton action="undo" showLabel />}
+        {offersActions && <TaskActionButtons kinds={actions} />}
+        {offersActions && hasStarted && <ActionButton action="undo" showLabel />}
         {!isDone && hints.length > 0 && (
           <Button className="lesson__hint" icon={Lightbulb} onPress={showNextHint}>
             {hasMoreHints
               ? t(hintCount === 0 ? 'lesson.hint' : 'task.nextHint')
-              : t('task.hideHints', { count: hintCount })}
+              : t('task.hideHint')}
           </Button>
         )}
       </div>
@@ -121,16 +112,6 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
           </p>
         )}
         {report !== null && <AttemptFeedback report={report} />}
-      </div>
-      <div className="task-hints" aria-live="polite">
-        {hints.slice(0, isDone ? 0 : hintCount).map((hint, at) => (
-          <p key={at} dir="auto" ref={at === hintCount - 1 ? lastHint : null}>
-            {hints.length > 1 && (
-              <strong>{t('task.hintPlace', { at: at + 1, of: hints.length })} </strong>
-            )}
-            <LessonText text={run.fill(hint)} />
-          </p>
-        ))}
       </div>
       {canSubmit && (hasStarted || isDone) && !showsSubmission && (
         <Button variant="link" onPress={() => setSubmitting(true)}>

@@ -1,5 +1,5 @@
 /** Plays homework: the student's ID, the scenes without feedback, and the submission. */
-import { ArrowLeft, RotateCcw } from 'lucide-react';
+import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,9 +12,14 @@ import { useApp } from '../../../state/context/appContext';
 import { findSavedWork, homeworkStore, saveWork } from '../../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { AnswerField } from '../../../features/lesson/player/AnswerField';
-import { goToLessonScene } from '../../../features/lesson/control/lessonController';
+import {
+  goToLessonScene,
+  goToPreviousScene,
+} from '../../../features/lesson/control/lessonController';
 import { exitLesson } from '../../../features/lesson/control/lessonMode';
-import { retryTask } from '../../../features/lesson/control/retryTask';
+import type { AttemptProps } from '../../../features/lesson/player/RetryButton';
+import { RetryButton } from '../../../features/lesson/player/RetryButton';
+import { useAttemptReport } from '../../../features/lesson/player/useAttemptReport';
 import { LessonHeader } from '../../../features/lesson/player/LessonHeader';
 import { ExploreButton } from '../../../features/lesson/player/LessonPlayerPanel';
 import { LessonText } from '../../../features/lesson/player/LessonText';
@@ -23,6 +28,7 @@ import { SceneBody } from '../../../features/lesson/player/SceneBody';
 import {
   isRunWithheld,
   isSheetShown,
+  isStillPicture,
   isStudentHomework,
 } from '../../../features/lesson/control/sceneDisplayRules';
 import {
@@ -51,21 +57,23 @@ interface Props {
 export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
   const [isChangingId, setChangingId] = useState(false);
-  const { loaded, at, instance } = activeLesson;
+  const { loaded, at, instance, isNarrated = false } = activeLesson;
   const needsId = instance?.key === null;
   const scene = loaded.lesson.scenes[at];
   const asksForId = needsId || isChangingId;
   const isFullPage = asksForId || scene === undefined || isSheetShown(activeLesson);
   const isWithheld = isFullPage || isRunWithheld(activeLesson);
   const root = useFocusOnNext(activeLesson);
+  const report = useAttemptReport(activeLesson);
   useLessonProgress();
-  useSavedWork(activeLesson);
+  useSavedWork(activeLesson, report?.verdict === 'willSolve');
   useSavedPosition(activeLesson);
   useIdOnReturn();
   useWithheldRun(isWithheld);
   useLayoutFlag('withheld-run', isWithheld);
   useLayoutFlag('full-page-lesson', isFullPage);
   useLayoutFlag('task', scene?.task !== undefined);
+  useLayoutFlag('lesson-without-caption', isNarrated);
   useNoPresentation(isStudentHomework(activeLesson));
   return (
     <div
@@ -89,16 +97,27 @@ export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
           <LessonHeader activeLesson={activeLesson} endTitle={t('student.review')}>
             <StudentStatus activeLesson={activeLesson} onChange={() => setChangingId(true)} />
           </LessonHeader>
-          <div key={`${at} ${instance?.key}`} className="lesson__body" data-scrolls>
-            <StorageWarning />
-            {scene === undefined ? (
-              <SubmissionScreen activeLesson={activeLesson} />
-            ) : (
-              <SceneBody activeLesson={activeLesson} Question={HomeworkQuestion} />
-            )}
-            {!isWithheld && <ExploreButton />}
+          <div className="lesson__live" aria-live={isNarrated ? 'polite' : undefined}>
+            <div
+              key={`${at} ${instance?.key}`}
+              className="lesson__body"
+              tabIndex={scene?.rules && 0}
+              data-scrolls
+            >
+              <StorageWarning />
+              {scene === undefined ? (
+                <SubmissionScreen activeLesson={activeLesson} />
+              ) : (
+                <SceneBody
+                  activeLesson={activeLesson}
+                  report={report}
+                  Question={HomeworkQuestion}
+                />
+              )}
+              {!isWithheld && <ExploreButton />}
+            </div>
           </div>
-          <Navigation activeLesson={activeLesson} />
+          <Navigation activeLesson={activeLesson} report={report} />
         </>
       )}
     </div>
@@ -176,26 +195,25 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
   );
 }
 
-function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
+function Navigation({ activeLesson, report }: AttemptProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
+  const { at, loaded, isNarrated } = activeLesson;
   const scene = loaded.scenes[at];
   const end = loaded.scenes.length;
-  // A task's narrow panel also has Retry.
-  const reviewKey = scene?.scene.task ? 'student.reviewShort' : 'student.review';
+  const canReplay = isNarrated && !isStillPicture(activeLesson) && !isRunWithheld(activeLesson);
+  const offersRetry = canReplay || scene?.scene.task !== undefined;
+  // A narrow panel has no room for both Retry and the long label.
+  const reviewKey = offersRetry ? 'student.reviewShort' : 'student.review';
   const nextLabel = t(at === end - 1 ? reviewKey : 'lesson.next');
   return (
     <footer className="lesson__ways">
       {at > 0 && (
-        <Button icon={ArrowLeft} onPress={() => goToLessonScene(app, at - 1)}>
+        <Button icon={ArrowLeft} onPress={() => goToPreviousScene(app)}>
           {t('lesson.back')}
         </Button>
       )}
-      {scene?.scene.task !== undefined && (
-        <Button label={t('student.clearAttempt')} icon={RotateCcw} onPress={() => retryTask(app)}>
-          {t('lesson.againShort')}
-        </Button>
-      )}
+      {offersRetry && <RetryButton activeLesson={activeLesson} report={report} />}
       {scene !== undefined && (
         <span className="lesson__on">
           {at < end - 1 && (
@@ -203,7 +221,10 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
               {t('student.reviewShort')}
             </Button>
           )}
-          <Button variant="primary" onPress={() => goToLessonScene(app, at + 1)}>
+          <Button
+            variant={report?.verdict === 'failed' ? 'outlined' : 'primary'}
+            onPress={() => goToLessonScene(app, at + 1)}
+          >
             {nextLabel}
           </Button>
         </span>

@@ -34,8 +34,11 @@ function followOtherTab(app: App): void {
     goToLessonScene(app, active.at);
 }
 
-/** Saves the task's actions whenever they or their outcome change in this tab. */
-export function useSavedWork(activeLesson: ActiveLesson): void {
+/**
+ * Saves the task's actions whenever they or their outcome change in this tab.
+ * Grading plays the run on, so an attempt that `willSolve` is solved.
+ */
+export function useSavedWork(activeLesson: ActiveLesson, willSolve: boolean): void {
   const app = useApp();
   const tick = useSessionTick();
   useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
@@ -46,10 +49,11 @@ export function useSavedWork(activeLesson: ActiveLesson): void {
     if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
       return;
     const commands = getUserCommands(session.toScenario());
-    const attempt = { commands, playhead: session.playhead, isSolved: isTaskSolvedByRun(app) };
+    const isSolved = (willSolve && onStage === activeLesson.onStage) || isTaskSolvedByRun(app);
+    const attempt = { commands, playhead: session.playhead, isSolved };
     saveAttempt(scene, attempt, savedCommands.get(onStage) ?? getUserCommands(onStage));
     savedCommands.set(onStage, commands);
-  }, [app, tick, activeLesson]);
+  }, [app, tick, activeLesson, willSolve]);
 }
 
 /** Saves the scene at which the student continues on the next visit. */
