@@ -66,7 +66,7 @@ export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const root = useFocusOnNext(activeLesson);
   const report = useAttemptReport(activeLesson);
   useLessonProgress();
-  useSavedWork(activeLesson, report?.verdict === 'willSolve');
+  useSavedWork(activeLesson);
   useSavedPosition(activeLesson);
   useIdOnReturn();
   useWithheldRun(isWithheld);

@@ -34,11 +34,8 @@ function followOtherTab(app: App): void {
     goToLessonScene(app, active.at);
 }
 
-/**
- * Saves the task's actions whenever they or their outcome change in this tab.
- * Grading plays the run on, so an attempt that `willSolve` is solved.
- */
-export function useSavedWork(activeLesson: ActiveLesson, willSolve: boolean): void {
+/** Saves the task's actions whenever they or their outcome change in this tab. */
+export function useSavedWork(activeLesson: ActiveLesson): void {
   const app = useApp();
   const tick = useSessionTick();
   useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
@@ -49,11 +46,10 @@ export function useSavedWork(activeLesson: ActiveLesson, willSolve: boolean): vo
     if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
       return;
     const commands = getUserCommands(session.toScenario());
-    const isSolved = (willSolve && onStage === activeLesson.onStage) || isTaskSolvedByRun(app);
-    const attempt = { commands, playhead: session.playhead, isSolved };
+    const attempt = { commands, playhead: session.playhead, isSolved: isTaskSolvedByRun(app) };
     saveAttempt(scene, attempt, savedCommands.get(onStage) ?? getUserCommands(onStage));
     savedCommands.set(onStage, commands);
-  }, [app, tick, activeLesson, willSolve]);
+  }, [app, tick, activeLesson]);
 }
 
 /** Saves the scene at which the student continues on the next visit. */
