@@ -184,7 +184,7 @@ test('the exercise form and a comparison have no violations', FULL, async ({ pag
   await guarantees.open();
   await expect(guarantees.answers(partition)).toHaveText(['Yes', 'Yes', 'No', 'Yes']);
   await guarantees.showDetails(partition);
-  await expect(conclave.dialog).toContainText('Bully: A property is violated', {
+  await expect(conclave.dialog).toContainText('Bully: For a while there are two active leaders.', {
     useInnerText: true,
   });
   await expectNoAxeViolations(page, 'guarantees');

@@ -4,7 +4,7 @@
  */
 import { getGraphSize } from '../lib/graphs/graphSearch';
 import { Kernel } from '../engine/kernel';
-import type { Fact, Step, Micros } from '../engine/protocol';
+import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
 import type { RunSpec } from '../engine/types/runSpec';
 import { Trace } from '../engine/packedTrace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
@@ -25,6 +25,7 @@ export class PropertyCheckedRun {
     readonly spec: RunSpec,
     properties: readonly Property[],
     private readonly onStep?: (step: Step) => void,
+    onLeadershipCheck?: (world: WorldView) => void,
   ) {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
@@ -33,6 +34,7 @@ export class PropertyCheckedRun {
       trace: this.trace,
       facts: this.facts,
       onStep: (step) => this.see(step),
+      ...(onLeadershipCheck && { onLeadershipCheck }),
     });
   }
 

@@ -31,12 +31,11 @@ export const compareTexts = {
   'compare.nodes_other': '{{count}} nodes each',
   'compare.links': 'Links: {{value}}',
   'compare.seed': 'Shown: one run (seed {{seed}})',
-  'compare.detection': 'Failure detection: {{value}}',
+  'compare.detection': 'Detection: {{value}}',
   'compare.detection.title': 'Failure detection',
   'compare.detection.tip':
-    'The silence after a heartbeat that makes a node suspect its leader, before any random wait',
-  'compare.detection.all': '{{time}} for all',
-  'compare.detection.some': '{{time}} for all that have it',
+    'When a node suspects its leader, before any random wait. Part of this time has already passed when the leader fails, so an outage can be shorter.',
+  'compare.detection.all': '{{time}} after the last heartbeat',
   'compare.detection.own': 'each cluster’s own',
   'compare.detection.default': 'Each algorithm’s default',
 
@@ -136,12 +135,11 @@ export const compareTexts = {
   'promises.yes': 'Yes',
   'promises.no': 'No',
   'promises.key':
-    'Safe: no safety property was violated. One with assumptions, such as the ring’s G2 (every election has a winner), counts only if there were also two leaders. Stable leader: there was a working leader most of the time, and it rarely changed.',
+    'Safe: there were never two active leaders, and no safety property was violated. A property with assumptions, such as the ring’s G2 (every election has a winner), counts only if two nodes also believed that they led. Stable leader: there was a working leader most of the time, and it rarely changed.',
   'promises.H': 'There is at most one leader at any time.',
-  'promises.b': 'Safety holds, but for a while two nodes believe that they lead.',
-  'promises.B': 'For a while there are two leaders, each with its own followers.',
-  'promises.V':
-    'A property is violated because the algorithm does not tolerate this fault with these parameters.',
+  'promises.b': 'For a while there is also a stale leader, which cannot act.',
+  'promises.B': 'For a while there are two active leaders.',
+  'promises.V': 'Property {{id}} is violated: “{{claim}}”',
   'promises.S': 'There is no working leader most of the time.',
   'promises.f': 'Leadership is unstable.',
   'promises.unmeasured': 'Not measured.',

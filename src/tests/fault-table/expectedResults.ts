@@ -52,9 +52,8 @@ export function getExpectedFaultResultCode(column: string, row: string): string 
 export function matchesExpectedFaultResultCode(measured: string, expected: string): boolean {
   const [safety = '', live = ''] = measured.split(' ');
   const [wanted = '', wantedLive = ''] = expected.split(' ');
-  // A measured `b` means that two nodes believed they led, but their leadership periods did not
-  // overlap. It is accepted where `H` (properties hold) or `B` (briefly two leaders) is expected.
-  const family: { readonly [letter: string]: string } = { H: 'Hb', B: 'Bb', V: 'V', X: 'X' };
+  // A measured `b` means that the second leader was stale, which `H` (properties hold) allows.
+  const family: { readonly [letter: string]: string } = { H: 'Hb', B: 'B', V: 'V', X: 'X' };
   const isSafety = (family[wanted] ?? '').includes(safety);
   // Once safety is violated, liveness is not compared.
   const isOpen = wantedLive === '?' || safety === 'V';

@@ -11,7 +11,12 @@ import {
   findUnexpectedResultExplanation,
   allUnexpectedResultExplanations,
 } from './expectedResults';
-import { formatFaultResultCode, measureFaultTableCell } from './measureCell';
+import {
+  formatFaultResultCode,
+  hasSplitBrain,
+  listViolated,
+  measureFaultTableCell,
+} from './measureCell';
 import type { FaultTableColumn, FaultMeasurement } from './measureCell';
 import { FAULT_TABLE_ROWS } from './faultCases';
 import type { FaultTableRow } from './faultCases';
@@ -37,12 +42,33 @@ const names = all.map(({ id }) => id);
 const getStoredCode = (column: string, row: string): string =>
   table.find(({ id }) => id === row)?.codes[column] ?? '';
 
-const createTable = (getCode: typeof getStoredCode): readonly FaultOutcomes[] =>
+interface Cell {
+  readonly code: string;
+  readonly isSplit: boolean;
+  readonly violated: readonly string[];
+}
+
+function getStoredCell(column: string, row: string): Cell {
+  const stored = table.find(({ id }) => id === row);
+  return {
+    code: getStoredCode(column, row),
+    isSplit: stored?.splitBrain.includes(column) ?? false,
+    violated: stored?.violated[column] ?? [],
+  };
+}
+
+const createTable = (getCell: typeof getStoredCell): readonly FaultOutcomes[] =>
   FAULT_TABLE_ROWS.map(({ id, name, description }) => ({
     id,
     name,
     description,
-    codes: Object.fromEntries(names.map((column) => [column, getCode(column, id)])),
+    codes: Object.fromEntries(names.map((column) => [column, getCell(column, id).code])),
+    splitBrain: names.filter((column) => getCell(column, id).isSplit),
+    violated: Object.fromEntries(
+      names
+        .map((column) => [column, getCell(column, id).violated] as const)
+        .filter(([, ids]) => ids.length > 0),
+    ),
   }));
 
 const formatPage = (): string =>
@@ -53,20 +79,24 @@ function listBugs(measured: FaultMeasurement): readonly string[] {
   return measured.refused ? [] : measured.outcomes.flatMap((outcome) => outcome.bugs);
 }
 
-/** Measures a table cell, asserts that it shows no bug, and returns its result code. */
-function letters(column: FaultTableColumn, row: FaultTableRow): string {
+/** Measures a table cell, and asserts that it shows no bug. */
+function measure(column: FaultTableColumn, row: FaultTableRow): Cell {
   const measured = measureFaultTableCell(column, row);
   expect(listBugs(measured), `${column.id}, ${row.id}`).toEqual([]);
-  return formatFaultResultCode(measured);
+  return {
+    code: formatFaultResultCode(measured),
+    isSplit: hasSplitBrain(measured),
+    violated: listViolated(measured),
+  };
 }
 
 describe('measured cells', { tags: ['full'] }, () => {
   it.each(all.map((column) => [column.id, column] as const))(
     '%s matches the data',
     (id, column) => {
-      const measured = new Map(FAULT_TABLE_ROWS.map((row) => [row.id, letters(column, row)]));
+      const measured = new Map(FAULT_TABLE_ROWS.map((row) => [row.id, measure(column, row)]));
       const current = createTable((one, row) =>
-        one === id ? measured.get(row)! : getStoredCode(one, row),
+        one === id ? measured.get(row)! : getStoredCell(one, row),
       );
       if (isUpdating()) {
         table = current;
@@ -90,7 +120,7 @@ describe('measured cells', { tags: ['full'] }, () => {
 
 describe('fault table', () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
-    expect(table).toEqual(createTable(getStoredCode));
+    expect(table).toEqual(createTable(getStoredCell));
     for (const code of table.flatMap(({ codes }) => Object.values(codes)))
       expect(code).toMatch(/^([HBbV]( [Sf])?|X)$/);
   });
@@ -98,6 +128,13 @@ describe('fault table', () => {
   it('blames no algorithm for two leaders after crashes alone', () => {
     for (const row of ['minority-crash', 'majority-crash'])
       expect(names.filter((column) => !getStoredCode(column, row).startsWith('H'))).toEqual([]);
+  });
+
+  it('counts two active leaders whether or not the algorithm has a property against them', () => {
+    const { codes, splitBrain, violated } = table.find(({ name }) => name === 'crash and restart')!;
+    expect(splitBrain).toEqual(['bully textbook', 'successor-watch announce']);
+    expect(codes['bully textbook']).toBe('B');
+    expect(violated).toEqual({ 'successor-watch announce': ['oneLeader'] });
   });
 
   it('has an expected result for every cell', () => {
@@ -126,19 +163,18 @@ describe('fault table', () => {
 
 describe('result codes', () => {
   const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, leaderships: 1 };
-  const baseline = { ...run, establishedTogether: false, believedTogether: false };
+  const baseline = { ...run, activeTogether: false, believedTogether: false };
   const getCode = (...outcomes: readonly object[]): string =>
     formatFaultResultCode({
       refused: false,
       seeds: outcomes.length,
-      mandate: 'component',
       outcomes: outcomes.map((outcome) => ({ ...baseline, ...outcome })),
     });
 
   it('report the worst safety result and the majority liveness result', () => {
     expect(getCode({}, {})).toBe('H');
     expect(getCode({}, { believedTogether: true })).toBe('b');
-    expect(getCode({}, { believedTogether: true, establishedTogether: true })).toBe('B');
+    expect(getCode({}, { believedTogether: true, activeTogether: true })).toBe('B');
     // A property that holds only under assumptions counts as violated only if the run also had
     // split brain.
     expect(getCode({ brokenIf: ['G2'] }, {})).toBe('H');
@@ -151,7 +187,7 @@ describe('result codes', () => {
 
   it('are matched against the expected codes', () => {
     expect(matchesExpectedFaultResultCode('b', 'H')).toBe(true);
-    expect(matchesExpectedFaultResultCode('b', 'B')).toBe(true);
+    expect(matchesExpectedFaultResultCode('b', 'B')).toBe(false);
     expect(matchesExpectedFaultResultCode('H f', 'H S')).toBe(true);
     expect(matchesExpectedFaultResultCode('H S', 'H')).toBe(false);
     expect(matchesExpectedFaultResultCode('H S', 'H ?')).toBe(true);

@@ -1,12 +1,13 @@
 /**
  * Measures one cell of the fault table by injecting a fault into a stable cluster with several
- * seeds. Verdicts come from the algorithm's own properties, so this code is independent of any
- * algorithm.
+ * seeds. Verdicts come from the algorithm's own properties and the cluster's status, so this code
+ * is independent of any algorithm.
  */
 import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import { Kernel } from '../../engine/kernel';
-import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../../engine/protocol';
+import type { Algorithm, Fact, Json, NodeId, Micros } from '../../engine/protocol';
 import { getClusterStatus } from '../../measure/clusterStatus';
+import { StatusRecorder } from '../../measure/statusHistory';
 import type { Property } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { supportsClientRequests } from '../../scenario/editing/algorithmCompatibility';
@@ -35,8 +36,8 @@ export interface FaultRunOutcome {
    * the property is wrong.
    */
   readonly bugs: readonly string[];
-  /** True if two established leaders existed at the same time. */
-  readonly establishedTogether: boolean;
+  /** True if two leaders were active at the same time. */
+  readonly activeTogether: boolean;
   readonly believedTogether: boolean;
   /**
    * The fraction of time with a working leader, from 0 to 1. The time allowed for detecting
@@ -59,7 +60,6 @@ export type FaultMeasurement =
   | {
       readonly refused: false;
       readonly seeds: number;
-      readonly mandate: LeadershipRule;
       readonly outcomes: readonly FaultRunOutcome[];
     };
 
@@ -151,27 +151,20 @@ function runUntilStable(
 /** Replays the facts to detect overlapping leaders and to count takeovers. */
 function measureLeadership(facts: readonly Fact[], fromUs: Micros) {
   const believers = new SelfDeclaredLeaderTracker();
-  const leaders = new Set<NodeId>();
   let believedTogether = false;
-  let establishedTogether = false;
   let leaderships = 0;
   const sample = (): void => {
     believedTogether ||= believers.count > 1;
-    establishedTogether ||= leaders.size > 1;
   };
   let event = -1;
   for (const fact of facts) {
     if (fact.event !== event) sample(); // The facts of one event take effect together, so the state is sampled only between events.
     event = fact.event;
     believers.note(fact);
-    if (fact.fact === 'seated') {
-      leaders.add(fact.node);
-      if (fact.us > fromUs) leaderships += 1;
-    }
-    if (fact.fact === 'unseated') leaders.delete(fact.node);
+    if (fact.fact === 'seated' && fact.us > fromUs) leaderships += 1;
   }
   sample();
-  return { believedTogether, establishedTogether, leaderships };
+  return { believedTogether, leaderships };
 }
 
 /** Finishes the run, and returns the share of the period with a working leader. */
@@ -196,7 +189,7 @@ function computeOutcome(
   column: FaultTableColumn,
   cluster: ClusterBeforeFault,
   untilMs: number,
-): FaultRunOutcome {
+): Omit<FaultRunOutcome, 'activeTogether'> {
   const fromUs = Math.round((cluster.atMs + GRACE_UNITS * cluster.unitMs) * 1000);
   const algorithm = selectAlgorithmVariant(column.algorithm, column.params);
   const led = runAndMeasureLed(run, algorithm, fromUs, untilMs * 1000);
@@ -230,46 +223,51 @@ export function runFaultWithSeed(
   });
   const checked = validateScenario(scenario, column.algorithm, 'file');
   if (!checked.ok) throw new Error(`${column.id}, ${row.id}: ${JSON.stringify(checked.problems)}`);
-  const run = new PropertyCheckedRun(
-    buildRunSpec(checked.value, column.algorithm),
-    column.properties,
-  );
+  const spec = buildRunSpec(checked.value, column.algorithm);
+  const statuses = new StatusRecorder(spec.algorithm);
+  const run = new PropertyCheckedRun(spec, column.properties, undefined, statuses.record);
   const outcome = computeOutcome(run, column, cluster, untilMs);
+  const activeTogether = statuses.changes.some(
+    ({ conflicting, us }, at, all) => conflicting.length > 0 && all[at + 1]?.us !== us,
+  );
   // Flapping is a rate, so a longer run may have more leaders.
-  return { ...outcome, leaderships: outcome.leaderships / durationFactor };
+  return { ...outcome, activeTogether, leaderships: outcome.leaderships / durationFactor };
 }
 
 export function measureFaultTableCell(
   column: FaultTableColumn,
   row: FaultTableRow,
 ): FaultMeasurement {
-  const { leadershipRule } = selectAlgorithmVariant(column.algorithm, column.params);
   if (row.refused !== undefined) {
     const { ok } = validateScenario(
       createScenario(column, row, '1', row.refused),
       column.algorithm,
       'file',
     );
-    return ok
-      ? { refused: false, seeds: 0, mandate: leadershipRule, outcomes: [] }
-      : { refused: true };
+    return ok ? { refused: false, seeds: 0, outcomes: [] } : { refused: true };
   }
   const outcomes: FaultRunOutcome[] = [];
   for (let seed = 1; seed <= SEEDS_PER_FAULT_TABLE_CELL; seed++) {
     const outcome = runFaultWithSeed(column, row, String(seed));
     if (outcome !== null) outcomes.push(outcome);
   }
-  return { refused: false, seeds: SEEDS_PER_FAULT_TABLE_CELL, mandate: leadershipRule, outcomes };
+  return { refused: false, seeds: SEEDS_PER_FAULT_TABLE_CELL, outcomes };
 }
 
 /**
- * True if the run violated a safety property. A property that holds only under assumptions counts
- * only if the run also had split brain.
+ * Lists the safety properties that any run violated. One that holds only under assumptions counts
+ * only if two nodes of that run believed that they led.
  */
-function isViolated(outcome: FaultRunOutcome): boolean {
-  const { brokenMust, brokenIf, believedTogether } = outcome;
-  return brokenMust.length > 0 || (brokenIf.length > 0 && believedTogether);
+export function listViolated(measured: FaultMeasurement): readonly string[] {
+  if (measured.refused) return [];
+  const ids = measured.outcomes.flatMap(({ brokenMust, brokenIf, believedTogether }) =>
+    believedTogether ? [...brokenMust, ...brokenIf] : brokenMust,
+  );
+  return [...new Set(ids)].sort();
 }
+
+export const hasSplitBrain = (measured: FaultMeasurement): boolean =>
+  !measured.refused && measured.outcomes.some(({ activeTogether }) => activeTogether);
 
 /**
  * Formats a table cell's result code. Its safety part reflects the worst run. `S` (no leader) or
@@ -277,16 +275,12 @@ function isViolated(outcome: FaultRunOutcome): boolean {
  */
 export function formatFaultResultCode(measured: FaultMeasurement): string {
   if (measured.refused) return 'X';
-  const { outcomes, seeds, mandate } = measured;
-  const any = (holds: (outcome: FaultRunOutcome) => boolean): boolean => outcomes.some(holds);
+  const { outcomes, seeds } = measured;
   const most = (holds: (outcome: FaultRunOutcome) => boolean): boolean =>
     2 * (outcomes.filter(holds).length + seeds - outcomes.length) >= seeds;
-  // If leaders need a majority or a service's grant, a stale leader has no support, so it does not
-  // count as a second leader.
-  const isComponent = mandate === 'component';
-  const together = isComponent && any(({ establishedTogether }) => establishedTogether) ? 'B' : 'b';
-  const split = any(({ believedTogether }) => believedTogether) ? together : 'H';
-  const safety = any(isViolated) ? 'V' : split;
+  const stale = outcomes.some(({ believedTogether }) => believedTogether) ? 'b' : 'H';
+  const split = hasSplitBrain(measured) ? 'B' : stale;
+  const safety = listViolated(measured).length > 0 ? 'V' : split;
   if (most(({ led }) => led < 0.5)) return `${safety} S`;
   return most(({ leaderships }) => leaderships >= FLAPPING_THRESHOLD) ? `${safety} f` : safety;
 }

@@ -2,10 +2,12 @@
  * Compares the algorithms' guarantees: the measured outcome of each class of fault, and the
  * properties that each algorithm states.
  */
+import type { TFunction } from 'i18next';
 import { Check, ChevronDown, ChevronRight, Minus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { FaultOutcomes } from '../../../experiments/faultTable';
 import { FAULT_TABLE } from '../../../experiments/faultTable';
 import { getLoadedProperties } from '../../../properties/registry';
 import { getEntryOf } from '../../../scenario/library/algorithmEntries';
@@ -40,13 +42,28 @@ function getMark(outcome: string, aspect: (typeof ASPECTS)[number]): keyof typeo
   return /[VB]/.test(outcome) ? 'no' : 'yes';
 }
 
+/** Says what happened under a fault, and quotes the properties that were violated. */
+export function describeOutcome(t: TFunction, fault: FaultOutcomes, run: RunView): string {
+  const column = getColumnName(run);
+  const [safety, liveness] = (fault.codes[column] ?? 'unmeasured').split(' ');
+  const violations = getLoadedProperties(run.algorithm)
+    .filter(({ id }) => fault.violated[column]?.includes(id))
+    .map(({ id, claim }) => t('promises.V', { id, claim: t(claim, { defaultValue: claim }) }));
+  const sentences = [fault.splitBrain.includes(column) ? 'B' : safety, liveness]
+    .filter((code) => code !== undefined && code !== 'V')
+    .map((code) => t(`promises.${code}`));
+  return [...sentences, ...violations].join(' ');
+}
+
 export function GuaranteesDialog(): ReactNode {
   const { t } = useTranslation();
   const sides = useComparison()?.sides ?? [];
   const columns = sides.map(({ app }) => getColumnName(app.session));
-  const rows = FAULT_TABLE.flatMap(({ id, name, description, codes }) => {
+  const rows = FAULT_TABLE.flatMap((fault) => {
+    const { id, name, description, codes } = fault;
+    const details = sides.map(({ app }) => describeOutcome(t, fault, app.session));
     const outcomes = columns.map((column) => codes[column] ?? 'unmeasured');
-    return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes }];
+    return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes, details }];
   });
   return (
     <div className="stack promises">
@@ -93,13 +110,14 @@ interface FaultRowProps {
   readonly clusters: readonly string[];
   /** The measured outcome of this fault for each compared cluster. */
   readonly outcomes: readonly string[];
+  readonly details: readonly string[];
 }
 
 /**
  * A table row with one icon per outcome of a fault. Clicking the fault's name shows a description
  * of the fault and its outcomes.
  */
-function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): ReactNode {
+function FaultRow({ name, description, clusters, outcomes, details }: FaultRowProps): ReactNode {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   return (
@@ -134,13 +152,9 @@ function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): Rea
         <tr>
           <td className="promises__details" colSpan={1 + ASPECTS.length * clusters.length}>
             <p>{description}.</p>
-            {outcomes.map((outcome, index) => (
+            {details.map((text, index) => (
               <p key={clusters[index]}>
-                <strong>{clusters[index]}:</strong>{' '}
-                {outcome
-                  .split(' ')
-                  .map((code) => t(`promises.${code}`))
-                  .join(' ')}
+                <strong>{clusters[index]}:</strong> {text}
               </p>
             ))}
           </td>

@@ -6,10 +6,7 @@ import { readAfterFault } from '../../../experiments/statistics';
 import { METRICS } from '../../../measure/metrics';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_SEED } from '../../../scenario/defaultSettings';
 import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
-import {
-  findSharedDetectionMs,
-  listDetectionParamNames,
-} from '../../../scenario/editing/matchedDetection';
+import { findSharedDetectionMs } from '../../../scenario/editing/matchedDetection';
 import type { Command } from '../../../engine/protocol';
 import type { ComparisonSummary } from '../../../drawing/leader-bar/comparisonSummary';
 import { isExercise } from '../../../session/exercises/exerciseAnswer';
@@ -63,10 +60,7 @@ export const formatSilence = (ms: number): string =>
 export function describeDetection(t: TFunction, runs: readonly RunView[]): string {
   const ms = findSharedDetectionMs(runs);
   if (ms === null) return t('compare.detection.own');
-  const isForAll = runs.every((run) => listDetectionParamNames(run).length > 0);
-  return t(isForAll ? 'compare.detection.all' : 'compare.detection.some', {
-    time: formatSilence(ms),
-  });
+  return t('compare.detection.all', { time: formatSilence(ms) });
 }
 
 function describeSettings(t: TFunction, runs: readonly RunView[]): string {
