@@ -235,8 +235,11 @@ export interface LessonAnswerMetadata {
 /** A run as stored in a share link. */
 export interface RunInShareLink {
   readonly scenario: Scenario;
-  /** The event count at which the link was copied, and the trace hash at that point. */
-  readonly at?: { readonly event: number; readonly hash: string };
+  /**
+   * The event count at which the link was copied, and the trace hash at that point. A compared run
+   * adds the playhead's time, because a comparison's totals grow between events.
+   */
+  readonly at?: { readonly event: number; readonly hash: string; readonly us?: number };
   readonly made: SimulatorVersions;
 }
 

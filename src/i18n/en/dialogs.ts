@@ -17,6 +17,7 @@ export const dialogTexts = {
   'share.intro':
     'The link contains the entire run and opens it paused at the current event. The run is identical in every browser.',
   'share.link': 'Link',
+  'share.time': 'All clusters at {{time}}',
   'share.place': 'Event {{event}}, {{time}}',
   'share.copy': 'Copy link',
   'share.copied': 'Copied',

@@ -243,6 +243,7 @@ const linkRunFields = {
               'Copy the link again.',
             ),
       ),
+      us: optionalKey(integerSchema(0, Number.MAX_SAFE_INTEGER)),
     }),
   ),
   made: versionsSchema,

@@ -164,7 +164,10 @@ function showComparison(
     runs: (withPlace) =>
       together.runs.slice(1).map((run) => {
         const { at, ...rest } = run.toLink();
-        return { ...rest, ...(withPlace && at !== undefined && { at }) };
+        return {
+          ...rest,
+          ...(withPlace && at !== undefined && { at: { ...at, us: run.playhead.us } }),
+        };
       }),
   };
   mode.send({ type: 'compare', comparison: now, cause });
@@ -292,7 +295,9 @@ export function openRunsSideBySide(
   );
   const together = new CombinedSession([own.session, ...sessions]);
   const isExercise = own.session.scenario.timing === 'textbook';
-  if (!keepPosition && !isExercise && own.session.playhead.event === 0)
+  const linkedUs = others[0]?.at?.us;
+  if (linkedUs !== undefined) together.advanceTo(linkedUs, 0);
+  else if (!keepPosition && !isExercise && own.session.playhead.event === 0)
     together.seekUs(ledUs + SETTLED_US);
   showComparison(own, { together, ledUs }, { playing, cause, others });
   if (differs) showNotice({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });
