@@ -31,3 +31,15 @@ it.each([
     expect(found).toEqual(leaders);
   },
 );
+
+it('explains Ring’s 40 messages by four elections of two trips each', () => {
+  const loaded = scenes.find(({ scene }) => scene.title === 'Why Ring sends 40 messages')!;
+  const { scenario, algorithm } = loaded.beside![0]!;
+  const run = createSession(scenario, algorithm);
+  run.seekUs(finishSceneDryRun(loaded).until!.us);
+  const sent = Array.from({ length: run.playhead.event }, (_, event) => run.step(event).effects)
+    .flat()
+    .flatMap((effect) => (effect.do === 'send' ? [effect.message.type] : []));
+  const count = (type: string): number => sent.filter((one) => one === type).length;
+  expect([count('ELECTION'), count('ELECTED')]).toEqual([4 * 5, 4 * 5]);
+});
