@@ -143,6 +143,7 @@ function renderTable({ runs, summary }: ComparisonSlide, width: number): ReactNo
               {...{ spanUs, widthPx, words }}
               faults={faults.filter(({ isPending }) => !isPending)}
               bars={runs.map(({ run }) => layOutStatusBar(run, spanUs, widthPx))}
+              clockX={getX(first.playhead.us)}
               shown={{ id: 'shown', width: getX(getBarEndUs(first, spanUs)) }}
             />
             <g className="strip__head" transform={`translate(${getX(first.playhead.us)} 0)`}>

@@ -15,6 +15,7 @@ import { StatusBar } from './StatusBar';
 export const CHART_HEAD_PX = 40;
 export const CHART_ROW_PX = 34;
 export const CLOCK_PX = 84;
+const TICK_LABEL_PX = 44;
 const AXIS_PX = 26;
 const BAR_PX = 28;
 const FONT_PX = 16;
@@ -49,6 +50,8 @@ interface BarsProps extends ChartProps {
   readonly bars: readonly StatusBarLayout[];
   readonly faults: readonly FaultMarker[];
   readonly spanUs: Micros;
+  /** The center of the playhead's label, which replaces the axis labels that it would touch. */
+  readonly clockX: number;
   /** The rectangle that hides what follows the playhead. The page moves it through `ref`. */
   readonly shown: {
     readonly id: string;
@@ -61,6 +64,7 @@ export function ComparisonBars({
   bars,
   faults,
   spanUs,
+  clockX,
   widthPx,
   words,
   shown,
@@ -68,6 +72,7 @@ export function ComparisonBars({
   const bottom = getRowY(bars.length);
   const getX = (us: Micros): number => (us / spanUs) * widthPx;
   const visible = faults.filter(({ us }) => us <= spanUs);
+  const ticks = layOutTimeAxis(spanUs, widthPx);
   return (
     <>
       <LeaderBarPatterns />
@@ -114,7 +119,12 @@ export function ComparisonBars({
           </g>
         );
       })}
-      <LeaderBarTimeAxis ticks={layOutTimeAxis(spanUs, widthPx)} y={bottom + 14} words={words} />
+      <LeaderBarTimeAxis
+        ticks={ticks}
+        isCovered={(x) => Math.abs(x - clockX) < (CLOCK_PX + TICK_LABEL_PX) / 2}
+        y={bottom + 14}
+        words={words}
+      />
     </>
   );
 }

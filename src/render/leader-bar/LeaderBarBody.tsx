@@ -124,13 +124,15 @@ export function LeaderBarEventMarkers({ picture, rows, words, atUs }: TimedLayer
 }
 
 interface TimeAxisProps {
+  readonly isCovered?: (x: number) => boolean;
   readonly ticks: LeaderBarLayout['ticks'];
   readonly y: number;
   readonly words: LeaderBarFormatters;
 }
 
-export function LeaderBarTimeAxis({ ticks, y, words }: TimeAxisProps): ReactNode {
-  return ticks.map(({ x, us }) => (
+export function LeaderBarTimeAxis({ ticks, y, words, isCovered }: TimeAxisProps): ReactNode {
+  const shown = ticks.filter(({ x }) => !isCovered?.(x));
+  return shown.map(({ x, us }) => (
     <text
       key={us}
       className="strip__tick"

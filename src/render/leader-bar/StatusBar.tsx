@@ -24,7 +24,7 @@ interface Props {
   readonly height: number;
   readonly words: LeaderBarFormatters;
   readonly fontPx?: number;
-  /** Labels only name the nodes. */
+  /** Labels only name the nodes, or say “Outage”. */
   readonly isBrief?: boolean;
 }
 
@@ -67,7 +67,7 @@ export function StatusBar({
   const measure = (text: string): number => estimateTextWidth(text, fontPx, true) + 2 * PADDING;
   const getLabel = (segment: BarSegment): string => {
     const brief = segment.kind === 'outage' ? t('strip.none') : formatFullList(segment.nodes);
-    const labels = isBrief && segment.kind !== 'outage' ? [brief] : [describe(segment), brief];
+    const labels = isBrief ? [brief] : [describe(segment), brief];
     return labels.find((label) => measure(label) - PADDING <= segment.shownWidth) ?? '';
   };
   const middle = y + height / 2;

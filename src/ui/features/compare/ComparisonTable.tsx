@@ -143,6 +143,7 @@ function Bars({ now: { sides }, summary: { faults, clusters } }: Props): ReactNo
       >
         <ComparisonBars
           {...{ bars, faults, spanUs, widthPx, words }}
+          clockX={Math.min((session.playhead.us / spanUs) * widthPx, widthPx - CLOCK_PX / 2)}
           shown={{ id, width: 0, ref: shown }}
         />
         <g ref={head} className="strip__head">

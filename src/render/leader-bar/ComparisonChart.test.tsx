@@ -1,0 +1,35 @@
+/** Tests the labels of a comparison's bars. */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import type { StatusBarLayout } from '../../drawing/leader-bar/statusBarLayout';
+import { ComparisonBars } from './ComparisonChart';
+
+const createOutage = (width: number): StatusBarLayout => ({
+  segments: [{ kind: 'outage', nodes: [], x: 0, width, shownWidth: width, fromUs: 0, toUs: null }],
+  strips: [],
+  stale: [],
+  crowds: [],
+  leaderWord: 'leader',
+});
+
+function listLabels(bars: readonly StatusBarLayout[], clockX: number): readonly string[] {
+  const markup = renderToStaticMarkup(
+    <svg>
+      <ComparisonBars
+        {...{ bars, clockX, faults: [], spanUs: 500, widthPx: 600 }}
+        words={{ t: String, say: String, instant: String, duration: String, axis: String }}
+        shown={{ id: 'shown', width: 600 }}
+      />
+    </svg>,
+  );
+  return markup.match(/[^>]+(?=<\/text>)/g) ?? [];
+}
+
+it('labels a short and a long outage alike', () => {
+  const labels = listLabels([120, 500].map(createOutage), 500);
+  expect(labels.slice(0, 2)).toEqual(['strip.none', 'strip.none']);
+});
+
+it('leaves out the axis label that the playhead’s time would touch', () => {
+  expect(listLabels([], 280)).toEqual(['0', '100', '300', '400']);
+});
