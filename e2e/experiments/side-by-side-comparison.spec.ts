@@ -170,7 +170,7 @@ test('Compare all five opens before the partition, which splits three of them', 
   expect((await comparison.readMetrics('Bully'))['Two active leaders']).toBe('100 runs');
   await conclave.button('Export slide').click();
   expect((await new ExportPage(conclave).save('svg')).text).toMatch(
-    /300.ms after the last heartbeat.*>100 runs</s,
+    /300.ms after a heartbeat.*>100 runs</s,
   );
   await page.keyboard.press('Escape');
   await expect(conclave.button('Show one run')).toBeVisible();
@@ -203,9 +203,9 @@ test('changing a comparison keeps its clusters and its fault', FULL, async ({ pa
   await conclave.button('Add Paxos').click();
   await expectClusters('Ring', 'Successor watch', 'Chubby voting', 'Raft', 'Paxos');
 
-  await conclave.button('Detection: 300 ms after the last heartbeat').click();
-  await page.getByRole('menuitemradio', { name: '1.2 s after the last heartbeat' }).click();
-  await expect(conclave.button('Detection: 1.2 s after the last heartbeat')).toBeVisible();
+  await conclave.button('Detection: 300 ms after a heartbeat').click();
+  await page.getByRole('menuitemradio', { name: '1.2 s after a heartbeat' }).click();
+  await expect(conclave.button('Detection: 1.2 s after a heartbeat')).toBeVisible();
   await expect
     .poll(() => conclave.getLinkInUrl()?.beside?.[3]?.document['params'])
     .toMatchObject({ variant: 'multi', heartbeatMs: 500 });

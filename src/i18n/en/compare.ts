@@ -35,7 +35,7 @@ export const compareTexts = {
   'compare.detection.title': 'Failure detection',
   'compare.detection.tip':
     'When a node suspects its leader, before any random wait. Part of this time has already passed when the leader fails, so an outage can be shorter.',
-  'compare.detection.all': '{{time}} after the last heartbeat',
+  'compare.detection.all': '{{time}} after a heartbeat',
   'compare.detection.own': 'each cluster’s own',
   'compare.detection.default': 'Each algorithm’s default',
 

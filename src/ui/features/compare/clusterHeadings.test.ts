@@ -63,13 +63,13 @@ it('groups the five by their status, and says the same after computing ahead', a
     false,
     false,
   ]);
-  expect(settings).toContain('Detection: 300 ms after the last heartbeat');
+  expect(settings).toContain('Detection: 300 ms after a heartbeat');
   expect(range).toMatch(/at 300.ms, to 1,100.ms/);
   expect(summarizeAt(400)).toEqual(early);
 });
 
 it('names long detection times in seconds', async () => {
-  expect((await open(FIVE_WAYS, 30_000))(0).settings).toMatch(/30.s after the last heartbeat/);
+  expect((await open(FIVE_WAYS, 30_000))(0).settings).toMatch(/30.s after a heartbeat/);
 });
 
 it('does not reveal that the correct twin of a bug violates the property later', async () => {
