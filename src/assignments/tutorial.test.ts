@@ -57,22 +57,23 @@ it(
 const BULLY_HANDLERS = [
   `answerTimeout(state, node) {
     Object.assign(state, { role: 'leader', leader: node.id });
-    node.broadcast('COORDINATOR');
-    node.setTimer('heartbeat', 100);\n},`,
+    for (const id of node.peers) if (id < node.id) node.send(id, 'COORDINATOR');\n},`,
   `ELECTION(state, node, message, from) {
     node.send(from, 'OK');
-    if (state.role === 'follower') startElection(state, node);\n},`,
+    if (state.role === 'follower' || state.role === 'leader') startElection(state, node);\n},`,
   `OK(state, node) {
     if (state.role !== 'candidate') return;
     node.cancelTimer('answerTimeout');
     state.role = 'waiting';
     node.setTimer('leaderTimeout', 400);\n},`,
   `COORDINATOR(state, node, message, from) {
-    if (from < node.id || from < state.leader) return;
+    if (from < node.id) return startElection(state, node);
     Object.assign(state, { role: 'follower', leader: from });
     node.cancelTimer('answerTimeout');
-    node.cancelTimer('heartbeat');
-    node.setTimer('leaderTimeout', 400);\n},`,
+    node.cancelTimer('leaderTimeout');
+    node.setTimer('heartbeat', 200);\n},
+  PING(state, node, message, from) { if (state.role !== 'follower') node.send(from, 'PONG'); },
+  PONG(state, node, message, from) { if (from === state.leader) node.cancelTimer('leaderTimeout'); },`,
   `leaderTimeout(state, node) {
     startElection(state, node);\n},`,
 ];
