@@ -3,6 +3,7 @@
  *
  * @module-tag full
  */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../programs/examples';
 import { findAssignment } from './assignmentCatalog';
@@ -18,6 +19,8 @@ async function explain(id: string, name: string, program: string) {
   if (result.passed || result.cause === undefined) throw new Error('Expected a cause');
   const { conclusions, line, steps } = result.cause;
   return {
+    actual: result.actual,
+    commands: result.scenario?.commands?.map((command) => command.do),
     patterns: conclusions.map(({ pattern }) => pattern),
     text: conclusions[0]?.text,
     code: program.split('\n')[Number(line) - 1],
@@ -93,6 +96,30 @@ it('says that a heartbeat timer fired once, and calls no handler a bug', async (
     text: expect.stringMatching(/timer heartbeat fired once, in step \d+, and was not set again/),
     code: expect.stringContaining(handler),
     bugs: [],
+  });
+});
+
+const PINGS = readFileSync(new URL('testing/solutions/bully-ping.txt', import.meta.url), 'utf8');
+
+it('blames a ping timer that was not set again, in a run that keeps all its faults', async () => {
+  const program = edit(
+    PINGS,
+    ["'noPong');\n      node.setTimer('ping', PING_MS);", "'noPong');"],
+    ['PING_MS = 200', 'PING_MS = 1000'],
+  );
+  expect(await explain('bully', 'The old leader returns', program)).toMatchObject({
+    text: expect.stringMatching(/timer ping fired once, in step \d+, and was not set again/),
+    code: '    ping(s, node) {',
+    commands: ['crash', 'restart', 'crash'],
+  });
+});
+
+it('says first that the leader is down, and points to the handler that set no timer', async () => {
+  const program = edit(PINGS, ["node.setTimer('ping', PING_MS);", '']);
+  expect(await explain('bully', 'The leader crashes', program)).toMatchObject({
+    actual: expect.stringContaining('n5 is down, but n1 follows n5'),
+    text: expect.stringMatching(/^n\d still follows n5, which is down, and has no timer/),
+    code: expect.stringContaining('coordinator(s'),
   });
 });
 

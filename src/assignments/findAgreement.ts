@@ -102,11 +102,20 @@ export function describeExpectedAgreement(
   return parts.join(', and ');
 }
 
-export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {
+export function describeBeliefs(
+  { groups }: Agreement,
+  rules: AgreementRules,
+  world: WorldView,
+): string {
   const parts = groups.flat().map(({ id, belief: { leader, attempt } }) => {
     const named =
       leader === null ? 'has no leader' : leader === id ? 'leads' : `follows ${formatNode(leader)}`;
     return `${formatNode(id)} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
   });
-  return parts.join(', ');
+  const down = world.candidates.filter(
+    (id) => !world.node(id).up && groups.flat().some(({ belief }) => belief.leader === id),
+  );
+  if (down.length === 0) return parts.join(', ');
+  const names = formatNameList(down.map((id) => formatNode(id)));
+  return `${names} ${down.length === 1 ? 'is' : 'are'} down, but ${parts.join(', ')}`;
 }

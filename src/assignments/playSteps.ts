@@ -274,7 +274,7 @@ class StepPlayer {
       if (!news.some((fact) => 'node' in fact && nodes.includes(fact.node))) continue;
       lastChange = this.now;
       if (since !== null) {
-        const text = `The nodes agreed, but the agreement did not last. It first ended at ${formatMs(this.us)}: ${describeBeliefs(agreement, rules)}.`;
+        const text = `The nodes agreed, but the agreement did not last. It first ended at ${formatMs(this.us)}: ${describeBeliefs(agreement, rules, kernel.view)}.`;
         if (firstBreak !== null && !agreement.isAgreed)
           lastBreak = ` The last agreement ended at ${formatMs(this.us)}.`;
         firstBreak ??= { ...this.now, text };
@@ -288,7 +288,7 @@ class StepPlayer {
       const isFlapping = firstBreak !== null && lastChange.us > (fromUs + deadlineUs) / 2;
       if (isFlapping && firstBreak !== null)
         return this.fail(expected, firstBreak.text + lastBreak, firstBreak);
-      const stuck = `At the deadline (${formatMs(this.us)} into the run), ${describeBeliefs(agreement, rules)}.`;
+      const stuck = `At the deadline (${formatMs(this.us)} into the run), ${describeBeliefs(agreement, rules, kernel.view)}.`;
       this.fail(expected, stuck + lastBreak, { ...this.now, us: this.us, kind: 'deadline' });
       return;
     }

@@ -133,7 +133,11 @@ export function runScriptedTest(
       onProgress({ done: runs / total });
       if (played.failure !== null) {
         const started = steps.slice(0, played.steps);
-        const failure = shrinkFailure(subject, started, played.failure, position, budget);
+        // Unless the steps repeat, leaving one out would remove what the test is named for.
+        const failure =
+          played.failure.property === null && length === 1
+            ? played.failure
+            : shrinkFailure(subject, started, played.failure, position, budget);
         return { runs, failure, notes };
       }
       if (played.missed !== null) misses.push(played.missed);

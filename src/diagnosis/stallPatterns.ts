@@ -27,7 +27,17 @@ function findSilence({ world, calls }: RecordedRun): Finding | null {
   return { pattern: 'silence', decisive: null, clause: text };
 }
 
-function findMissingTimer(last: HandlerCall): Finding | null {
+/** Finds the periodic call, such as a ping, that set the timeout that `end` canceled. */
+function findLapsedProbe(end: HandlerCall): HandlerCall | null {
+  const canceled = end.previous?.runningTimers[0];
+  const setter = end.findLast(
+    ({ isMilestone, timers }) => isMilestone || timers.some(({ name }) => name === canceled),
+  );
+  if (!setter?.fired || setter.isMilestone) return null;
+  return setter.runningTimers.includes(setter.fired.name) ? null : setter;
+}
+
+function findMissingTimer(last: HandlerCall, isLeaderDown = false): Finding | null {
   if (last.leads || last.runningTimers.length > 0) return null;
   const end = last.findLast(
     ({ isStart, previous }) => isStart || (previous?.runningTimers.length ?? 0) > 0,
@@ -46,17 +56,20 @@ function findMissingTimer(last: HandlerCall): Finding | null {
       subject: { variable: 'leader' },
       clause: clause`${nameNode(last)} stopped being the leader in ${stepDown}, which left it without an election timer.${end.event > stepDown.event ? clause` Its last timer ran out in ${end}.` : ''}`,
     };
+  const lapse = end.fired === null ? findLapsedProbe(end) : end;
+  const belief = isLeaderDown ? ` still follows ${nameNode(last.leader!)}, which is down, and` : '';
   const how =
-    end.fired !== null
-      ? clause`its ${describeLapse(end)}`
+    lapse !== null
+      ? clause`its ${describeLapse(lapse)}`
       : end.isStart
         ? clause`it started in ${end} without setting one`
-        : clause`it canceled the last one in ${end}`;
+        : clause`it canceled the last one in ${end}, and set no other`;
   return {
     pattern: 'noTimer',
-    decisive: end,
-    subject: { effect: end.previous?.runningTimers[0] },
-    clause: clause`${nameNode(last)} has no timer running: ${how}.`,
+    decisive: lapse ?? end,
+    // A new role rightly cancels the old one's timers, so the handler lacks a line instead.
+    subject: { effect: lapse || end.isMilestone ? undefined : end.previous?.runningTimers[0] },
+    clause: clause`${nameNode(last)}${belief} has no timer running: ${how}.`,
   };
 }
 
@@ -242,7 +255,8 @@ export function findStallPatterns(
   const news = findMissedNews(run, stall, first);
   const elections = findEndlessElections(stall);
   const belief = findWrongLeader(run, stall, first);
-  const timer = hasTimers ? findMissingTimer(first) : null;
+  const isLeaderDown = first.leader !== null && !run.world.node(first.leader).up;
+  const timer = hasTimers ? findMissingTimer(first, isLeaderDown) : null;
   return [
     // Following a leader that has crashed is only the result of a missing timer.
     ...(belief?.decisive ? [belief, timer] : [timer, belief]),
