@@ -42,6 +42,7 @@ test(
     await expect(failed.getByRole('button', { name: 'Go to line 7' })).toBeVisible();
     await expect(editor.stateChanges).toHaveText(/^n(ode )?\d+ · leader: – → \d$/);
     await editor.runPane.getByText('How did this happen?').click();
+    await expect(editor.runPane.getByRole('button', { name: /^1\. / })).toBeInViewport();
     await expect(editor.runPane).toContainText(
       /receives ELECTION \{id: \d\}.*Changes leader: null → \d \(line 7\)/,
     );
@@ -150,7 +151,7 @@ export default {
   },
 };`;
 
-test('the echo election runs on a graph, and passes its tests', FULL, async ({ page }) => {
+test('the echo election passes on a graph, and keeps its results', FULL, async ({ page }) => {
   const editor = new ProgramEditorPage(page);
   await editor.openAssignment('echo-election');
   await editor.replaceCode(ECHO);
@@ -159,6 +160,14 @@ test('the echo election runs on a graph, and passes its tests', FULL, async ({ p
     timeout: 60_000,
   });
   await new ConclavePage(page).expectLeader('17');
+
+  await page.reload();
+  await editor.openTab('Tests');
+  await expect(editor.testSummary).toHaveText('All 12 tests passed');
+  await editor.solutions.click();
+  await expect(editor.testSummary).toHaveText('Not tested yet');
+  await page.getByRole('button', { name: 'Back to my code' }).click();
+  await expect(editor.testSummary).toHaveText('All 12 tests passed');
 });
 
 test(
@@ -167,6 +176,10 @@ test(
   async ({ page }) => {
     const editor = new ProgramEditorPage(page);
     await editor.openAssignment('raft-election');
+    await page.getByText('The rules from the lesson').click();
+    await expect(page.getByText('On election timeout:')).toBeVisible();
+    await editor.openTab('Tutorial');
+    await expect(page.getByRole('heading', { name: 'Part 3: Raft' })).toBeInViewport();
     await editor.chooseAssignment('No assignment');
     expect(await editor.listExamples()).toEqual([]);
 

@@ -24,6 +24,10 @@ export const assignmentTexts = {
   'assignment.restarted': 'Opened the starter code as a new draft. {{name}} is in the file menu.',
   'assignment.keptCode':
     'The editor shows {{name}}. Press Run tests to test it against this assignment.',
+  'assignment.rules': 'The rules from the lesson',
+  'assignment.example': 'This is an example. Your code is still in {{name}}.',
+  'assignment.backToCode': 'Back to my code',
+  'assignment.testAgain': 'Run the tests again to see the failed run.',
   'assignment.openStarter': 'Open the starter code instead',
   'assignment.openDraft': 'Open {{name}} instead',
   'assignment.noTopology.python':
@@ -48,6 +52,7 @@ export const assignmentTexts = {
   'assignment.status.running': 'Running',
   'assignment.status.waiting': 'Not run',
   'assignment.details': 'More about this failure',
+  'assignment.fullTest': 'The run stops at the failure. The full test: {{about}}',
   'assignment.expected': 'Expected',
   'assignment.showRun': 'Show the run',
   'assignment.replay': 'Replay with the current code',

@@ -32,7 +32,7 @@ export const programEditorTexts = {
   'editor.example.template': 'Template',
   'editor.example.chang-roberts': 'Example: Chang-Roberts',
   'editor.example.echo-election': 'Example: Echo election',
-  'editor.example.bully': 'Example: Bully',
+  'editor.example.bully': 'Example: Bully without PING',
   'editor.example.raft-election': 'Example: Raft election',
   'editor.thisProgram': 'This program',
   'editor.open': 'Open a file…',

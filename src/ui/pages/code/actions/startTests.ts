@@ -6,6 +6,7 @@ import { draftStore, updateDraft } from '../drafts/draftStore';
 import { openFailure } from './openFailure';
 import { isSharedName } from '../drafts/programFiles';
 import { runDraft } from './runDraft';
+import { saveTestRun } from './savedTestRun';
 import { chooseTest, hasPassedAllTests, runTests, stopTests } from './testRunStore';
 import type { TestRun } from './testRunStore';
 
@@ -43,6 +44,7 @@ export function startTests(app: App): void {
   app.controls.pause();
   runTests(choice, (run) => {
     keepSolution(run);
+    saveTestRun(run);
     showFirstFailure(app, run);
   });
   app.mode.onLeave(stopTests);

@@ -1,8 +1,11 @@
 /** The test results of the selected assignment, and their summary. */
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { assignmentStore } from '../drafts/assignmentStore';
+import { assignmentStore, isExample } from '../drafts/assignmentStore';
+import type { AssignmentChoice } from '../drafts/assignmentStore';
+import type { Draft } from '../drafts/draftStorage';
 import { draftStore } from '../drafts/draftStore';
+import { readSavedTestRun } from './savedTestRun';
 import { testRunStore } from './testRunStore';
 import type { TestRun } from './testRunStore';
 
@@ -12,13 +15,21 @@ interface ShownTestRun {
   readonly summary: string;
 }
 
+function selectRun(latest: TestRun | null, choice: AssignmentChoice, draft: Draft): TestRun | null {
+  const run = latest?.choice.reference === choice.reference ? latest : null;
+  if (run?.isRunning || run?.draft.source === draft.source) return run;
+  // An example is not a changed version of the tested code.
+  return readSavedTestRun(choice, draft) ?? (isExample(draft) ? null : run);
+}
+
 export function useTestRun(): ShownTestRun {
   const { t } = useTranslation();
   const { choice } = useStore(assignmentStore);
-  const { run } = useStore(testRunStore);
-  const isOutdated = useStore(draftStore, ({ draft }) => draft.source !== run?.draft.source);
-  if (run === null || run.choice.reference !== choice?.reference)
-    return { run: null, isOutdated: false, summary: t('assignment.summary.none') };
+  const { run: latest } = useStore(testRunStore);
+  const { draft } = useStore(draftStore);
+  const run = choice && selectRun(latest, choice, draft);
+  if (run === null) return { run, isOutdated: false, summary: t('assignment.summary.none') };
+  const isOutdated = draft.source !== run.draft.source;
   const results = run.results.filter((result) => typeof result !== 'string');
   const [finished, total] = [results.length, run.results.length];
   const passed = results.filter((result) => result.passed).length;

@@ -115,6 +115,9 @@ export function hasUnassignedCode(): boolean {
   return assignment === undefined && findExampleId(source) === undefined;
 }
 
+export const isExample = ({ assignment, source }: Draft): boolean =>
+  assignment === undefined && findExampleId(source) !== undefined;
+
 export function isStarter({ assignment }: AssignmentChoice, draft: Draft): boolean {
   return draft.source === findStarter(assignment, getDraftLanguage(draft));
 }

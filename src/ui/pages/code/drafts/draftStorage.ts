@@ -1,4 +1,5 @@
 /** Stores drafts of programs in the browser. Each draft has its own key, so tabs that edit different drafts never conflict. */
+import type { TestResult } from '../../../../assignments/types';
 import type { StorageKey } from '../../../lib/browserStorage';
 import {
   listLocalStorage,
@@ -26,13 +27,17 @@ export interface Draft {
   readonly ranSource?: string;
   /** The assignment that this draft was started for: a built-in ID, or the text of a file. */
   readonly assignment?: string;
+  /** The last complete test results, and a hash of the source and the assignment that gave them. */
+  readonly tested?: { readonly hash: number; readonly results: readonly TestResult[] };
   /** Real time, in milliseconds since 1970. */
   readonly editedAt: number;
   /** Set if storage refused this version: the source from which it was made. */
   readonly baseSource?: string | undefined;
 }
 
-export type DraftChange = Partial<Pick<Draft, 'name' | 'source' | 'ranSource' | 'assignment'>>;
+export type DraftChange = Partial<
+  Pick<Draft, 'name' | 'source' | 'ranSource' | 'assignment' | 'tested'>
+>;
 
 const PREFIX = 'program.';
 const getKey = (id: string): StorageKey => `${PREFIX}${id}`;

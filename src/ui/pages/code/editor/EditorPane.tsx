@@ -1,6 +1,6 @@
 /** The middle pane of the Code page: the code, its error and its warnings. */
 import type { ReactNode } from 'react';
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { ASSIGNMENT_IDS } from '../../../../assignments/assignmentCatalog';
@@ -16,10 +16,10 @@ import { preloadSandbox } from '../../../state/programs/tryProgram';
 import { causeLineStore } from '../../../features/counterexample/causeLineStore';
 import { codeLayoutStore } from '../actions/codeLayoutStore';
 import { useOpenedFailure } from '../actions/openFailure';
-import { assignmentStore } from '../drafts/assignmentStore';
+import { assignmentStore, findAssignmentDraft, isExample } from '../drafts/assignmentStore';
 import { CodeEditor, syntaxStore } from './CodeEditor';
 import type { CodeEditorHandle } from './CodeEditor';
-import { draftStore } from '../drafts/draftStore';
+import { draftStore, selectDraft } from '../drafts/draftStore';
 import type { LineMark } from './editorExtensions';
 import { ErrorReport } from './ErrorReport';
 import { LanguageSwitch } from './LanguageSwitch';
@@ -99,6 +99,10 @@ export function EditorPane(): ReactNode {
   if (error?.line !== undefined && !isStale)
     marks.push({ kind: 'error', from: error.line, to: error.line });
   const isBuiltIn = choice !== null && ASSIGNMENT_IDS.includes(choice.key);
+  const ownDraft = useMemo(
+    () => choice && isExample(draft) && findAssignmentDraft(choice),
+    [choice, draft],
+  );
   const lacksTopology =
     findDraftId(program) === draft.id &&
     choice?.assignment.properties.includes('neighborsOnly') === true &&
@@ -111,6 +115,20 @@ export function EditorPane(): ReactNode {
         className="editor__warning"
         url={isBuiltIn ? formatShortLink('assignment', choice.key) : undefined}
       />
+      {ownDraft && (
+        <p className="editor__warning">
+          {t('assignment.example', { name: ownDraft.name })}{' '}
+          <Button
+            variant="outlined"
+            onPress={() => {
+              selectDraft(ownDraft);
+              if (!isSmallPage()) requestAnimationFrame(() => code.current?.focus());
+            }}
+          >
+            {t('assignment.backToCode')}
+          </Button>
+        </p>
+      )}
       {lacksTopology && (
         <p className="editor__warning">
           <TextWithCode text={t(`assignment.noTopology.${session.algorithm.programLanguage}`)} />

@@ -24,6 +24,7 @@ import type { AssignmentChoice } from '../drafts/assignmentStore';
 import { chooseAssignment, fileProblemsStore, switchAssignment } from '../actions/chooseAssignment';
 import { draftStore, getDraftLanguage } from '../drafts/draftStore';
 import { LinkReach } from '../../../features/share/LinkReach';
+import { labRules } from './labRules.precomputed';
 import '../../../features/syllabus/nextActivities.css';
 
 const MAX_PROBLEMS = 5;
@@ -52,6 +53,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   const { draft } = useStore(draftStore);
   const { name } = draft;
   const url = useShareUrl(`#assignment=${choice.key}`);
+  const rules = labRules[choice.key];
   const restart = (): void => {
     startFromStarter(choice);
     showNotice({ key: 'assignment.restarted', values: { name }, tone: 'info', way: null });
@@ -59,6 +61,12 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   return (
     <>
       <KeptCodeNote choice={choice} />
+      {rules !== undefined && (
+        <details className="disclosure">
+          <summary>{t('assignment.rules')}</summary>
+          <Markdown text={rules} />
+        </details>
+      )}
       <Markdown text={translateApiNames(choice.assignment.description, getDraftLanguage(draft))} />
       {ASSIGNMENT_IDS.includes(choice.key) && (
         <>

@@ -77,6 +77,8 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
   const result = typeof entry === 'object' ? entry : null;
   const failure = result?.passed === false ? result : null;
   const notes = [result?.passed ? result.explored : undefined, ...(result?.notes ?? [])];
+  const isCutShort = failure?.scenario && test.about && 'steps' in test;
+  const about = isCutShort ? t('assignment.fullTest', { about: test.about }) : test.about;
   const toggle = (): void => {
     chooseTest(isChosen ? null : index);
     if (!isChosen && run !== null && failure !== null) void openFailure(app, failure, run);
@@ -94,7 +96,7 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
       {isChosen && (
         <div className="tests__details">
           {run !== null && failure !== null && <FailureDetails failure={failure} run={run} />}
-          {[test.about, failure?.shrinking, ...notes].map(
+          {[about, failure?.shrinking, ...notes].map(
             (note) =>
               note && (
                 <p key={note} className="tests__about">

@@ -45,12 +45,15 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
     <div className="failure-steps">
       <p role="status">{current >= 0 && getMoment(story, current).text}</p>
       {hasRun ? <StateChanges /> : <p className="state-changes" />}
-      <details className="disclosure">
+      <details
+        className="disclosure"
+        onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+      >
         <summary>{t('assignment.steps')}</summary>
         <div className="card run-pane__explanation" data-scrolls>
           <div className="violation">
-            <Conclusions cause={cause} />
             <StepList {...position} />
+            <Conclusions cause={cause} />
             <ProgramAppendix cause={cause} />
           </div>
         </div>
