@@ -22,8 +22,8 @@ export const texts: Texts = {
 
   'until.ping': 'time until the next ping',
   'until.pingWait': 'ping timeout',
-  'until.okWait': 'time left to receive an OK',
-  'until.coordWait': 'time left to receive COORDINATOR',
+  'until.okWait': 'OK timeout',
+  'until.coordWait': 'COORDINATOR timeout',
 
   'why.highest': 'it has the highest ID',
   'why.onlyDeadAbove': 'only the suspected coordinator has a higher ID',
