@@ -3,6 +3,7 @@ import { decodeSubmission } from '../../src/lessons/submission';
 import { findAxeViolations } from '../support/axeChecks';
 import { GradingPage } from '../support/gradingPageObject';
 import { ExercisePage, HomeworkPage, findBullyWinner } from '../support/homeworkPageObject';
+import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PHONE } from '../support/screens';
 
@@ -190,7 +191,8 @@ test.describe('on a phone', () => {
       const first = await givens.innerText();
       await expect(practice.practiceLabel).toBeVisible();
       await expect(check).toBeInViewport({ ratio: 1 });
-      await practice.choice(findBullyWinner(first)).check();
+      await practice.figure.getByText(findBullyWinner(first), { exact: true }).tap();
+      await expect(practice.choice(findBullyWinner(first))).toBeChecked();
       await check.click();
       await expect(panel).toContainText('1 of 1 correct');
       await practice.next.click();
@@ -198,6 +200,7 @@ test.describe('on a phone', () => {
       await check.click();
       await expect(panel).toContainText('1 of 2 correct');
       await expect(practice.verdict).toContainText('Try once more.');
+      await expect(practice.verdict).toContainText(/Hint: .* one election each/);
       await expect(panel).not.toContainText('Correct answer');
       await check.click();
       await expect(panel).toContainText('Correct answer');
@@ -226,6 +229,16 @@ test.describe('on a phone', () => {
       await page.goto('#practice=bully');
       await expect(page).toHaveURL(/#practice=bully&instance=/);
       await expect(practice.choice('None')).toBeVisible();
+
+      const lesson = new LessonPage(conclave);
+      await lesson.goToScene('OK messages');
+      await practice.number.fill('999');
+      await check.click();
+      await lesson.option('Show the solution').click();
+      await expect(lesson.nextActivities.first()).toBeInViewport();
+      await practice.watchRun.click();
+      await expect(conclave.stage).toBeVisible();
+      await expect(lesson.nextActivities.first()).toBeInViewport();
     },
   );
 

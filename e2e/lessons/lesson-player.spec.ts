@@ -229,7 +229,10 @@ test(
     await expect(learn.nextCard).toContainText('scene 9 of 25');
     await learn.next.click();
     await expect(lesson.panel).toContainText('Who takes over?');
-    await lesson.chooseTaskAction('Crash', 'n2');
+    // A click on the node stands for its item in the action's menu.
+    await lesson.panel.getByRole('group', { name: 'Actions' }).getByText('Crash').click();
+    await expect(page.getByRole('menuitem', { name: 'n2' })).toBeVisible();
+    await page.locator('[data-node=n2] > .node-disc').click({ force: true });
     await expect(lesson.panel).toContainText('Done.', PLAYBACK);
     await expect(lesson.nameField).toHaveCount(0);
     await lesson.submit.click();

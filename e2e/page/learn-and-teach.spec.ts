@@ -72,13 +72,14 @@ test(
     await lesson.leaveScene();
     await expect(lesson.nextActivities).toHaveText([
       'Practice: Bully',
+      /^Textbook exercise: Bully/,
       /^Lab: Bully/,
       /^Next lesson: .*Ring/,
     ]);
     await lesson.nextActivities.first().click();
     await expect(page).toHaveURL(/#practice=bully&instance=/);
     await page.goBack();
-    await expect(lesson.nextActivities, 'Back leads to the end of the lesson').toHaveCount(3);
+    await expect(lesson.nextActivities, 'Back leads to the end of the lesson').toHaveCount(4);
     await lesson.exit.click();
 
     await expect(learn.unit('Bully')).toContainText('1 of 4 done');
@@ -87,7 +88,7 @@ test(
     await new OverviewPanel(conclave).showAnswer.click();
     await expect(lesson.nextActivities.first()).toHaveText('Lab: Bully election');
     await page.goBack();
-    await expect(learn.activity(/^Textbook: Bully.*, done$/)).toBeVisible();
+    await expect(learn.activity(/^Textbook: Bully.*, answer viewed$/)).toBeVisible();
     await expect(learn.nextCard).toContainText('Lab: Bully election');
 
     await learn.activity('Lesson: The Bully algorithm, done').click();

@@ -15,6 +15,7 @@ import {
   instantiateLesson,
   loadPracticeCatalog,
 } from './index';
+import { describeMethod } from './questions/describeAnswer';
 import { explainAnswer } from './questions/explainAnswer';
 import { finishSceneDryRun } from './sceneDryRun';
 import { TEMPLATES_SOLVED_FROM_TEXT, solveFromText } from './testing/answersFromText';
@@ -54,6 +55,8 @@ it.each(catalog)('$id has correct and varied answers', async ({ id, load }) => {
       // The feedback ends its calculation with the number that was asked for.
       if (index < 20 && scene.scene.ask?.answer?.type === 'number')
         expect(explainAnswer(dryRun).at(-1), where).toMatch(new RegExp(`\\b${answer}\\b`));
+      if (scene.scene.ask?.answer?.type === 'node')
+        expect(describeMethod(dryRun).split(/\W/), `the hint for ${where}`).not.toContain(answer);
       answers[at]!.push(String(answer));
     }
   }

@@ -76,7 +76,10 @@ function drawNode(parent: SvgNode, node: FigureLayout['nodes'][number], radius: 
   const { id, rank, capacity, isDown, isLeader } = node;
   const detail =
     capacity === undefined ? (rank === null ? null : `ID ${rank}`) : `cap. ${capacity}`;
-  const group = appendSvgNode(parent, 'g', { transform: `translate(${formatPoint(node)})` });
+  const group = appendSvgNode(parent, 'g', {
+    transform: `translate(${formatPoint(node)})`,
+    'data-figure-node': id,
+  });
   const isFilled = isLeader && !isDown;
   const [fill, ink] = isFilled ? [INK, PAPER] : [PAPER, INK];
   appendSvgNode(group, 'circle', { r: radius, fill, stroke: INK, 'stroke-width': 1.2 });

@@ -53,17 +53,18 @@ export function drawLogFigure(
       appendSvgNode(shape, 'text', { x: getX(index) + cellWidth / 2, ...small }, String(index));
     top += 22;
     for (const [at, row] of rows.entries()) {
-      appendSvgNode(shape, 'text', { ...rowHead, y: top + 16 }, names[at]);
+      const group = appendSvgNode(shape, 'g', { 'data-figure-node': row.node });
+      appendSvgNode(group, 'text', { ...rowHead, y: top + 16 }, names[at]);
       for (const cell of listLogCells(row, first, last)) {
         if (cell.kind === 'end') continue;
         const [x, width] = [getX(cell.index), cell.span * cellWidth];
         const entry = cell.kind === 'entry' ? cell : null;
         const fill = TERM_SHADES[terms.indexOf(entry?.term ?? -1) % TERM_SHADES.length] ?? PAPER;
-        appendSvgNode(shape, 'rect', { x, y: top, width, height: CELL_HEIGHT, fill, stroke: INK });
+        appendSvgNode(group, 'rect', { x, y: top, width, height: CELL_HEIGHT, fill, stroke: INK });
         if (entry?.isCommitted)
-          appendSvgNode(shape, 'rect', { x, y: top + CELL_HEIGHT - 3, width, height: 3 });
+          appendSvgNode(group, 'rect', { x, y: top + CELL_HEIGHT - 3, width, height: 3 });
         const label = cell.kind === 'snapshot' ? logGridTexts['logs.snapshotShort'] : entry?.label;
-        if (label) appendSvgNode(shape, 'text', { x: x + width / 2, y: top + 16 }, label);
+        if (label) appendSvgNode(group, 'text', { x: x + width / 2, y: top + 16 }, label);
       }
       top += ROW_PX;
     }

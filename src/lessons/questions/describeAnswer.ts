@@ -1,4 +1,5 @@
 /** Puts an answer to a scene's question into words, for feedback, presentation and speaker notes. */
+import { findPlaceholderNames } from '../fillMetricPlaceholders';
 import type { SceneDryRun } from '../sceneDryRun';
 import type { QuestionResponse } from '../types';
 import { explainAnswer } from './explainAnswer';
@@ -34,4 +35,13 @@ export function describeAnswer(
   const text = formatResponse(response);
   if (!isCorrect || ask?.answer === undefined) return { text, because: '', steps: [] };
   return { text, because: run.fill(ask.because ?? ''), steps: explainAnswer(run) };
+}
+
+/** Returns the method behind a computed answer, without its steps. Empty if it could name the node that is asked for. */
+export function describeMethod(run: SceneDryRun): string {
+  const { ask } = run.scene.scene;
+  if (ask?.answer === undefined) return '';
+  const { answer, because = '' } = ask;
+  const canNameAnswer = answer.type !== 'number' && findPlaceholderNames(because).length > 0;
+  return canNameAnswer ? '' : run.fill(because);
 }

@@ -22,6 +22,7 @@ export const learnTexts = {
   'learn.kind.assignment': 'Lab',
   'learn.activity': '{{kind}}: {{title}}',
   'learn.activityDone': '{{kind}}: {{title}}, done',
+  'learn.activityViewed': '{{kind}}: {{title}}, answer viewed',
   'learn.activityTip': '{{title}}, about {{minutes}} minutes',
   'learn.details': 'Details',
   'learn.more_one': '{{count}} more exercise',

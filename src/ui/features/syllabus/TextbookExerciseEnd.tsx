@@ -10,5 +10,5 @@ export function TextbookExerciseEnd({ about }: { readonly about: string }): Reac
   useEffect(() => {
     if (id !== undefined) markCompleted({ kind: 'scenario', id });
   }, [id]);
-  return id !== undefined && <NextActivities after={{ kind: 'scenario', id }} />;
+  return id !== undefined && <NextActivities after={{ kind: 'scenario', id }} isPrimary />;
 }

@@ -57,6 +57,7 @@ it('offers the rest of the topic and the next incomplete lesson, also after the 
     listNextActivities(material).map(({ kind, id }) => `${kind} ${id}`);
   expect(listNext({ kind: 'lesson', id: 'ring' })).toEqual([
     'practice ring-chang-roberts',
+    'scenario ring/coulouris',
     'assignment ring',
     'lesson successor-watch',
   ]);

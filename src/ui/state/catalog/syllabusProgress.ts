@@ -25,7 +25,7 @@ export function findLessonToContinue(): Activity | undefined {
 }
 
 /**
- * Returns what to offer after an activity: the next incomplete activity of its topic, its lab, and the next
+ * Returns what to offer after an activity: the incomplete activities that follow in its topic, and the next
  * incomplete lesson. After the last lesson, that is an earlier one.
  */
 export function listNextActivities({ kind, id }: Material): readonly Activity[] {
@@ -38,10 +38,7 @@ export function listNextActivities({ kind, id }: Material): readonly Activity[] 
   const lessons = [...topics.slice(at + 1), ...topics.slice(0, at + 1)].map(
     ({ activities }) => activities[0]!,
   );
-  const lab = later.find((one) => one.kind === 'assignment' && isOpen(one));
-  return [...new Set([later.find(isOpen), lab, lessons.find(isOpen)])].filter(
-    (one) => one !== undefined,
-  );
+  return [...later.filter(isOpen), ...lessons.filter(isOpen).slice(0, 1)];
 }
 
 /** Returns the index of the scene at which a lesson was left. Undefined for anything but an unfinished lesson. */

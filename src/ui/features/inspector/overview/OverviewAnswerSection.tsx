@@ -46,7 +46,8 @@ import { hasInitialLogs, PossibleWinners } from './ExerciseVotes';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 import './overviewAnswer.css';
 
-export function OverviewAnswer(): ReactNode {
+/** `children` follow the answer, above its conventions. */
+export function OverviewAnswer({ children }: { readonly children?: ReactNode }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { session, controls } = app;
@@ -85,6 +86,7 @@ export function OverviewAnswer(): ReactNode {
       <Counts {...progress} />
       {answer !== null && <TimeNote answer={answer} />}
       <ArrivalOrderNote />
+      {children}
       <Conventions conventions={counts.conventions} />
     </section>
   );

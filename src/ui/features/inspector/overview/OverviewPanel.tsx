@@ -43,18 +43,18 @@ export function OverviewPanel(): ReactNode {
     session.scenario.branch === undefined &&
     (hasRounds(session) || (!isInLesson && isQuestion(session.scenario)));
   const isAnswered = useStore(stores.player, () => isAnswerReached(session));
+  const end = isAnswered && session.scenario.about !== undefined && (
+    <LazyBoundary>
+      <TextbookExerciseEnd about={session.scenario.about} />
+    </LazyBoundary>
+  );
   return (
     <div className="overview">
       {!isInLesson && (
         <OverviewAbout key={`about ${session.scenario.about}`} isOnRequest={isExercise} />
       )}
       {/* Switching a convention reopens the run. The answer has no key, so that the focus stays in it. */}
-      {isExercise && <OverviewAnswer />}
-      {isAnswered && session.scenario.about !== undefined && (
-        <LazyBoundary>
-          <TextbookExerciseEnd about={session.scenario.about} />
-        </LazyBoundary>
-      )}
+      {isExercise ? <OverviewAnswer>{end}</OverviewAnswer> : end}
       <Fragment key={opened}>
         <OverviewLeader onlyIfDisputed={isExercise} />
         {!isExercise && <OverviewSafetyChip />}

@@ -19,6 +19,8 @@ export interface TaskChoice {
   readonly words: TranslatableText | null;
   /** The label of the submenu that lists this choice. */
   readonly group?: string;
+  /** Set if choosing this node is all that the action needs. */
+  readonly node?: NodeId;
   readonly command: CommandAction;
 }
 
@@ -30,6 +32,7 @@ export interface TaskAction {
 
 const chooseNode = (node: NodeId, command: CommandAction): TaskChoice => ({
   words: { key: 'subject.node', values: { node } },
+  node,
   command,
 });
 

@@ -9,6 +9,7 @@ import { LessonText } from './LessonText';
 import { Checkbox } from '../../../components/forms/Checkbox';
 import { TextField } from '../../../components/forms/TextField';
 import { useKeptState } from '../../../lib/useKeptState';
+import { useFigureAsInput } from './nodeClicks';
 import './answerField.css';
 
 interface Props {
@@ -23,6 +24,7 @@ const FIELDS = { number: NumberField, node: NodeField, nodes: NodeSetField, choi
 
 /** The question's text must have the ID `lesson-ask`. */
 export function AnswerField(props: Props): ReactNode {
+  useFigureAsInput();
   const Field = FIELDS[getQuestionType(props.ask)];
   return <Field {...props} />;
 }
@@ -66,6 +68,8 @@ function NumberField({ run, value, onChange }: Props): ReactNode {
 
 interface OptionProps {
   readonly type: 'radio' | 'checkbox';
+  /** The node that the option stands for. */
+  readonly value?: string | undefined;
   readonly checked: boolean;
   readonly onChange: () => void;
   readonly children: ReactNode;
@@ -106,6 +110,7 @@ function NodeField({ run, value, onChange }: Props): ReactNode {
       {[...listOfferedNodes(run), null].map((node) => (
         <Option
           key={node}
+          value={node ?? undefined}
           type="radio"
           checked={value?.type === 'node' && value.value === node}
           onChange={() => onChange({ type: 'node', value: node })}
@@ -131,7 +136,13 @@ function NodeSetField({ run, value, onChange }: Props): ReactNode {
   return (
     <OptionGroup instruction={t('lesson.chooseNodes')}>
       {nodes.map((node) => (
-        <Option key={node} type="checkbox" checked={isSelected(node)} onChange={() => toggle(node)}>
+        <Option
+          key={node}
+          value={node}
+          type="checkbox"
+          checked={isSelected(node)}
+          onChange={() => toggle(node)}
+        >
           {node}
         </Option>
       ))}

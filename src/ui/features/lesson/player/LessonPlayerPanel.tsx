@@ -126,11 +126,11 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
                 report={report}
                 Question={LessonSceneQuestion}
               />
-              {isPracticeAnswered(activeLesson) && (
-                <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
-              )}
             </div>
           </div>
+          {isPracticeAnswered(activeLesson) && (
+            <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
+          )}
           <LessonNavigation activeLesson={activeLesson} report={report} />
         </>
       )}

@@ -17,7 +17,7 @@ import { seekToAnswer } from '../../../state/actions/exerciseActions';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { AnswerField } from './AnswerField';
 import type { DescribedAnswer } from '../../../../lessons/questions/describeAnswer';
-import { describeAnswer } from '../../../../lessons/questions/describeAnswer';
+import { describeAnswer, describeMethod } from '../../../../lessons/questions/describeAnswer';
 import type { QuestionProps as Props } from './SceneBody';
 import { isPractice, isSheetShown, usesExerciseSheet } from '../control/sceneDisplayRules';
 import { PlaySceneButton, scrollLessonTo } from './PlaySceneButton';
@@ -32,6 +32,7 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
   const { phase, response, revealed, miss } = activeLesson;
   const isOpen = phase === 'stands' && response === null;
   const isChecked = response !== null && usesExerciseSheet(activeLesson);
+  const clue = miss && describeMethod(run);
   const { until, scene } = run;
   // Such a scene formally ends long after its last event.
   const isWholeExercise = scene.scenario.timing === 'textbook' && scene.scene.until === undefined;
@@ -62,6 +63,11 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
               {t('lesson.firstAnswer')}{' '}
               <LessonText noGlossary text={describeAnswer(run, miss).text} />
             </p>
+            {clue && (
+              <p dir="auto">
+                {t('lesson.hint')}: <LessonText text={clue} />
+              </p>
+            )}
             <Button variant="link" onPress={() => void answerQuestion(app, miss)}>
               {t('lesson.giveUp')}
             </Button>

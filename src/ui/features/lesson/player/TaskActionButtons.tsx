@@ -10,6 +10,7 @@ import { showNotice } from '../../../state/stores/noticeStore';
 import { useActionLabels } from '../../actions/useActionLabels';
 import type { TaskAction, TaskChoice } from '../control/taskActions';
 import { listTaskActions } from '../control/taskActions';
+import { useNodeClickBehindMenu } from './nodeClicks';
 
 export function TaskActionButtons({
   kinds,
@@ -56,6 +57,12 @@ function TaskActionButton({
     setOpen(false);
     if (resumesOnClose.current) controls.play();
   };
+  useNodeClickBehindMenu(isOpen, (node) => {
+    const choice = choices.find((one) => one.node === node);
+    if (choice === undefined) return;
+    choose(choice);
+    close();
+  });
   const renderChoices = (group?: string): ReactNode =>
     choices
       .filter((choice) => choice.group === group)

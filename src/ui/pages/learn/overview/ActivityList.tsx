@@ -1,5 +1,5 @@
 /** Lists activities with their titles, lengths and links. */
-import { BookOpen, Check, Code, Dices, Play, Presentation } from 'lucide-react';
+import { BookOpen, Check, Code, Dices, Eye, Play, Presentation } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -28,15 +28,21 @@ interface ActivityLinkProps {
 export function ActivityLink({ activity, className, tip, children }: ActivityLinkProps): ReactNode {
   const { t } = useTranslation();
   const isDone = isCompleted(activity);
-  const Icon = isDone ? Check : ICONS[activity.kind];
+  // Nothing checks the answer to a textbook exercise, so it gets no check mark.
+  const isViewed = isDone && activity.kind === 'scenario';
+  const Icon = isViewed ? Eye : isDone ? Check : ICONS[activity.kind];
   const values = { kind: t(`learn.kind.${activity.kind}`), title: activity.title };
+  const label = t(
+    isViewed ? 'learn.activityViewed' : isDone ? 'learn.activityDone' : 'learn.activity',
+    values,
+  );
   return (
     <MaterialLink
       to={activity}
       className={className}
-      aria-label={t(isDone ? 'learn.activityDone' : 'learn.activity', values)}
+      aria-label={label}
       data-done={isDone}
-      data-tip={tip}
+      data-tip={isViewed ? label : tip}
     >
       <Icon size={16} aria-hidden />
       {children}
