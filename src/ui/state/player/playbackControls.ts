@@ -10,6 +10,7 @@ import {
 } from '../../../narration/key-events/notableEvents';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { notifyNothingAhead } from './notifyNothingAhead';
+import { clearSearchNotices } from '../stores/noticeStore';
 import { getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
@@ -67,7 +68,10 @@ export function createPlaybackControls({
     const isNewRun = what === 'opened' || what === 'entered';
     stores.player.setState({ tick: tick + 1, opened: isNewRun ? opened + 1 : opened });
     if (what === 'opened') address.opened();
-    if (what === 'edited') address.edited();
+    if (what === 'edited') {
+      address.edited();
+      clearSearchNotices();
+    }
     if (playing) address.moving();
     else address.settled();
     frames.invalidate();

@@ -90,12 +90,14 @@ describe('playback', () => {
     expect(stores.player.getState().playing).toBe(false);
   });
 
-  it('shows a notification when no leader will be elected', async () => {
+  it('shows a notification when no leader will be elected, until the run changes', async () => {
     const { session, controls } = await setUp();
     for (const node of ['n1', 'n2', 'n3']) controls.act({ do: 'crash', node });
     controls.nextLeader();
     expect(session.world.leaderships).toHaveLength(0);
     expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['notice.noNextLeader']);
+    controls.act({ do: 'restart', node: 'n1' });
+    expect(noticeStore.getState().notices).toEqual([]);
   });
 
   it('leaves the playhead and frontier unchanged when a search finds nothing', async () => {

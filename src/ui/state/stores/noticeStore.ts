@@ -42,12 +42,14 @@ export function showNotice(notice: Omit<Notice, 'id'>): void {
  */
 export const VERSION_WARNING_KEY = 'opened.otherVersion';
 
-const RUN_NOTICE_KEYS = new Set([
-  VERSION_WARNING_KEY,
-  'notice.noKeyEvent',
-  'notice.noNextLeader',
-  'time.atQuestion',
-]);
+const SEARCH_NOTICE_KEYS = new Set(['notice.noKeyEvent', 'notice.noNextLeader', 'time.atQuestion']);
+const RUN_NOTICE_KEYS = new Set([VERSION_WARNING_KEY, ...SEARCH_NOTICE_KEYS]);
+
+/** Removes the notifications that nothing lies ahead, which a change to the run makes untrue. */
+export function clearSearchNotices(): void {
+  for (const { id, key } of noticeStore.getState().notices)
+    if (SEARCH_NOTICE_KEYS.has(key)) closeNotice(id);
+}
 
 /** Removes the notifications about a run that is no longer open. */
 export function clearRunNotices(): void {
