@@ -13,7 +13,7 @@ import { HELD_MESSAGE_DUE_US, doMessagePillsOverlap } from './messageCollisions'
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions, PillDetailLevel } from './messagePillSizes';
-import { measureMessagePill, formatMessagePillText } from './messagePillSizes';
+import { measureMessagePill, formatMessagePillText, getPillDetailLevel } from './messagePillSizes';
 import { getPillSpacing } from './messageQueueLayout';
 import type { MessageQueueLayout } from './messageQueueLayout';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
@@ -133,12 +133,34 @@ class RouteSolver {
     const open = members.map((member) => this.getRouteChoices(member, flying));
     this.tries = 0;
     const fit = open.every(({ choices }) => choices.length > 0);
-    const found = fit ? this.solve(open, [], this.listFlyingWith(first)) : null;
+    const others = this.listFlyingWith(first);
+    const found = fit
+      ? (this.solve(open, [], others) ?? this.solveWithOneName(open, others))
+      : null;
     if (found !== null) {
       for (const routed of found) this.runs.set(routed.member.sent, routed);
       return true;
     }
     return this.addSome(open);
+  }
+
+  /** A broadcast that has no room for all its names may have room for one, on its longest path. */
+  private solveWithOneName(
+    open: readonly UnroutedMessage[],
+    flying: readonly RoutedMessage[],
+  ): readonly RoutedMessage[] | null {
+    if (open.length < 2 || !this.details.includes('words')) return null;
+    const getLength = ({ choices }: UnroutedMessage): number => choices[0]!.path.length;
+    const narrowed = open
+      .toSorted((a, b) => getLength(b) - getLength(a))
+      .map(({ member, choices }, index) => ({
+        member,
+        choices: choices.filter(
+          (route) => getPillDetailLevel(route) === (index === 0 ? 'words' : 'compact'),
+        ),
+      }));
+    this.tries = 0;
+    return this.solve(narrowed, [], flying);
   }
 
   /** Assigns routes to as many of the given messages as fit without overlapping, in order. */

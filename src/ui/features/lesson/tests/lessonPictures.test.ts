@@ -80,3 +80,9 @@ it('shows the logs that ZooKeeper’s question asks about', async () => {
     expect(lengths, screen).toEqual([2, 3, 1, 1, 1]);
   }
 });
+
+it('names one message of a broadcast that has no room for more names', async () => {
+  const scenes = (await loadBuiltInLesson('successor-watch')).scenes.map(playLessonScene);
+  const [, end] = scenes.find(({ scene }) => scene.title === 'The watcher takes over')!.moments;
+  expect(end!.draw('phone').messages.map(({ text }) => text)).toContain('LEADER');
+});
