@@ -39,11 +39,17 @@ export function getSceneView({
 
 /** Returns the index of the latest earlier scene with rules, or -1. A lecture has the rules of several algorithms. */
 export function findEarlierRules(
-  scenes: readonly { readonly scene: LessonScene; readonly algorithm: { readonly id: string } }[],
+  scenes: readonly {
+    readonly scene: LessonScene;
+    readonly algorithm: { readonly id: string };
+    readonly beside?: readonly { readonly algorithm: { readonly id: string } }[];
+  }[],
   at: number,
 ): number {
   if (scenes[at]?.scene.rules) return -1;
   const current = scenes.slice(0, at + 1).findLast(({ scene }) => !scene.textOnly);
+  // No single card applies to a comparison of algorithms.
+  if (current?.beside?.some(({ algorithm }) => algorithm.id !== current.algorithm.id)) return -1;
   return scenes
     .slice(0, at)
     .findLastIndex(({ scene, algorithm }) => scene.rules && algorithm.id === current?.algorithm.id);

@@ -12,6 +12,7 @@ import {
   buildOpeningSlide,
   buildSolvedSlide,
   countSlideWords,
+  splitRules,
   splitSummary,
 } from './slides';
 import { listProblems, loadScene } from './testing/loadTestLesson';
@@ -37,6 +38,7 @@ it.each(await loadLessonCatalog())(
         expect.soft(countSlideWords(slide), JSON.stringify(slide)).toBeLessThanOrEqual(30);
       expect.soft(countWords(title), title).toBeLessThanOrEqual(8);
       for (const rule of rules ?? []) expect.soft(countWords(rule), rule).toBeLessThanOrEqual(25);
+      expect.soft(splitRules(loaded.scene), title).toHaveLength(1);
       // Otherwise the givens or the bug's banner would add words.
       const hasGivens = loaded.scenario.timing === 'textbook' || vary;
       if (

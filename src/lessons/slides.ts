@@ -90,12 +90,15 @@ export function splitSummary(end = ''): readonly (readonly string[])[] {
   return pages;
 }
 
+/** Rules take the whole screen, where this many words are still readable at 1024 × 768. */
+const MAX_RULE_PAGE_WORDS = 130;
+
 /** Splits a scene's rules into pages. The first page also has the scene's text, and may have no room for a rule. */
 export function splitRules(scene: LessonScene): readonly (readonly string[])[] {
   const pages: string[][] = [[]];
   let words = countSlideWords(buildOpeningSlide(scene, String));
   for (const rule of scene.rules ?? []) {
-    if (words > 0 && words + countWords(rule) > MAX_PRESENTED_WORDS) {
+    if (words > 0 && words + countWords(rule) > MAX_RULE_PAGE_WORDS) {
       pages.push([]);
       words = 0;
     }

@@ -43,6 +43,7 @@ export const lessonPlayerTexts = {
   'lesson.changed': 'You changed this run. The answer refers to the original run.',
   'lesson.see': 'See why: {{title}}',
   'lesson.toQuestion': 'Back to the question',
+  'lesson.toScene': 'Back to scene {{at}}',
   'lesson.toEnd': 'Back to the end',
 
   'lesson.done': 'Done.',

@@ -6,6 +6,7 @@ export const presentationModeTexts = {
   'present.playing': 'Playing',
   'present.hide': 'Hide {{what}}',
   'present.on': 'Next',
+  'present.scenes': 'Go to scene',
   'present.rules': 'Show the rules',
   'present.back': 'Back',
   'present.crash': 'Crash the leader',

@@ -22,7 +22,7 @@ import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { goToSceneTitled } from '../testing/openLessonScene';
 
-const RULES = ['One', 'Two'].map((word) => `${word} `.repeat(20).trim());
+const RULES = ['One', 'Two'].map((word) => `${word} `.repeat(70).trim());
 const createQuestion = (...rights: boolean[]): object => ({
   text: 'Which?',
   options: rights.map((right, at) => ({ text: `Option ${at}`, right })),

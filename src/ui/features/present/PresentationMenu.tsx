@@ -1,8 +1,8 @@
 /** The overflow menu of the presentation's bar. */
-import { Ellipsis, ListOrdered, Minimize, NotebookText } from 'lucide-react';
+import { Ellipsis, GalleryVertical, ListOrdered, Minimize, NotebookText } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { DropdownButton, MenuItem } from '../../components/Menu';
+import { DropdownButton, MenuItem, Submenu } from '../../components/Menu';
 import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -14,6 +14,8 @@ import {
 } from './presentationDetailPanels';
 import { goToLessonScene } from '../lesson/control/lessonController';
 import { findRulesScene } from '../lesson/control/sceneDisplayRules';
+import { SceneChoices } from '../lesson/player/SceneChoices';
+import { presentLessonScene } from './presentationNavigation';
 import { usePresenterFaults } from './usePresenterFaults';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
 import { canBranch } from '../../state/actions/branchActions';
@@ -52,6 +54,15 @@ function Items(): ReactNode {
           ))}
           <PageActionMenuItem action="undo" />
         </>
+      )}
+      {active !== null && (
+        <Submenu label={t('present.scenes')} icon={GalleryVertical}>
+          <SceneChoices
+            scenes={active.loaded.lesson.scenes}
+            at={active.at}
+            onSelect={(at) => presentLessonScene(app, at)}
+          />
+        </Submenu>
       )}
       {rulesAt >= 0 && (
         <MenuItem

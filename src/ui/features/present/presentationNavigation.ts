@@ -25,6 +25,7 @@ import {
   findStopAhead,
   findStopBehind,
   getQuietUs,
+  hasCaptions,
   hasOwnSteps,
   isAtStop,
   isBefore,
@@ -104,12 +105,16 @@ export function stepPresentationBack(app: App): void {
     if (at > 0) goToLessonSceneEnd(app, at - 1);
   } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
   else {
-    const stop = active.isNarrated ? undefined : findStopBehind(session);
+    const stop = hasStops(app, active) ? findStopBehind(session) : undefined;
     if (active.solved === null && stop !== undefined && isBefore(from, stop)) jumpTo(app, stop);
     else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
 }
+
+/** A scene stops on its way only where a caption can say why. */
+const hasStops = ({ session }: App, { isNarrated }: ActiveLesson): boolean =>
+  !isNarrated && hasCaptions(session);
 
 function turnPage({ stores }: App, active: ActiveLesson, by: 1 | -1): void {
   stores.lesson.setState({ active: { ...active, page: (active.page ?? 0) + by } });
@@ -171,7 +176,7 @@ async function playSceneToNextStop(app: App, active: ActiveLesson): Promise<void
   if (isAwaitingAnswer(active) && !(await playSceneWithoutAnswering(app))) return;
   const { playing } = stores.player.getState();
   const endUs = getRunEndUs(session.scenario) ?? session.playhead.us + getQuietUs(session);
-  const stop = active.isNarrated ? undefined : findStopAhead(session);
+  const stop = hasStops(app, active) ? findStopAhead(session) : undefined;
   const isInside =
     stop !== undefined && (stop.us < endUs || stop.event < (active.run?.until?.event ?? 0));
   playTo(app, isInside ? stop : computePosition(session, endUs), () => updateLessonProgress(app));

@@ -27,6 +27,9 @@ export const isUntouched = ({ commands }: RunView): boolean =>
 export const hasOwnSteps = (run: RunView): boolean =>
   run.scenario.point?.steps !== undefined && isUntouched(run);
 
+export const hasCaptions = (session: Session): boolean =>
+  getRuns(session).length <= MAX_LABELED_CLUSTERS || stopsAtRounds(session);
+
 /** Compared clusters share only their clock, so they stop after all events of an instant. */
 function listPositions(session: Session): readonly Playhead[] {
   const runs = getRuns(session);
@@ -35,9 +38,8 @@ function listPositions(session: Session): readonly Playhead[] {
       ({ phrase }) => !hasOwnSteps(session) || phrase.key === HIGHLIGHT_PHRASE_KEY,
     );
   // Without captions, only a change of status shows.
-  const hasCaptions = runs.length <= MAX_LABELED_CLUSTERS || stopsAtRounds(session);
   const listMoments = (run: Session): readonly { readonly us: Micros }[] =>
-    hasCaptions
+    hasCaptions(session)
       ? listStops(run)
       : [...run.statusChanges, ...run.commands.flatMap(({ outcome }) => outcome ?? [])];
   return runs

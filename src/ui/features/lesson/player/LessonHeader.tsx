@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonScene } from '../../../../lessons';
 import { Button } from '../../../components/Button';
-import { DropdownButton, MenuChoices } from '../../../components/Menu';
+import { DropdownButton } from '../../../components/Menu';
 import { listStepStates, StepProgress } from '../../../components/StepProgress';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { useApp } from '../../../state/context/appContext';
@@ -13,6 +13,7 @@ import { goToLessonScene } from '../control/lessonController';
 import { exitLesson } from '../control/lessonMode';
 import { getSectionTitleAt, listSections } from '../control/lessonSections';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
+import { SceneChoices } from './SceneChoices';
 
 /** The sections are named in the progress bar if their titles fit on a phone. */
 const MAX_SECTION_CHARS = 34;
@@ -89,24 +90,14 @@ function SceneListButton({ scenes, at }: SceneListProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const place = t('lesson.place', { at: at + 1, of: scenes.length });
-  const items = listSections(scenes).map(({ title, indexes }) => (
-    <MenuChoices
-      key={indexes[0]}
-      label={title || t('lesson.scenes')}
-      choices={indexes.map((index) => ({
-        id: String(index),
-        label: `${index + 1}. ${scenes[index]!.title}`,
-      }))}
-      selected={String(at)}
-      onSelect={(id) => goToLessonScene(app, Number(id))}
-    />
-  ));
   return (
     <DropdownButton
       className="lesson__place"
       label={t('lesson.scenes')}
       aria-label={t('lesson.sceneList', { place })}
-      items={items}
+      items={
+        <SceneChoices scenes={scenes} at={at} onSelect={(index) => goToLessonScene(app, index)} />
+      }
     >
       {place}
       <ChevronDown size={16} aria-hidden />

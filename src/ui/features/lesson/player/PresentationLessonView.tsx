@@ -2,7 +2,7 @@
  * The read-only view of a lesson in presentation mode: title, text, question and options, and the
  * correct answer once the presenter reveals it.
  */
-import { Check } from 'lucide-react';
+import { Check, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -16,8 +16,10 @@ import {
   splitRules,
   splitSummary,
 } from '../../../../lessons/slides';
+import { Button } from '../../../components/Button';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { goToLessonScene } from '../control/lessonController';
 import { needsGivens } from '../control/sceneDisplayRules';
 import { RulesCard } from './RulesCard';
 import { SceneGivens } from './SceneGivens';
@@ -41,7 +43,8 @@ interface Props {
 
 export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { loaded, at, phase, revealed, page = 0 } = activeLesson;
+  const app = useApp();
+  const { loaded, at, phase, revealed, questionIndex, page = 0 } = activeLesson;
   const { scenes, title, end = t('lesson.endSaid', { title }) } = loaded.lesson;
   const scene = scenes[at];
   const text = useFitFontSize(`${at} ${phase} ${revealed} ${page} ${activeLesson.run === null}`);
@@ -52,8 +55,10 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
     scene === undefined ||
     (!showsGivens(activeLesson) &&
       countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS);
-  const isCovered = useStore(useApp().stores.view, ({ panel }) => panel !== null);
-  useLayoutFlag('brief-slide', isBrief && !isCovered);
+  const isCovered = useStore(app.stores.view, ({ panel }) => panel !== null);
+  const hasRules = scene?.rules !== undefined;
+  useLayoutFlag('rules-slide', hasRules && !isCovered);
+  useLayoutFlag('brief-slide', isBrief && !hasRules && !isCovered);
   useLayoutFlag('short-say', Boolean(scene?.shortSay || activeLesson.isNarrated));
   return (
     <section className="room" aria-labelledby="room-title">
@@ -64,6 +69,17 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
         )}
         {pages.length > 1 && (
           <span>{t('lesson.summaryPage', { at: page + 1, of: pages.length })}</span>
+        )}
+        {questionIndex !== null && (
+          <Button
+            variant="outlined"
+            icon={Undo2}
+            onPress={() => goToLessonScene(app, questionIndex)}
+          >
+            {questionIndex < scenes.length
+              ? t('lesson.toScene', { at: questionIndex + 1 })
+              : t('lesson.toEnd')}
+          </Button>
         )}
       </p>
       <div

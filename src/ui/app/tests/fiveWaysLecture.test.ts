@@ -1,0 +1,56 @@
+/**
+ * Presents parts of the lecture on the five main algorithms.
+ *
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import { getStatusAfter } from '../../../measure/statusHistory';
+import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
+import { runClickerAction } from '../../features/present/runClickerAction';
+import { getActiveApp } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
+import type { Tab } from '../testing/appInFakeBrowser';
+import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { goToSceneTitled } from '../testing/openLessonScene';
+
+installFakeSite({});
+
+async function presentScene(title: string): Promise<Tab> {
+  const tab = await openTab('#lecture=five-ways');
+  pageStore.setState({ present: true });
+  await goToSceneTitled(tab, title);
+  return tab;
+}
+
+it('offers no single algorithm’s rules in a comparison', async () => {
+  const { app } = await presentScene('The partition heals');
+  expect(findRulesScene(app.stores.lesson.getState().active!)).toBe(-1);
+});
+
+it('answers a question about all five in two presses, and goes back in two', async () => {
+  const { app } = await presentScene('The leader is cut off');
+  const { from, until } = app.stores.lesson.getState().active!.run!;
+  const seen = [];
+  for (const click of ['on', 'on', 'back', 'back'] as const) {
+    runClickerAction(getActiveApp(app), click);
+    await settle();
+    seen.push([
+      getActiveApp(app).session.playhead.us,
+      app.stores.lesson.getState().active!.revealed,
+    ]);
+  }
+  expect(seen).toEqual([
+    [until!.us, false],
+    [until!.us, true],
+    [until!.us, false],
+    [from!.us, false],
+  ]);
+});
+
+it.each(['A majority elects the master', 'A majority elects the leader'])(
+  '"%s" ends with a working leader',
+  async (title) => {
+    const { statusChanges, playhead } = (await presentScene(title)).app.session;
+    expect(getStatusAfter(statusChanges, playhead.event).working).toBe('n5');
+  },
+);

@@ -1,0 +1,28 @@
+/** A lesson's scenes as menu items, grouped by section. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { LessonScene } from '../../../../lessons';
+import { MenuChoices } from '../../../components/Menu';
+import { listSections } from '../control/lessonSections';
+
+interface Props {
+  readonly scenes: readonly LessonScene[];
+  readonly at: number;
+  readonly onSelect: (at: number) => void;
+}
+
+export function SceneChoices({ scenes, at, onSelect }: Props): ReactNode {
+  const { t } = useTranslation();
+  return listSections(scenes).map(({ title, indexes }) => (
+    <MenuChoices
+      key={indexes[0]}
+      label={title || t('lesson.scenes')}
+      choices={indexes.map((index) => ({
+        id: String(index),
+        label: `${index + 1}. ${scenes[index]!.title}`,
+      }))}
+      selected={String(at)}
+      onSelect={(id) => onSelect(Number(id))}
+    />
+  ));
+}
