@@ -121,6 +121,23 @@ for (const [screen, colorScheme] of [
   });
 }
 
+test('the menu jumps to a scene, and reopens the rules on one slide', FULL, async ({ page }) => {
+  await page.setViewportSize(TABLET);
+  const conclave = await openRun(page, '#learn=ring');
+  const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
+  await expect(lesson.text).toBeVisible();
+  await presentation.enter();
+  await presentation.choose('Go to scene');
+  await page.getByRole('menuitemradio', { name: 'A single initiator' }).click();
+  await expect(lesson.title).toHaveText('A single initiator');
+  await presentation.choose('Show the rules');
+  const rules = lesson.panel.getByRole('listitem');
+  await expect(rules).toHaveCount(ring.scenes.flatMap((scene) => scene.rules ?? []).length);
+  await expect(rules.last()).toBeInViewport({ ratio: 0.99 });
+  await page.getByRole('button', { name: 'Back to scene' }).click();
+  await expect(lesson.title).toHaveText('A single initiator');
+});
+
 interface SceneSpec {
   /** The search query that finds the scenario in the library. */
   readonly find: string;

@@ -94,6 +94,11 @@ it('prefers the short texts, which change no hash', async () => {
   expect(await listProblems({ shortSay: '{{nothing}}' })).toContain('shortSay');
 });
 
+it('keeps the pages of rules short beside a run that plays', async () => {
+  const { scene } = await loadScene({ say: 'Watch.', until: { atMs: 5 } });
+  expect(splitRules({ ...scene, rules: [LONG, LONG] })).toEqual([[], [LONG], [LONG]]);
+});
+
 it('splits a summary into pages without losing a word, and keeps short paragraphs whole', () => {
   const end = `First point.\n\nSecond point.\n${LONG}\nLast point.`;
   const pages = splitSummary(end);

@@ -90,15 +90,20 @@ export function splitSummary(end = ''): readonly (readonly string[])[] {
   return pages;
 }
 
-/** Rules take the whole screen, where this many words are still readable at 1024 × 768. */
+/** Rules replace the picture, unless their scene has a run to play. */
+export const hasFullScreenRules = ({ rules, until }: LessonScene): boolean =>
+  rules !== undefined && until === undefined;
+
+/** This many words are still readable on a whole screen of 1024 × 768. */
 const MAX_RULE_PAGE_WORDS = 130;
 
 /** Splits a scene's rules into pages. The first page also has the scene's text, and may have no room for a rule. */
 export function splitRules(scene: LessonScene): readonly (readonly string[])[] {
   const pages: string[][] = [[]];
+  const limit = hasFullScreenRules(scene) ? MAX_RULE_PAGE_WORDS : MAX_PRESENTED_WORDS;
   let words = countSlideWords(buildOpeningSlide(scene, String));
   for (const rule of scene.rules ?? []) {
-    if (words > 0 && words + countWords(rule) > MAX_RULE_PAGE_WORDS) {
+    if (words > 0 && words + countWords(rule) > limit) {
       pages.push([]);
       words = 0;
     }

@@ -13,6 +13,7 @@ import {
   buildOpeningSlide,
   buildSolvedSlide,
   countSlideWords,
+  hasFullScreenRules,
   splitRules,
   splitSummary,
 } from '../../../../lessons/slides';
@@ -56,9 +57,9 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
     (!showsGivens(activeLesson) &&
       countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS);
   const isCovered = useStore(app.stores.view, ({ panel }) => panel !== null);
-  const hasRules = scene?.rules !== undefined;
-  useLayoutFlag('rules-slide', hasRules && !isCovered);
-  useLayoutFlag('brief-slide', isBrief && !hasRules && !isCovered);
+  const isWide = scene !== undefined && hasFullScreenRules(scene);
+  useLayoutFlag('rules-slide', isWide && !isCovered);
+  useLayoutFlag('brief-slide', isBrief && !isWide && !isCovered);
   useLayoutFlag('short-say', Boolean(scene?.shortSay || activeLesson.isNarrated));
   return (
     <section className="room" aria-labelledby="room-title">
