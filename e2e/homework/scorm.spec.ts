@@ -172,6 +172,7 @@ test('homework resumes at a step, and grades a task that continues it', FULL, as
   await lms.frame.getByRole('menuitem', { name: 'n3' }).click();
   await expect(lms.frame.getByText('That will work.')).toBeVisible();
   await lms.button('Review').click();
+  await expect(lms.frame.getByText('Task solved')).toBeVisible();
   expect(await lms.submit()).toBe('100');
 });
 

@@ -66,7 +66,7 @@ export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const root = useFocusOnNext(activeLesson);
   const report = useAttemptReport(activeLesson);
   useLessonProgress();
-  useSavedWork(activeLesson);
+  useSavedWork(activeLesson, report?.verdict === 'willSolve' ? report.ahead : null);
   useSavedPosition(activeLesson);
   useIdOnReturn();
   useWithheldRun(isWithheld);

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { getUserCommands } from '../../../../lessons/submission';
 import type { Command } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
+import type { Playhead } from '../../../../session/types';
 import { watchOtherTabs } from '../../../lib/browserStorage';
 import type { App } from '../../../state/context/appContext';
 import { isScormPackage } from '../../../lib/detectHosting';
@@ -34,8 +35,11 @@ function followOtherTab(app: App): void {
     goToLessonScene(app, active.at);
 }
 
-/** Saves the task's actions whenever they or their outcome change in this tab. */
-export function useSavedWork(activeLesson: ActiveLesson): void {
+/**
+ * Saves the task's actions whenever they or their outcome change in this tab.
+ * Grading plays the run on, so an attempt that will reach its goal at `solvedAt` is saved there.
+ */
+export function useSavedWork(activeLesson: ActiveLesson, solvedAt: Playhead | null): void {
   const app = useApp();
   const tick = useSessionTick();
   useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
@@ -46,10 +50,12 @@ export function useSavedWork(activeLesson: ActiveLesson): void {
     if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
       return;
     const commands = getUserCommands(session.toScenario());
-    const attempt = { commands, playhead: session.playhead, isSolved: isTaskSolvedByRun(app) };
+    const goal = onStage === activeLesson.onStage ? solvedAt : null;
+    const isSolved = goal !== null || isTaskSolvedByRun(app);
+    const attempt = { commands, playhead: goal ?? session.playhead, isSolved };
     saveAttempt(scene, attempt, savedCommands.get(onStage) ?? getUserCommands(onStage));
     savedCommands.set(onStage, commands);
-  }, [app, tick, activeLesson]);
+  }, [app, tick, activeLesson, solvedAt]);
 }
 
 /** Saves the scene at which the student continues on the next visit. */
