@@ -98,6 +98,7 @@ const stateTexts = {
     'There is no leader, but {{node, node}} considers {{leader, node}} to be the leader.',
   stateOneBelievesDown:
     'There is no leader because {{leader, node}} is down, but {{node, node}} still follows it.',
+  newLeaderDown: 'However, {{node, node}} is down.',
   stateStale: 'There is no leader, but some nodes still follow {{leaders, node}}.',
   stateLeaderless: 'There is no leader.',
   stateNobodyAgain: 'There is no leader, and no node has started a new election yet.',

@@ -122,3 +122,42 @@ it('announces a violation at its event, and only there', async () => {
   run.seekEvent(violation?.event ?? 0);
   expect(getPausedCaption(run, 176)).not.toContain('property');
 });
+
+describe('stepping on a phone', () => {
+  function listCaptions(run: Session): readonly string[] {
+    return Array.from({ length: run.trace.length }, (_, event) => {
+      run.seekEvent(event + 1);
+      return getPausedCaption(run, 116);
+    });
+  }
+
+  it('describes each PING to a crashed leader and its loss, and the cluster between events', async () => {
+    const run = await runScenarioDocument({
+      algorithm: 'bully',
+      nodes: 5,
+      initial: { leader: 'n5' },
+      commands: [{ atMs: 1, do: 'crash', node: 'n5' }],
+      untilMs: 3000,
+    });
+    const captions = listCaptions(run).slice(6, 14);
+    expect(new Set(captions).size).toBe(8);
+    for (const caption of captions) expect(caption).toContain('PING');
+    run.seekUs(run.trace.timeUs(13) + 1);
+    expect(getPausedCaption(run, 116)).toMatch(/^There is no leader because n5 is down/);
+  });
+
+  it('says that the announced leader is down', async () => {
+    const ring = { algorithm: 'ring', nodes: 4, network: { delayMs: 10 }, untilMs: 200 };
+    const commands = [{ atMs: 45, do: 'crash', node: 'n4' }];
+    const captions = listCaptions(await runScenarioDocument({ ...ring, commands }));
+    expect(captions.join('\n')).toMatch(/n2 learns that n4 is .*\. However, n4 is down\./);
+    expect(listCaptions(await runScenarioDocument(ring)).join()).not.toContain('is down');
+  });
+
+  it('explains Chubby’s uncounted votes and the master’s own write', async () => {
+    const voting = { algorithm: 'chubby', nodes: 5, params: { clients: 0 }, untilMs: 1000 };
+    const captions = listCaptions(await runScenarioDocument(voting)).join('\n');
+    expect(captions).toMatch(/counted 2 so far\. More votes have been cast, but .* arrives/);
+    expect(captions).toContain('has stored its epoch number on its own disk');
+  });
+});

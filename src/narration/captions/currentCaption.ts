@@ -20,6 +20,8 @@ import {
   explainLeadershipStatus,
 } from '../cluster-status/explainLeadershipStatus';
 import { describeEvent } from './stepCaptions';
+import { createNarrationPhrase } from '../phraseFormat';
+import { getRunHistory } from '../runHistoryIndex';
 import { isNotableEvent } from '../key-events/notableEvents';
 
 /**
@@ -79,7 +81,9 @@ export function getCurrentCaption(
   const rivals = isConflictDescribed || full === null || brief === null ? null : { full, brief };
   const isStateDescribed =
     highlight !== null || full !== null || isLeaderCreatingEvent(run, event - 1);
-  const clusterState = isStateDescribed ? null : explainLeadershipStatus(run);
+  const clusterState = isStateDescribed
+    ? null
+    : (describeCrashedNewLeader(run, event - 1) ?? explainLeadershipStatus(run));
   return {
     phrase,
     us: run.trace.timeUs(event - 1),
@@ -88,6 +92,15 @@ export function getCurrentCaption(
     leaderConflict: rivals,
     leadershipStatus: clusterState,
   };
+}
+
+/** Says that a leader is down, if a message in this event has just made a node follow it. */
+function describeCrashedNewLeader(run: RunView, event: number): TranslatablePhrase | null {
+  if (run.trace.kind(event) !== 'deliver') return null;
+  const facts = getRunHistory(run).factsIn(event, event + 1);
+  const node = facts.findLast((one) => one.fact === 'belief')?.leader ?? null;
+  const isDown = node !== null && run.world.ids.includes(node) && !run.world.node(node).up;
+  return isDown ? createNarrationPhrase('newLeaderDown', { node }) : null;
 }
 
 /**
@@ -109,7 +122,7 @@ function isLeaderCreatingEvent(run: RunView, event: number): boolean {
  */
 export function formatCaptionText(
   run: RunView,
-  { phrase, more, leaderConflict, leadershipStatus: clusterState }: CurrentCaption,
+  { phrase, more, us, leaderConflict, leadershipStatus: clusterState }: CurrentCaption,
   formatText: (phrase: TranslatablePhrase) => string,
   maxLength: number,
 ): string {
@@ -126,12 +139,14 @@ export function formatCaptionText(
   }
   if (clusterState === null) return text;
   // If the event is notable, describe it first and shorten the cluster's state to fit. Otherwise,
-  // put the event last or leave it out.
+  // put the event last. It may be left out only between events, so that each step shows what it did.
   const full = formatText(clusterState);
   const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? getMainClause(full) : full;
   const brief = getFirstSentence(state);
-  if (isNotable())
-    return join(text, state) ?? join(text, brief) ?? join(text, getMainClause(brief)) ?? text;
+  const eventFirst =
+    join(text, state) ?? join(text, brief) ?? join(text, getMainClause(brief)) ?? text;
+  if (isNotable()) return eventFirst;
+  if (us === run.playhead.us) return join(state, text) ?? eventFirst;
   return join(state, text) ?? (state.length < maxLength ? state : (join(brief, text) ?? state));
 }
 

@@ -47,19 +47,20 @@ function findRuleSentence(step: Step, run: RunView): TranslatablePhrase | null {
 
 /**
  * Returns the algorithm's caption for a message or timer that had no effect. The keys look like
- * `quiet.word.Renewed`, plus `.alone` if the sender is the only node of its kind.
+ * `quiet.word.Renewed`, plus `.alone` if the sender is the only node of its kind, or `.own` if
+ * it is the receiver.
  */
 function findNoOpSentence(step: Step, run: RunView): TranslatablePhrase | null {
   const { event, effects, node, from, message } = step;
   const isOwn = event.kind === 'deliver' && event.message === null;
-  if (!['deliver', 'timer'].includes(event.kind) || isOwn || node === null) return null;
+  if (!['deliver', 'timer'].includes(event.kind) || node === null) return null;
   if (getRunHistory(run).factsIn(event.number, event.number + 1).length > 0) return null;
   if (effects.some((effect) => effect.do === 'send' || effect.do === 'persist')) return null;
   const { presentation } = run.algorithm;
   const spoken =
     message === null ? null : (presentation.messages[message.type]?.(message).word ?? null);
   const result = spoken ?? presentation.waits[event.timer?.name ?? '']?.word ?? '';
-  const key = `quiet.${result}`;
+  const key = `quiet.${result}${isOwn ? '.own' : ''}`;
   const { en } = presentation.texts;
   const alone = `${key}.alone`;
   const isAlone = en[alone] !== undefined && from !== null && isOnlyNodeOfKind(step, from);

@@ -11,6 +11,8 @@ import {
   isNotableMessage,
   hasNotableMessageInFlight,
 } from './notableEvents';
+import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
+import { describeEvent } from '../captions/stepCaptions';
 import { RecordedRun, createTestScenario } from '../testing/recordedRun';
 
 function createRun(commands: readonly Command[] = [], seed = '1'): RecordedRun {
@@ -132,5 +134,38 @@ describe('stepping between notable events', () => {
     for (let at = forward.at(-1) ?? 0; at > 0; at = findPreviousNotableEvent(run, at))
       back.push(at);
     expect(back.reverse()).toEqual(forward);
+  });
+});
+
+describe('stepping over replies', () => {
+  const bully = { algorithm: 'bully' };
+  const voting = { algorithm: 'chubby', params: { clients: 0 } };
+  const crash = { commands: [{ atMs: 15, do: 'crash', node: 'n1' }] };
+  const cut = { commands: [{ atMs: 15, do: 'cut', from: 'n2', to: 'n1' }] };
+  const leaderless = { ...bully, commands: [{ atMs: 100, do: 'crash', node: 'n5' }] };
+
+  it.each([
+    ['OK say.OK2.follower', false, bully],
+    ['OK say.OK2.again', false, leaderless],
+    ['OK narration:dropCrashed', false, { ...bully, ...crash }],
+    ['OK narration:dropCut', true, { ...bully, ...cut }],
+    ['OK say.OK1', true, leaderless],
+    ['OK say.OK2.late', true, { ...leaderless, params: { okWaitMs: 15 } }],
+    ['ELECTION narration:dropCrashed', true, leaderless],
+    ['VOTE say.VO1.true', true, voting],
+    ['VOTE quiet.word.VOTE.yes', false, voting],
+  ])('%s is a stop: %s', async (name, isStop, setup) => {
+    const run = await runScenarioDocument({
+      nodes: 5,
+      network: { delayMs: 10 },
+      untilMs: 3000,
+      ...setup,
+    });
+    const stops = Array.from({ length: run.trace.length }, (_, event) => event)
+      .filter((event) =>
+        `${run.step(event).message?.type} ${describeEvent(run, event).key}`.startsWith(name),
+      )
+      .map((event) => findNextNotableEvent(run, event) === event + 1);
+    expect(new Set(stops)).toEqual(new Set([isStop]));
   });
 });

@@ -168,8 +168,7 @@ function classifyMessagesInFlight(run: RunView, end: number): void {
 }
 
 /**
- * Returns true if stepping should stop at this event when routine traffic is skipped. Stepping
- * stops at commands, at events involving a notable message, and at changes to roles, leaders or
+ * Returns true for commands, events involving a notable message, and changes to roles, leaders or
  * network links.
  */
 export function isNotableEvent(run: RunView, event: number): boolean {
@@ -198,10 +197,37 @@ function isNotableMessageEnd(run: RunView, index: number, event: number): boolea
   );
 }
 
-/** Returns the event count just after the next notable event, or null if none is known. */
+/**
+ * Returns true if a reply or a bookkeeping message changes nothing, because its receiver ignores it
+ * or is down. A program's replies are exempt, since ignoring one may be its bug.
+ */
+function isUnusedReply(run: RunView, event: number): boolean {
+  const { trace, algorithm } = run;
+  const sent = trace.messageOf(event);
+  const history = getRunHistory(run);
+  if (sent < 0 || algorithm.program !== undefined || history.hasFacts(event)) return false;
+  const message = run.message(sent);
+  const shape = algorithm.presentation.messages[message.type]?.(message).shape;
+  if (shape !== 'answer' && shape !== 'grant' && classifyMessage(run, sent) !== BOOKKEEPING)
+    return false;
+  const { fate, to } = trace.sent(sent);
+  if (trace.kind(event) !== 'deliver') return trace.kind(event) === 'drop' && fate === 'crashed';
+  // A late answer can show that its receiver was wrong to declare itself the leader.
+  if (shape === 'answer' && history.node(to).belief.after(event).leader === to) return false;
+  const { effects, before, after } = run.step(event);
+  return (
+    effects.every((effect) => effect.do === 'rule') &&
+    JSON.stringify(before) === JSON.stringify(after)
+  );
+}
+
+/**
+ * Returns the event count just after the next notable event, or null if none is known. Stepping in
+ * either direction skips unused replies.
+ */
 export function findNextNotableEvent(run: RunView, events: number): number | null {
   for (let event = events; event < run.trace.length; event++) {
-    if (isNotableEvent(run, event)) return event + 1;
+    if (isNotableEvent(run, event) && !isUnusedReply(run, event)) return event + 1;
   }
   return null;
 }
@@ -212,7 +238,7 @@ export function findNextNotableEvent(run: RunView, events: number): number | nul
  */
 export function findPreviousNotableEvent(run: RunView, events: number): number {
   for (let event = events - 2; event >= 0; event--) {
-    if (isNotableEvent(run, event)) return event + 1;
+    if (isNotableEvent(run, event) && !isUnusedReply(run, event)) return event + 1;
   }
   return 0;
 }

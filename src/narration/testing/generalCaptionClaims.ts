@@ -242,7 +242,7 @@ const elections: Statements = {
   'state*Believe*Down': ({ get }, v) => !get(v.leader).up,
   stateStale: (e, v) =>
     isEvery(v.leaders, (id) => listLiveMembers(e).some((one) => e.get(one).leader === id)),
-  'heldDown endRingBroken endAnswerLost endNoRetry paxos/awaits.down': ({ get }, v) =>
+  'newLeaderDown heldDown endRingBroken endAnswerLost endNoRetry paxos/awaits.down': ({ get }, v) =>
     !get(v.node).up,
   'turn*': ({ get }, v) => get(v.node).up,
   turnOver: ({ record, events }, v) => (record.claimedAt.get(v.node)?.[0] ?? events) < events,

@@ -24,7 +24,7 @@ const describeRejections =
 
 const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts its writes') };
 
-function readVotes({ step, after }: ReplicaStep): RuleConditionValues {
+export function readVotes({ step, after }: ReplicaStep): RuleConditionValues {
   const count = step.world.candidates.length;
   const votes = after.votes.filter(({ granted }) => granted).length;
   return { ballot: after.ballot, votes, needed: getMajoritySize(count), count };

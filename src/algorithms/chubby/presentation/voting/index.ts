@@ -34,6 +34,8 @@ const texts = {
   'quiet.word.RENEW': IGNORES_RENEW,
   'quiet.word.RENEW.first': IGNORES_RENEW,
   'quiet.word.WRITE_ACK': '{{node, Node}} learns that {{from, node}} has stored its epoch number.',
+  'quiet.word.WRITE_ACK.own':
+    '{{node, Node}} has stored its epoch number on its own disk. A majority must store it.',
 };
 
 const VARIABLES = new Set([

@@ -5,10 +5,23 @@ import type { RuleDefinition } from '../../../../sdk/ruleTable';
 import { getMajoritySize } from '../../../shared/quorum';
 import type { Params, ReplicaState } from '../../protocol/types';
 import { rules } from '../rules';
+import { readVotes } from '../rules/replica';
 import type { ReplicaStep } from '../rules/shared';
-import { ANNOUNCEMENT_ROUND } from './replicas';
+import { ANNOUNCEMENT_ROUND, listLiveReplicas } from './replicas';
 
 type Rule = RuleDefinition<ReplicaState, Params>;
+
+const VOTE_COUNT = '{{node, Node}} needs {{needed}} votes and has counted {{votes}} so far.';
+
+/** True if a vote for the candidate is in flight or lost. */
+function hasUncountedVote({ after, step }: ReplicaStep): boolean {
+  return listLiveReplicas(step.world).some(
+    ({ id, state: { stable } }) =>
+      stable.promisedBallot === after.ballot &&
+      stable.acceptedMaster === step.node &&
+      !after.votes.some(({ node, granted }) => granted && node === id),
+  );
+}
 
 /** The handler stops at the first condition that fails, so the last one recorded is the reason. */
 function readRefusal({ values }: ReplicaStep): RuleConditionValues {
@@ -50,7 +63,12 @@ const changes = {
   },
   VO1: {
     lines: ['if granted: count the vote; keep the newest epoch'],
-    caption: '{{node, Node}} needs {{needed}} votes and has counted {{votes}} so far.',
+    caption: {
+      by: 'hasUncounted',
+      false: VOTE_COUNT,
+      true: `${VOTE_COUNT} More votes have been cast, but a vote counts only when it arrives.`,
+    },
+    getValues: (context) => ({ ...readVotes(context), hasUncounted: hasUncountedVote(context) }),
   },
   VO2: {},
   VO3: {

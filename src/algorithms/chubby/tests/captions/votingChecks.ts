@@ -49,7 +49,14 @@ const stepChecks = createStepPhraseChecks<ReplicaState>({
   'VR2 RN2.*': ({ step: { world }, node, from }, { leaseMs }) =>
     isPromised(world, node, from) &&
     Math.abs(getPromiseLeftUs(world, node) / 1000 - Number(leaseMs)) < 1,
-  VO1: ({ quorum, after }, { needed, votes }) =>
+  'VO1.true': ({ step: { world }, node, after }) =>
+    countLive(
+      world,
+      (id) =>
+        haveVoted({ node, nodes: id }, world) &&
+        !after.votes.some((vote) => vote.granted && vote.node === id),
+    ) > 0,
+  'VO1*': ({ quorum, after }, { needed, votes }) =>
     needed === quorum && votes === after.votes.filter(({ granted }) => granted).length,
   VO3: ({ size, quorum, after }, { votes, total = size }) =>
     total === size && after.role === 'master' && votes === quorum,
@@ -65,7 +72,8 @@ const stepChecks = createStepPhraseChecks<ReplicaState>({
   TK3: ({ after, quorum }, { epoch }) =>
     epoch === after.stable.database.epoch && after.synced.length >= quorum,
   WR2: ({ after, message }) => after.stable.database.epoch === message['epoch'],
-  'quiet.word.WRITE_ACK': ({ message }) => message['type'] === 'WRITE_ACK',
+  'quiet.word.WRITE_ACK.own': ({ node, from }) => node === from,
+  'quiet.word.WRITE_ACK*': ({ message }) => message['type'] === 'WRITE_ACK',
   'quiet.word.RENEW quiet.word.RENEW.first': ({ step: { world }, node, from, after }) =>
     (getPromiseLeftUs(world, node) > 0 && !isPromised(world, node, from)) ||
     (after.role === 'waiting' && after.stable.acceptedMaster !== from),
