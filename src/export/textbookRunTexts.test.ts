@@ -94,7 +94,6 @@ describe('round summaries', () => {
     expect(rounds.map(({ sent }) => sent.length)).toEqual([3, 5, 1, 6, 0]);
     expect(rounds.map(({ delivered }) => delivered.length)).toEqual([0, 2, 3, 1, 6]);
     expect(rounds.map(({ dropped }) => dropped.length)).toEqual([0, 1, 2, 0, 0]);
-    expect(rounds.filter(({ isClosing }) => isClosing)).toEqual([rounds[4]]);
   });
 
   it('name forwarded and discarded IDs, and count the nodes that do not fit', async () => {

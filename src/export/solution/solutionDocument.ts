@@ -88,16 +88,17 @@ const addNote = (parent: SvgNode, text: string): SvgNode =>
 const formatRange = (first: number, last: number): string =>
   last > first ? `${first} to ${last}` : `${first}`;
 
-function formatStepHeading(
-  { kind, firstRound, lastRound, times }: Step,
-  scenario: Scenario,
-): string {
-  const time = formatRange(...times);
-  const rounds = `Round${lastRound > firstRound ? 's' : ''} ${formatRange(firstRound, lastRound)}`;
+function formatRounds({ kind, firstRound, lastRound }: Step): string {
+  if (kind === 'closing') return `After round ${firstRound - 1}`;
+  if (kind === 'aftermath') return 'After the election';
+  return `Round${lastRound > firstRound ? 's' : ''} ${formatRange(firstRound, lastRound)}`;
+}
+
+function formatStepHeading(step: Step, scenario: Scenario): string {
+  const time = formatRange(...step.times);
+  const rounds = formatRounds(step);
   if (scenario.timing !== 'textbook') return `${time} ms`;
   if (hasGivenDelays(scenario)) return `Time ${time} (${rounds.toLowerCase()})`;
-  if (kind === 'closing') return 'End: the last messages arrive';
-  if (kind === 'ending') return 'End: no more messages';
   return rounds;
 }
 

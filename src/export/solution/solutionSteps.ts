@@ -39,10 +39,10 @@ export interface SolutionStep {
   /** The times of the step's first and last event, in ms. They can be fractions of a round. */
   readonly times: readonly [number, number];
   /**
-   * The last step is `closing` if it only delivers the last messages, and `ending` if no message
-   * arrives in it either. `aftermath` covers the rounds after the election.
+   * The election's last step is `closing` if it sends no election message, so that the answer does
+   * not count it as a round. `aftermath` covers the rounds after the election.
    */
-  readonly kind: 'round' | 'idle' | 'closing' | 'ending' | 'aftermath';
+  readonly kind: 'round' | 'idle' | 'closing' | 'aftermath';
   readonly sentences: readonly string[];
   readonly messages: readonly StepMessage[];
   /** The messages of the round, and the nodes after they have acted. Null if nothing is new. */
@@ -253,8 +253,11 @@ export function listSolutionSteps(
     const sentences = describeRound(run, round, say);
     run.seekEvent(round.events[1]);
     const figure = { ...readFigure(run), arrows: createArrows(messages) };
-    const lastKind = round.delivered.length > 0 ? 'closing' : 'ending';
-    const kind = round.isClosing ? lastKind : 'round';
+    const isClosing =
+      number === lastRound &&
+      number > 1 &&
+      !round.sent.some((index) => trace.isElectionMessage(index));
+    const kind = isClosing ? 'closing' : 'round';
     const shown = steps.findLast((step) => step.figure !== null)?.figure?.nodes;
     const isNews = messages.length > 0 || JSON.stringify(shown) !== JSON.stringify(figure.nodes);
     steps.push({ ...rounds, kind, sentences, messages, figure: isNews ? figure : null });

@@ -18,12 +18,12 @@ async function solve(scenario: object): Promise<string> {
   return renderSolutionHtml(result.solution).replace(/<(style|svg).*?<\/\1>|<[^>]+>/gs, ' ');
 }
 
-it('says that the last messages arrive only if some do', async () => {
+it('closes after the last round, whether or not messages arrive then', async () => {
   const line = { algorithm: 'floodmax', nodes: [1, 2, 9, 3, 4], topology: { kind: 'line' } };
-  expect(await solve(line)).toContain('End: the last messages arrive');
+  expect(await solve(line)).toContain('After round 4');
   const optimized = await solve({ ...line, params: { optimized: true } });
-  expect(optimized).toContain('End: no more messages');
-  expect(optimized).not.toMatch(/last messages arrive|when round \d ends|optimized =/);
+  expect(optimized).toContain('After round 4');
+  expect(optimized).not.toMatch(/Round 5|when round \d ends|optimized =/);
 });
 
 it('calls a server a server throughout', async () => {

@@ -94,6 +94,19 @@ describe('the pictures of a worked solution', () => {
 });
 
 describe('a worked solution', () => {
+  it.each([
+    'bully/tanenbaum',
+    'ring/coulouris',
+    'ring/tanenbaum',
+    'raft/figure-7-a',
+    'zookeeper-fle/by-zxid',
+  ])('numbers only the rounds that the answer counts: %s', async (id) => {
+    const { html, answer } = await solve(id);
+    const rounds = [...html.matchAll(/<h3>Rounds? (?:\d+ to )?(\d+)</g)];
+    expect(Number(rounds.at(-1)?.[1])).toBe(answer.duration);
+    expect(html).toContain(`<h3>After round ${answer.duration}<`);
+  });
+
   it('states the question, its source, the conventions and the answer', async () => {
     const { question, html, steps } = await solve('bully/tanenbaum');
     expect(question.join(' ')).toBe(

@@ -25,11 +25,6 @@ type PhraseFormatter = (phrase: TranslatablePhrase) => string;
 export interface RoundSummary {
   /** Counts from 1. To show the round, seek to `getRoundEndUs(number)`. */
   readonly number: number;
-  /**
-   * True if the run ends with these events. They only deliver the previous round's messages, so
-   * they take no time and do not count as a round.
-   */
-  readonly isClosing: boolean;
   /** The indexes of the round's events, as a range [start, end). */
   readonly events: readonly [number, number];
   /** The messages that the round sends, as indexes for `trace.sent` and `run.message`. */
@@ -340,7 +335,7 @@ export function summarizeRound(
   say: PhraseFormatter,
   { untilEvent = Infinity, maxLength = Infinity } = {},
 ): RoundSummary {
-  const { trace, ended } = run;
+  const { trace } = run;
   const start = trace.countAt(getRoundEndUs(number - 1));
   const end = Math.min(trace.countAt(getRoundEndUs(number)), untilEvent);
   const sent: number[] = [];
@@ -369,14 +364,12 @@ export function summarizeRound(
       actions.push({ sentence, node, clauses, sent: sends[1] - sends[0], isDelivery });
     }
   }
-  const isClosing =
-    ended?.reason === 'quiet' && end === trace.length && sent.length === 0 && number > 1;
   const after = standalone.splice(standalone.length - trailing).join(' ');
   const room = after === '' ? maxLength : maxLength - after.length - 1;
   const summary =
     `${formatSummary(run, standalone, actions, say, room)} ${after}`.trim() ||
     say(createNarrationPhrase(getIdleRoundKey(run, number, end)));
-  return { number, isClosing, events: [start, end], sent, delivered, dropped, sentences, summary };
+  return { number, events: [start, end], sent, delivered, dropped, sentences, summary };
 }
 
 /** An exercise ends with the election, so its result need not say that no events remain. */

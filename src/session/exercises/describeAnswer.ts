@@ -80,5 +80,5 @@ export function describeAnswerTime(
     elections.length === 0
       ? ''
       : ` The last message arrives after ${formatDuration(scenario, delays)}.`;
-  return `Time runs until the nodes have decided on the winner${pauses}.${lastArrival}${untimed}`;
+  return `Time runs from the start of the election until the nodes have decided on the winner${pauses}.${lastArrival}${untimed}`;
 }

@@ -42,7 +42,7 @@ it('says when the last message arrives if the nodes decide later', async () => {
     initial: { down: ['n3'] },
   });
   expect(describeAnswerTime(run, computeExerciseAnswer(run)!)).toBe(
-    'Time runs until the nodes have decided on the winner. The last message arrives after 2 message delays.',
+    'Time runs from the start of the election until the nodes have decided on the winner. The last message arrives after 2 message delays.',
   );
 });
 
