@@ -91,7 +91,7 @@ test(
       'Entry 2 from term 2 was overwritten on servers S2 and S3.',
     );
     await expect(answer.region).toContainText(
-      'The leader bar shows server S5 as elected at 3 delays',
+      'The leader bar shows server S5 as the working leader from 3 delays',
     );
   },
 );

@@ -16,8 +16,7 @@ export const exerciseAnswerTexts = {
   'exerciseAnswer.messages': 'Messages in total',
   'exerciseAnswer.messagesSoFar': 'Messages so far',
   'exerciseAnswer.time': 'Time in {{unit}}',
-  'exerciseAnswer.electedAt':
-    'The leader bar shows {{node}} as elected at {{time}}, when enough nodes know the result.',
+  'exerciseAnswer.leadsFrom': 'The leader bar shows {{node}} as the working leader from {{time}}.',
   'exerciseAnswer.timeSoFar': 'Message delays so far',
   'exerciseAnswer.timeSoFar_rounds': 'Rounds so far',
   'exerciseAnswer.timeSoFar_ms': 'Time so far in ms',

@@ -274,6 +274,16 @@ describe('the library exercise', () => {
     );
 });
 
+it.each([
+  ['ring/coulouris', 'node 28 as the working leader from 15'],
+  ['raft/figure-8-d', 'server S5 as the working leader from 3'],
+])('quotes the time on the leader bar of %s', (id, expected) => {
+  const { scenario, algorithm } = LIBRARY.find((one) => one.id === id)!;
+  const session = createSession(scenario, algorithm, undefined, () => []);
+  while (session.stepForward());
+  expect(render(createApp(session), <OverviewAnswer />)).toMatch(new RegExp(`${expected}\\s`));
+});
+
 it('names the second leader of a partitioned exercise everywhere', async () => {
   const scenario: Scenario = {
     v: 2,

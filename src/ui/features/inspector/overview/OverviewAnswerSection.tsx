@@ -16,10 +16,7 @@ import {
   describeDisagreement,
   formatOutcome,
 } from '../../../../session/exercises/describeAnswer';
-import {
-  formatAttemptSuffix,
-  findLeadership,
-} from '../../../../session/exercises/exerciseElections';
+import { formatAttemptSuffix } from '../../../../session/exercises/exerciseElections';
 import {
   describeRunArrivalOrder,
   formatNodes,
@@ -236,16 +233,20 @@ function TimeNote({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
   const { session } = useApp();
-  const period = findLeadership(session, session.trace.length);
-  const differs =
-    period !== undefined && period.fromUs > 0 && period.fromUs !== answer.duration * ROUND_US;
+  const { winner, duration } = answer;
+  const { statusChanges } = session;
+  const before = statusChanges.findLastIndex(
+    ({ working, conflicting }) => working !== winner || conflicting.length > 0,
+  );
+  const fromUs = statusChanges[before + 1]?.us ?? 0;
+  const differs = winner !== null && fromUs > 0 && fromUs !== duration * ROUND_US;
   return (
     <p className="exercise-answer__note">
       {describeAnswerTime(session, answer)}{' '}
       {differs &&
-        t('exerciseAnswer.electedAt', {
-          node: formatNodesInSentence(session, [period.leader]),
-          time: times.instant(period.fromUs),
+        t('exerciseAnswer.leadsFrom', {
+          node: formatNodesInSentence(session, [winner]),
+          time: times.instant(fromUs),
         })}
     </p>
   );

@@ -1,6 +1,7 @@
 /** Tests the question that the Overview shows before an exercise's answer. */
 import { expect, it } from 'vitest';
 import { algorithm } from '../../../../algorithms/bully/index';
+import { algorithm as ring } from '../../../../algorithms/ring/index';
 import type { Scenario } from '../../../../scenario/types';
 import { describeQuestion } from './describeQuestion';
 
@@ -22,4 +23,14 @@ it('states the givens of an exercise that has twists or no description', () => {
   const described = { ...scenario, about: 'Who wins?\nMore' };
   expect(describeQuestion({ ...described, commands: [] }, algorithm)).toBe('Who wins?');
   expect(describeQuestion(described, algorithm)).toMatch(/^Who wins\? Nodes .*n4 restarts/);
+});
+
+it('names the variant, with or without a description', () => {
+  const scenario: Scenario = { v: 2, algorithm: 'ring', nodes: 4, timing: 'textbook' };
+  expect(describeQuestion({ ...scenario, about: 'Who wins?' }, ring)).toBe(
+    'Ring (Chang-Roberts). Who wins?',
+  );
+  expect(describeQuestion({ ...scenario, params: { variant: 'peterson' } }, ring)).toContain(
+    'Peterson',
+  );
 });

@@ -6,24 +6,28 @@ import { hasLibraryDescription } from '../../../../scenario/library/scenarioLibr
 import type { Scenario } from '../../../../scenario/types';
 import { createSession } from '../../../../session/createSession';
 import { describeExercise } from '../../../../session/exercises/describeExercise';
+import { formatAlgorithmName } from '../../../../session/exercises/exerciseSource';
 import { formatDefaultQuestion } from '../../../../session/exercises/exerciseTime';
 
 const MAX_EVENTS = 10_000;
 
 /**
  * Returns the first paragraph of the scenario's description, or else the exercise's givens. A user's
- * description may be older than the twists, so an exercise with twists gets both.
+ * description may be older than the twists, so an exercise with twists gets both. The answer
+ * depends on the variant, so the question names it.
  */
 export function describeQuestion(scenario: Scenario, algorithm: Algorithm): string {
   const about = scenario.about?.split('\n', 1)[0];
+  const name = formatAlgorithmName(scenario, algorithm);
+  const hasVariants = name !== getEntryOf(scenario).name;
   if (
     about !== undefined &&
     (readTwists(scenario, algorithm).length === 0 || hasLibraryDescription(scenario, algorithm))
   )
-    return about;
+    return hasVariants ? `${name}. ${about}` : about;
   // A command is described by its outcome, and the page's run must not be computed ahead.
   const run = createSession(scenario, algorithm, undefined, () => []);
   run.computeTo(Math.max(0, ...run.commands.map(({ us }) => us)), MAX_EVENTS);
-  const givens = describeExercise(run, getEntryOf(run.scenario).name, { hasFigure: true });
+  const givens = describeExercise(run, name, { hasFigure: true });
   return (about ? [about, ...givens] : [...givens, formatDefaultQuestion(scenario)]).join(' ');
 }
