@@ -191,6 +191,9 @@ test.describe('on a phone', () => {
       const first = await givens.innerText();
       await expect(practice.practiceLabel).toBeVisible();
       await expect(check).toBeInViewport({ ratio: 1 });
+      expect((await givens.boundingBox())!.y, 'the givens come before the answer').toBeLessThan(
+        (await practice.choice('None').boundingBox())!.y,
+      );
       await practice.figure.getByText(findBullyWinner(first), { exact: true }).tap();
       await expect(practice.choice(findBullyWinner(first))).toBeChecked();
       await check.click();

@@ -2,6 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { computeCorrectResponse, loadBuiltInLesson, readLesson } from '../../../lessons';
 import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
+import { describeMethod } from '../../../lessons/questions/describeAnswer';
 import type { PlayerContext } from '../scorm-player/activityPlayer';
 import { createPlayer } from '../scorm-player/lessonPlayer';
 import {
@@ -138,6 +139,14 @@ it.each([
   clear(tab.app);
   await goToSceneTitled(tab, 'Three');
   expect(getLesson(tab)).toMatchObject({ phase: 'stands', response: null });
+});
+
+it.each(['ring-highest-id', 'ring-list'])('hints at the crashed nodes in %s', async (id) => {
+  const tab = await openTab(`#practice=${id}&instance=80076`);
+  for (const { title } of getLesson(tab).loaded.lesson.scenes.slice(1)) {
+    await goToSceneTitled(tab, title);
+    expect(describeMethod(getLesson(tab).run!)).toContain('crashed node');
+  }
 });
 
 it('gives practice a second try that does not count, unless there are two options', async () => {

@@ -73,11 +73,11 @@ export function SceneBody({ activeLesson, report, Question }: Props): ReactNode 
           {introduction}
           <SceneFigure scene={run.scene} />
         </div>
-        <div>{question}</div>
         <div className="exercise-sheet__givens">
           {givens}
           <EarlierRules activeLesson={activeLesson} />
         </div>
+        <div className="exercise-sheet__question">{question}</div>
       </div>
     );
   }

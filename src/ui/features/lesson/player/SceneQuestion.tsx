@@ -108,7 +108,7 @@ function ExerciseFollowUps({ activeLesson, run }: Pick<Props, 'activeLesson' | '
   };
   if (run.scene.scene.textOnly) return null;
   return (
-    <div className="row">
+    <div className="row lesson__follow-ups">
       {run.scene.scenario.timing === 'textbook' && (
         <Button
           variant="outlined"

@@ -43,14 +43,15 @@ export function useFocusOnNext({ at, phase, response, miss, isNarrated, run }: A
 const SCROLL_MARGIN_PX = 8;
 
 /**
- * Scrolls to the feedback on an answer if the panel is too short to show it together with the
- * question.
+ * Scrolls to the feedback on an answer if the panel is too short to show it and its buttons
+ * together with the question.
  */
 function scrollToFeedback(root: HTMLElement | null): void {
   const body = root?.querySelector('.lesson__body');
   const feedback = body?.querySelector('[role=status]');
   if (body === null || body === undefined || !feedback) return;
   const [bodyRect, feedbackRect] = [body.getBoundingClientRect(), feedback.getBoundingClientRect()];
-  if (feedbackRect.bottom > bodyRect.bottom)
+  const last = body.querySelector('.lesson__follow-ups') ?? feedback;
+  if (last.getBoundingClientRect().bottom > bodyRect.bottom)
     body.scrollTop += feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX;
 }

@@ -168,7 +168,7 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
   const isSaved = response !== null && state.storageKey !== null && !state.isUnsaved;
   return (
     <form
-      className="answer-form"
+      className="answer-form answer-form--with-question"
       onSubmit={(event) => {
         event.preventDefault();
         goToLessonScene(app, activeLesson.at + 1);
