@@ -6,6 +6,7 @@ import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { ExportPage } from '../support/exportPageObject';
 import { getBox, getCenter } from '../support/geometry';
+import { GuaranteesDialog } from '../support/guaranteesPageObject';
 import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
@@ -248,5 +249,19 @@ test.describe('a phone', () => {
     await expect(comparison.outageLabels).toHaveCount(5);
     const [clock, chart] = [await getBox(comparison.clock), await getBox(page.getByRole('slider'))];
     expect(clock.x + clock.width).toBeLessThan(chart.x + chart.width + 1);
+
+    await test.step('the fault buttons and the guarantees fit a narrower phone', async () => {
+      await page.setViewportSize({ width: 360, height: 740 });
+      await conclave.button('Crash leader').click();
+      for (const name of ['Restart', 'Crash leader', 'More faults'])
+        await expect(conclave.button(name)).toBeInViewport({ ratio: 0.99 });
+      const guarantees = new GuaranteesDialog(conclave);
+      await guarantees.open();
+      await guarantees.showDetails(/^large clock drift/);
+      await expect(conclave.dialog.getByRole('columnheader', { name: 'Raft' })).toBeInViewport({
+        ratio: 0.95,
+      });
+      await expect(conclave.dialog.getByRole('button', { name: 'Close' })).toBeInViewport();
+    });
   });
 });

@@ -34,6 +34,7 @@ import {
   formatScreen,
   LANDSCAPE_PHONE,
   PHONE,
+  resize,
   SMALL_PHONE,
   TABLET,
   TOUCH_PHONE,
@@ -114,6 +115,9 @@ test.describe('on a phone', () => {
       expect(Math.round(await getHeight(conclave.stage))).toBe(240);
       await expect(new Caption(conclave).text).toBeInViewport();
       await expect(conclave.leaderBar).toBeInViewport();
+      expect(getBottom(await getBox(conclave.details))).toBeLessThanOrEqual(
+        (await getBox(conclave.leaderBar)).y,
+      );
       expect((await getPageOverflow(page)).x, 'horizontal scrolling').toBe(0);
       await screen.expandPanel.tap();
       await expect.poll(() => getHeight(conclave.details)).toBeGreaterThan(half);
@@ -223,6 +227,19 @@ test.describe('on a phone', () => {
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
         await menus.toolbarButton('n1', 'More').tap();
         await expectLabel(getMenuItem(page, 'Crash'), 'Crash');
+        await menus.menu('n1').getByRole('button', { name: 'Close' }).tap();
+        await expect(menus.menu('n1')).toBeHidden();
+
+        await resize(page, LANDSCAPE_PHONE);
+        await menus.openByRightClick('n1');
+        await expectLabel(getMenuItem(page, 'Crash'), 'Crash');
+        await new PlaybackControls(conclave).nextEvent.tap();
+        await expect(menus.menu('n1')).toBeHidden();
+        await page.keyboard.press('h');
+        const notice = await getBox(new FirstScreen(conclave).notice('already up'));
+        expect(notice.x).toBeGreaterThan(
+          getRight(await getBox(new PlaybackControls(conclave).nextEvent)),
+        );
       },
     );
   }

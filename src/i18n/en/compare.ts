@@ -139,7 +139,7 @@ export const compareTexts = {
   'promises.H': 'There is at most one leader at any time.',
   'promises.b': 'For a while there is also a stale leader, which cannot act.',
   'promises.B': 'For a while there are two active leaders.',
-  'promises.V': 'Property {{id}} is violated: “{{claim}}”',
+  'promises.V': 'Violated: “{{claim}}”',
   'promises.S': 'There is no working leader most of the time.',
   'promises.f': 'Leadership is unstable.',
   'promises.unmeasured': 'Not measured.',

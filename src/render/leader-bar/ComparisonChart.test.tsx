@@ -1,6 +1,7 @@
 /** Tests the labels of a comparison's bars. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import type { FaultMarker } from '../../drawing/leader-bar/comparisonSummary';
 import type { StatusBarLayout } from '../../drawing/leader-bar/statusBarLayout';
 import { ComparisonBars } from './ComparisonChart';
 
@@ -12,11 +13,16 @@ const createOutage = (width: number): StatusBarLayout => ({
   leaderWord: 'leader',
 });
 
-function listLabels(bars: readonly StatusBarLayout[], clockX: number): readonly string[] {
+function listLabels(
+  bars: readonly StatusBarLayout[],
+  clockX: number,
+  faults: readonly FaultMarker[] = [],
+  widthPx = 600,
+): readonly string[] {
   const markup = renderToStaticMarkup(
     <svg>
       <ComparisonBars
-        {...{ bars, clockX, faults: [], spanUs: 500, widthPx: 600 }}
+        {...{ bars, clockX, faults, spanUs: 500, widthPx }}
         words={{ t: String, say: String, instant: String, duration: String, axis: String }}
         shown={{ id: 'shown', width: 600 }}
       />
@@ -32,4 +38,10 @@ it('labels a short and a long outage alike', () => {
 
 it('leaves out the axis label that the playhead’s time would touch', () => {
   expect(listLabels([], 280)).toEqual(['0', '100', '300', '400']);
+});
+
+it('labels close faults on a phone, and leaves out a label that has no free place', () => {
+  const labels = ['Leader cut off', 'Leader paused', 'Heal the network'];
+  const faults = labels.map((label, at) => ({ label, us: 60 + 50 * at, isPending: false }));
+  expect(listLabels([], 500, faults, 230).slice(0, 2)).toEqual([labels[0], labels[2]]);
 });

@@ -46,6 +46,55 @@ const renderTracks = (rows: readonly unknown[], widthPx: number, dy: number): Re
     />
   ));
 
+const getFontPx = (widthPx: number): number =>
+  widthPx < NARROW_CHART_PX ? NARROW_FONT_PX : FONT_PX;
+
+/**
+ * Draws each fault's line, with its label in the first free place: to the right, to the left, or
+ * one row higher, where it passes over the other lines.
+ */
+function renderFaults(
+  faults: readonly FaultMarker[],
+  getX: (us: Micros) => number,
+  widthPx: number,
+  bottom: number,
+): ReactNode {
+  const fontPx = getFontPx(widthPx);
+  const lower = { y: CHART_HEAD_PX - 9, freeX: 0 };
+  const upper = { y: lower.y - 18, freeX: 0 };
+  return faults.map(({ us, label, isPending }, at) => {
+    const [x, next] = [getX(us), faults[at + 1]];
+    const labelPx = estimateTextWidth(label, fontPx, true) + 8;
+    const place = [
+      { row: lower, left: x, limit: next ? getX(next.us) : widthPx },
+      { row: lower, left: x - labelPx, limit: widthPx },
+      { row: upper, left: x, limit: widthPx },
+      { row: upper, left: x - labelPx, limit: widthPx },
+    ].find(({ row, left, limit }) => left >= row.freeX && left + labelPx <= limit);
+    lower.freeX = x;
+    if (place) place.row.freeX = place.left + labelPx;
+    return (
+      <g
+        key={at}
+        className={isPending ? 'strip__fault strip__fault--pending' : 'strip__fault'}
+        data-tip={label}
+      >
+        <line x1={x} x2={x} y1={place?.row === upper ? 1 : CHART_HEAD_PX - 24} y2={bottom - 4} />
+        {place && (
+          <text
+            x={place.left === x ? x + 6 : x - 6}
+            y={place.row.y}
+            fontSize={fontPx}
+            textAnchor={place.left === x ? 'start' : 'end'}
+          >
+            {label}
+          </text>
+        )}
+      </g>
+    );
+  });
+}
+
 interface BarsProps extends ChartProps {
   readonly bars: readonly StatusBarLayout[];
   readonly faults: readonly FaultMarker[];
@@ -88,37 +137,13 @@ export function ComparisonBars({
               y={getRowY(row)}
               height={BAR_PX}
               words={words}
-              fontPx={widthPx < NARROW_CHART_PX ? NARROW_FONT_PX : FONT_PX}
+              fontPx={getFontPx(widthPx)}
               isBrief
             />
           </g>
         ))}
       </g>
-      {visible.map(({ us, label, isPending }, at) => {
-        const [x, next] = [getX(us), visible[at + 1]];
-        const labelPx = estimateTextWidth(label, FONT_PX, true) + 8;
-        // A label goes to the right of its line. The first one may also go to the left.
-        const isRight = x + labelPx <= (next ? getX(next.us) : widthPx);
-        return (
-          <g
-            key={at}
-            className={isPending ? 'strip__fault strip__fault--pending' : 'strip__fault'}
-            data-tip={label}
-          >
-            <line x1={x} x2={x} y1={CHART_HEAD_PX - 24} y2={bottom - 4} />
-            {(isRight || (at === 0 && labelPx <= x)) && (
-              <text
-                x={isRight ? x + 6 : x - 6}
-                y={CHART_HEAD_PX - 9}
-                fontSize={FONT_PX}
-                textAnchor={isRight ? 'start' : 'end'}
-              >
-                {label}
-              </text>
-            )}
-          </g>
-        );
-      })}
+      {renderFaults(visible, getX, widthPx, bottom)}
       <LeaderBarTimeAxis
         ticks={ticks}
         isCovered={(x) => Math.abs(x - clockX) < (CLOCK_PX + TICK_LABEL_PX) / 2}

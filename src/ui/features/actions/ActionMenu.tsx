@@ -3,8 +3,9 @@
  * the list, and Left or Escape goes back. On narrow screens the menu docks at the bottom to keep
  * the cluster visible.
  */
+import { X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { PopoverAnchor } from '../../../drawing/layout/popoverPlacement';
@@ -15,13 +16,14 @@ import {
 } from '../../../drawing/layout/popoverPlacement';
 import type { Point, StageScene } from '../../../drawing/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
-import { openActionMenu } from '../../state/stores/actionMenuStore';
+import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { NetworkLinkStatus } from './NetworkLinkStatus';
 import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import { getActionIcon, getAvailableActions } from '../../state/actions/clusterActions';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { ActionMenuItems, ActionMenuTitle } from './ActionMenuItems';
+import { Button } from '../../components/Button';
 import { Menu } from '../../components/Menu';
 import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { useActionLabels } from './useActionLabels';
@@ -77,6 +79,16 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
       subject === null ? createPointPopoverAnchor(now.table) : getAnchor(now, subject, at),
   });
 
+  // A press elsewhere closes the menu. The cluster view's gestures decide that for themselves.
+  useEffect(() => {
+    const onPointerDown = ({ target }: PointerEvent): void => {
+      if (target instanceof Element && target.closest('.act-menu, .stage-frame') === null)
+        closeActionMenu(app.stores.acts);
+    };
+    document.addEventListener('pointerdown', onPointerDown, true);
+    return () => document.removeEventListener('pointerdown', onPointerDown, true);
+  }, [app]);
+
   if (subject === null) return null;
   const back = (): void => {
     if (open === null) onClose();
@@ -114,6 +126,9 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
       : t('menu.title', { act: labels.action(open.act), subject: labels.subject(subject) });
   return (
     <div ref={box} className="act-menu" onKeyDownCapture={onKeyDown} data-scrolls>
+      <div className="act-menu__close">
+        <Button label={t('notice.close')} icon={X} onPress={onClose} />
+      </div>
       {icons.length === 0 && <ActionMenuTitle text={title} onBack={open === null ? null : back} />}
       {subject.of === 'link' && open === null && <NetworkLinkStatus link={subject} />}
       <Menu key={`${subjectKey} ${act}`} label={title} onLayout={onLayout}>

@@ -15,11 +15,7 @@ registerUiTranslations(compareTexts);
 
 it.each([
   ['bully', 'crash and restart', /^For a while there are two active leaders\.$/],
-  [
-    'successor-watch',
-    'crash and restart',
-    /two active leaders\. Property oneLeader .*“At most one/,
-  ],
+  ['successor-watch', 'crash and restart', /two active leaders\. Violated: “At most one/],
   ['raft', 'symmetric partition', /stale leader, which cannot act\.$/],
 ])('describes %s under %s', async (algorithm, fault, text) => {
   const loaded = await loadAlgorithmWithProperties(algorithm);

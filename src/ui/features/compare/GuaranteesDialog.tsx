@@ -48,7 +48,7 @@ export function describeOutcome(t: TFunction, fault: FaultOutcomes, run: RunView
   const [safety, liveness] = (fault.codes[column] ?? 'unmeasured').split(' ');
   const violations = getLoadedProperties(run.algorithm)
     .filter(({ id }) => fault.violated[column]?.includes(id))
-    .map(({ id, claim }) => t('promises.V', { id, claim: t(claim, { defaultValue: claim }) }));
+    .map(({ claim }) => t('promises.V', { claim: t(claim, { defaultValue: claim }) }));
   const sentences = [fault.splitBrain.includes(column) ? 'B' : safety, liveness]
     .filter((code) => code !== undefined && code !== 'V')
     .map((code) => t(`promises.${code}`));
@@ -66,7 +66,7 @@ export function GuaranteesDialog(): ReactNode {
     return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes, details }];
   });
   return (
-    <div className="stack promises">
+    <div className="stack promises" data-many={sides.length > 2}>
       <p className="dialog__intro">{t('promises.intro')}</p>
       <table className="table">
         <thead>
@@ -76,7 +76,7 @@ export function GuaranteesDialog(): ReactNode {
             </th>
             {sides.map(({ name }) => (
               <th key={name} scope="colgroup" colSpan={ASPECTS.length}>
-                {name}
+                <span>{name}</span>
               </th>
             ))}
           </tr>
@@ -84,7 +84,7 @@ export function GuaranteesDialog(): ReactNode {
             {sides.flatMap(({ name }) =>
               ASPECTS.map((aspect) => (
                 <th key={`${name} ${aspect}`} scope="col">
-                  {t(`promises.${aspect}`)}
+                  <span>{t(`promises.${aspect}`)}</span>
                 </th>
               )),
             )}
