@@ -21,6 +21,7 @@ const STILL_ELEMENTS = [
   '.dialog--solution',
   '.dialog--worksheet',
   '.exercise-sheet',
+  ".lesson[data-full-page='false'] > .lesson__head",
   '.lesson__head',
   '.menu-popover',
   '.menu:not(.menu--algorithms)',
