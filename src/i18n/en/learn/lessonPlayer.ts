@@ -56,6 +56,7 @@ export const lessonPlayerTexts = {
   'task.hintPlace': 'Hint {{at}} of {{of}}:',
   'task.actions': 'Actions',
   'task.cut': 'Cut link',
+  'task.node': '{{node, Node}}',
   'task.link': '{{from}} – {{to}}',
   'task.noTarget': 'There is nothing to apply this action to right now.',
   'task.willSolve': 'That will work. Let the run play.',

@@ -26,7 +26,13 @@ function attempt(scene: LoadedLessonScene, ...actions: CommandAction[]) {
   let forecast = advance();
   while (forecast === null) forecast = advance();
   const report = () =>
-    reportAttempt(i18next.t, session, task, forecast, evaluateLessonTask(session, task, from).acts);
+    reportAttempt(
+      i18next.t,
+      session,
+      task,
+      forecast,
+      evaluateLessonTask(session, task, from).acts,
+    )!;
   return { ...report(), report, session, forecast };
 }
 
@@ -57,6 +63,14 @@ it('reports at once that a crash is not a graceful handover', async () => {
     `${leader} became the leader ${Math.round(fromUs / 1000 - 990)} ms after`,
   );
   expect(report().ahead).toBeNull();
+});
+
+it('gives no verdict before the first action, unless the time is up', async () => {
+  const scene = findTaskByTitle((await loadBuiltInLesson('ring')).scenes, 'Repair the ring')!;
+  expect(attempt(scene).report()).toBeNull();
+  const { session, report } = attempt(await loadTask({}));
+  session.seekUs(3_000_000);
+  expect(report().verdict).toBe('failed');
 });
 
 it('names Chubby’s master, not the client that holds the lock', async () => {

@@ -34,9 +34,11 @@ export function reportAttempt(
   task: LessonTask,
   forecast: TaskForecast,
   acts: number,
-): AttemptReport {
+): AttemptReport | null {
   const { unmet, end, takeover } = forecast;
   const verdict = judgeAttempt(forecast, task, acts, isAtRunEnd(run) ? run.ended : null);
+  // A run that waits for the first action is not an attempt yet.
+  if (acts === 0 && verdict === 'needsAction') return null;
   const headline = t(`task.${verdict}`, { time: formatRunDuration(run, end.us / 1000) });
   if (verdict === 'willSolve') return { verdict, headline, details: '', ahead: end };
   const { atMost = Infinity } = task;

@@ -5,6 +5,7 @@ import { canCutLink } from '../../../../drawing/network/partitionStroke';
 import type { CommandAction, NodeId } from '../../../../engine/protocol';
 import type { TaskActionKind } from '../../../../lessons/taskActionKinds';
 import { TASK_ACTION_KINDS } from '../../../../lessons/taskActionKinds';
+import { formatNode } from '../../../../lib/nodeNames';
 import type { RunView } from '../../../../session/types';
 import type { TranslatableText } from '../../../state/actions/menuActionTypes';
 import { getClockDriftChoices, listAlgorithmActions } from '../../../state/actions/nodeActions';
@@ -31,7 +32,7 @@ export interface TaskAction {
 }
 
 const chooseNode = (node: NodeId, command: CommandAction): TaskChoice => ({
-  words: { key: 'subject.node', values: { node } },
+  words: { key: 'task.node', values: { node } },
   node,
   command,
 });
@@ -73,7 +74,7 @@ const listCuts = ({ world }: RunView): readonly TaskChoice[] =>
 const listClockRates = (run: RunView): readonly TaskChoice[] =>
   run.world.ids.flatMap((node) =>
     getClockDriftChoices(run, { of: 'node', node }, null).flatMap((choice) =>
-      'command' in choice ? { ...choice, group: node } : [],
+      'command' in choice ? { ...choice, group: formatNode(node, 'Node') } : [],
     ),
   );
 

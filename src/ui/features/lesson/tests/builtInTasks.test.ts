@@ -1,7 +1,10 @@
 /** Solves every built-in task with the buttons of its card. */
+import i18next from 'i18next';
 import { expect, it } from 'vitest';
+import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
+import { initTranslations } from '../../../../i18n/initTranslations';
 import { seekSessionToPosition, startSceneDryRun } from '../../../../lessons';
-import { loadLessonCatalog } from '../../../../lessons/lessonCatalog';
+import { loadBuiltInLesson, loadLessonCatalog } from '../../../../lessons/lessonCatalog';
 import { listTaskHints } from '../../../../lessons/listTaskHints';
 import { startTaskForecast } from '../../../../lessons/taskForecast';
 import { loadBuiltInSolutions } from '../../../../lessons/testing/loadBuiltInSolutions';
@@ -41,4 +44,17 @@ it.each(lessons)('$id offers each model solution among other actions', async ({ 
     while (forecast === null) forecast = advance();
     expect(forecast.solved, title).toBe(true);
   }
+});
+
+it.each([
+  ['ring-highest-id', 'Node 3'],
+  ['ring', 'n1'],
+])('%s lists its first target as %s', async (id, label) => {
+  initTranslations(lessonPlayerTexts, {});
+  const { scenario, algorithm } = (await loadBuiltInLesson(id)).scenes.at(-1)!;
+  const session = createSession(scenario, algorithm);
+  session.seekUs(1000);
+  const [crash, clock] = listTaskActions(session, ['crash', 'clock']);
+  const { key, values = {} } = crash!.choices[0]!.words!;
+  expect([i18next.t(key, values), clock!.choices[0]!.group]).toEqual([label, label]);
 });
