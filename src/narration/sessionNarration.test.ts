@@ -147,7 +147,7 @@ describe('key events of Bully', () => {
       'n3 becomes the leader, but n5 believes it is still the leader. n5 has not learned of the change because of the partition.',
     );
     expect(formatText(run, getPlaybackCaption(run, 5e6, 50).phrase)).toBe(
-      'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
+      'Split brain: n3 and n5 are both leaders. They are connected, but neither has stepped down.',
     );
   });
 });

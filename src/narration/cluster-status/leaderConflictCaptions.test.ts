@@ -99,7 +99,7 @@ describe('conflicting leaders in Bully', () => {
   const preset = getAlgorithmPresets(bully).find(({ id }) => id === 'two-leaders');
   const scenario = preset?.scenario as unknown as Scenario;
 
-  it('blames the partition, then the missing notification after it heals', () => {
+  it('blames the partition, and neither leader after it heals', () => {
     const run = new RecordedRun(scenario, bully);
     const heal = scenario.commands?.find((command) => command.do === 'heal');
     const healUs = Number(heal?.atMs) * 1000;
@@ -108,7 +108,7 @@ describe('conflicting leaders in Bully', () => {
       'Split brain: n3 and n5 are both leaders because a network partition separates them.',
     );
     expect(formatConflict(run.runUntil(healUs + 500_000))).toBe(
-      'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
+      'Split brain: n3 and n5 are both leaders. They are connected, but neither has stepped down.',
     );
     const brief = describeLeaderConflictBriefly(run, run.trace.length);
     expect(formatPhrase(brief ?? { key: '' }, createTestTranslator({}))).toBe(

@@ -58,7 +58,7 @@ export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   rivalsSplitOneWay:
     'Split brain: {{node, node}} and {{other, node}} are both leaders because the link from {{node, node}} to {{other, node}} is down.',
   rivalsSplitUntold:
-    'Split brain: {{node, node}} and {{other, node}} are both leaders. They are connected, but {{other, node}} has not been notified about {{node, node}}.',
+    'Split brain: {{node, node}} and {{other, node}} are both leaders. They are connected, but neither has stepped down.',
   rivalsSplitYet:
     'Split brain: {{node, node}} and {{other, node}} are both leaders. {{other, Node}} has not learned about {{node, node}} yet.',
   rivalsSplitMembers:
