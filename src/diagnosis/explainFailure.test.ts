@@ -391,6 +391,7 @@ it('folds a long run of failed elections, and names the fixed timeout', async ()
 it('lists one round of a message that circles forever', async () => {
   const cause = await explainEnd(edit(RING, ['if (id === node.id) return;', '']), {}, 'messages');
   expect(listPatterns(cause)).toEqual(['frequentMessage']);
+  expect(listTexts(cause)[0]).toMatch(/^ELECTED keeps circling, \D+ step \d+\.$/);
   expect(cause.steps.filter(({ repeats }) => repeats !== null)).toHaveLength(3);
 });
 

@@ -3,7 +3,7 @@ import { formatNodeNames } from '../lib/nodeNames';
 import { clause, countTimes, nameMessage, nameNode, nameSentTypes } from './finding';
 import type { Finding } from './finding';
 import { formatTime } from './formatValues';
-import type { HandlerCall } from './handlerCall';
+import type { HandlerCall, SentMessage } from './handlerCall';
 import type { RecordedRun } from './recordRun';
 import { MAX_CALLS_READ } from './stall';
 import type { Stall } from './stall';
@@ -118,6 +118,21 @@ const groupByMessagesSent = (
     .map((key) => calls.filter((call) => getKey(call) === key))
     .sort((a, b) => countSent(b) - countSent(a));
 
+/** True if the call passes on a message that has come back over the same link, and changed no state on its way. */
+function isCircling(call: HandlerCall): boolean {
+  const { received, sent, node } = call;
+  const isSame = ({ message }: SentMessage): boolean =>
+    JSON.stringify(message) === JSON.stringify(received?.message);
+  if (received === null || call.changed.length > 0 || !sent.some(isSame)) return false;
+  let earlier = received.sender;
+  while (earlier.received !== null && isSame(earlier.received) && earlier.changed.length === 0) {
+    const { sender } = earlier.received;
+    if (earlier.node === node && sender.node === received.sender.node) return true;
+    earlier = sender;
+  }
+  return false;
+}
+
 /** Names the handler that sent the most messages, with a typical call as the example. */
 export function findFrequentMessage({ calls }: RecordedRun): Finding | null {
   const recent = calls.slice(-MAX_CALLS_READ);
@@ -142,6 +157,8 @@ export function findFrequentMessage({ calls }: RecordedRun): Finding | null {
     pattern: 'frequentMessage',
     decisive: typical,
     subject: { effect: typical.fired?.name ?? typical.sent[0]?.message.type },
-    clause: clause`From ${formatTime(first.us)} to ${formatTime(last.us)}, the handler ${last.handler} sent messages ${countTimes(counted.length)}${countSent(counted) > counted.length ? ` (${countSent(counted)} messages in all)` : ''}, such as ${nameSentTypes(typical)} in ${typical}.${cause}`,
+    clause: isCircling(typical)
+      ? clause`${typical.received?.message.type ?? ''} keeps circling, because no node stops it. The handler ${last.handler} passes it on even when it comes back, as in ${typical}.`
+      : clause`From ${formatTime(first.us)} to ${formatTime(last.us)}, the handler ${last.handler} sent messages ${countTimes(counted.length)}${countSent(counted) > counted.length ? ` (${countSent(counted)} messages in all)` : ''}, such as ${nameSentTypes(typical)} in ${typical}.${cause}`,
   };
 }

@@ -161,7 +161,7 @@ export const ECHO_BUGS: readonly (readonly [
   [
     'passes the result back and forth forever',
     'The election ends',
-    'the handler onMessage.LEADER sent messages',
+    'LEADER keeps circling',
     edit(ECHO, [
       'LEADER: announce,',
       `LEADER(state, node, message, from) {
