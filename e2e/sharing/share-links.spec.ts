@@ -67,8 +67,7 @@ test('a copied link and a reload open at the same event with the same hash', asy
     const before = await conclave.ms();
     await page.reload();
     await conclave.expectPlaying(false);
-    // A link stores an event rather than a time, so the run can reopen one heartbeat earlier.
-    await expect.poll(() => conclave.ms()).toBeGreaterThan(before - 60);
+    await expect.poll(() => conclave.ms()).toBeGreaterThanOrEqual(before);
   });
 });
 
@@ -91,7 +90,7 @@ test(
     const recipient = await openRun(await context.newPage(), new URL(url).hash);
     await recipient.expectPlaying(false);
     await recipient.expectMs(
-      Number(/, ([\d,.]+) ms$/.exec(position)?.[1]?.replaceAll(',', '')) * 1000,
+      Number(/at ([\d,.]+) ms$/.exec(position)?.[1]?.replaceAll(',', '')) * 1000,
     );
   },
 );

@@ -15,7 +15,7 @@ export class SharePage {
   constructor(readonly conclave: ConclavePage) {
     this.button = conclave.button('Share');
     this.link = conclave.dialog.getByRole('textbox', { name: 'Link' });
-    this.position = conclave.dialog.getByText(/^Event [\d,]+, /);
+    this.position = conclave.dialog.getByText(/^Opens at /);
   }
 
   /** Opens the dialog with its button, or from the More menu in a phone's lesson. */

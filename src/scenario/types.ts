@@ -235,11 +235,15 @@ export interface LessonAnswerMetadata {
 /** A run as stored in a share link. */
 export interface RunInShareLink {
   readonly scenario: Scenario;
-  /**
-   * The event count at which the link was copied, and the trace hash at that point. A compared run
-   * adds the playhead's time, because a comparison's totals grow between events.
-   */
-  readonly at?: { readonly event: number; readonly hash: string; readonly us?: number };
+  /** What the sender saw: the event count, and the trace hash at that point. */
+  readonly at?: {
+    readonly event: number;
+    readonly hash: string;
+    /** The playhead's time, unless it is that of the last event. */
+    readonly us?: number;
+    /** Marks the compared cluster that a phone draws, unless it is the first. */
+    readonly chosen?: boolean;
+  };
   readonly made: SimulatorVersions;
 }
 

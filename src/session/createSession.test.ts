@@ -213,8 +213,10 @@ describe('documents with manual commands', () => {
     expect(session.toScenario()).toEqual(withManualCommands);
     const { at, made, scenario } = session.toLink();
     expect(scenario).toEqual(withManualCommands);
-    expect(at).toEqual({ event: session.playhead.event, hash: session.hashAt() });
+    expect(at).toEqual({ event: session.playhead.event, hash: session.hashAt(), us: 2_500_000 });
     expect(made).toEqual({ engine: ENGINE_VERSION, algorithm: 1 });
+    session.seekEvent(12);
+    expect(session.toLink().at).toEqual({ event: 12, hash: session.hashAt() });
   });
 });
 

@@ -383,10 +383,11 @@ class SessionImpl implements Session {
   }
 
   toLink(): ShareLinkContent {
-    const { event } = this.head;
+    const { event, us } = this.head;
+    const isAtEvent = event > 0 && us === this.timeAt(event);
     return {
       scenario: this.toScenario(),
-      at: { event, hash: this.hashAt() },
+      at: { event, hash: this.hashAt(), ...(!isAtEvent && { us }) },
       made: getCurrentVersions(this.module),
     };
   }

@@ -15,10 +15,9 @@ export const dialogTexts = {
   'publish.title': 'Publish for your course',
   'share.title': 'Share this run',
   'share.intro':
-    'The link contains the entire run and opens it paused at the current event. The run is identical in every browser.',
+    'The link contains the entire run and opens it paused. The run is identical in every browser.',
   'share.link': 'Link',
-  'share.time': 'All clusters at {{time}}',
-  'share.place': 'Event {{event}}, {{time}}',
+  'share.place': 'Opens at {{time}}',
   'share.copy': 'Copy link',
   'share.copied': 'Copied',
   'share.copyByHand': 'Could not copy automatically. Press Ctrl+C or ⌘C to copy the selected link.',

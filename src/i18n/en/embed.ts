@@ -3,7 +3,7 @@
  */
 export const embedTexts = {
   'frame.whole': 'Open in Conclave',
-  'frame.wholeTip': 'Open this run in a new tab at the current event, where you can edit it',
+  'frame.wholeTip': 'Open this run in a new tab at the current time, where you can edit it',
   'frame.back': 'Previous key event',
   'frame.on': 'Next key event',
   'frame.otherVersion':

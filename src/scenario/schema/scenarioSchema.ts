@@ -244,6 +244,7 @@ const linkRunFields = {
             ),
       ),
       us: optionalKey(integerSchema(0, Number.MAX_SAFE_INTEGER)),
+      chosen: optionalKey(booleanSchema),
     }),
   ),
   made: versionsSchema,

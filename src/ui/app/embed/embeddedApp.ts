@@ -20,7 +20,7 @@ import type { PlaybackDriver } from '../../state/player/playbackDriver';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
-import { skipStartupEvents } from '../../state/player/seekToStart';
+import { advanceToTimeOf, skipStartupEvents } from '../../state/player/seekToStart';
 import { createRunStores } from '../../state/stores/createRunStores';
 import { applyScenarioViewSettings } from '../../state/stores/scenarioViewSettings';
 import { createModeStore } from '../../state/modes/modeStore';
@@ -82,6 +82,7 @@ export function createEmbeddedApp(
   const { scenario, algorithm, at } = loaded;
   const session = createSession(scenario, algorithm, at?.event ?? scenario.view?.at);
   skipStartupEvents(session);
+  advanceToTimeOf(session, at);
   applyTimeUnit(scenario);
   const stores = createRunStores();
   const frames = createFrameLoop(createBrowserFrameScheduler());

@@ -243,6 +243,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     getLeftBranch: () => getLeftBranch?.() ?? null,
     clear,
     readEntry,
+    returnTo,
     returnToSimulate: () => {
       show('simulate');
       autosave.returned('replace');

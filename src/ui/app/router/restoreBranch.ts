@@ -4,6 +4,7 @@ import type { App } from '../../state/context/appContext';
 import { getShownApp } from '../../state/context/currentMode';
 import type { Commit } from '../../state/context/routerTypes';
 import { loadLinkCodec, loadRunLink, loadScenarioCode } from '../../state/persistence/openRuns';
+import { advanceToTimeOf } from '../../state/player/seekToStart';
 import type { Branch } from '../../state/stores/branchStore';
 import { waitForSceneOpen } from '../../features/lesson/control/waitForSceneOpen';
 import { parseRunRoute } from '../../lib/route';
@@ -27,6 +28,7 @@ export async function loadBranch(
   const compare = beside && (await app.runAccess.loadComparison(beside));
   return () => {
     replaceRun(app, read.value, 'open', at?.event);
+    advanceToTimeOf(app.session, at);
     compare?.(app, true, 'revise');
     app.router.showBranch({ start, undetecting }, how);
   };

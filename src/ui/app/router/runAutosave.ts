@@ -73,7 +73,12 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
     const fragment = runAccess.getUrlFragmentSync(withPosition || isPaused, isNew);
     if (fragment === null) return;
     const branch = stores.branch.getState();
-    const entry = { showsCode: mode.getState().kind === 'program', ...(branch && { branch }) };
+    const { replacedRun } = stores.view.getState();
+    const entry = {
+      showsCode: mode.getState().kind === 'program',
+      ...(branch && { branch }),
+      ...(replacedRun && { replacedRun }),
+    };
     router.writeUrl(isNew ? 'push' : 'replace', getRouteUrl(parseRunRoute(fragment)), entry);
     storeWork(fragment);
     isChanged = false;

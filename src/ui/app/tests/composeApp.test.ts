@@ -381,6 +381,7 @@ describe('leaving a mode', () => {
       app.stores.view.setState({ panel });
       await compare(app);
       getComparison(app)!.leave();
+      await settle();
       expect(app.mode.getState().kind).toBe('counterexample');
       expect(app.stores.view.getState().panel).toBe(after);
     },

@@ -113,7 +113,7 @@ export function ComparisonPage({
 function Clusters({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t } = useTranslation();
   const { sides } = now;
-  const [chosen, choose] = useState(0);
+  const chosen = useStore(now.chosen);
   const isLesson = useStore(useApp().stores.lesson, ({ active }) => active !== null);
   // The drawings update themselves, so the elements are reused while the text around them changes.
   const [drawings] = useState(() =>
@@ -166,7 +166,10 @@ function Clusters({ now }: { readonly now: ActiveComparison }): ReactNode {
           );
         })}
       </div>
-      <ComparisonTable {...{ now, summary, chosen }} onChoose={choose} />
+      <ComparisonTable
+        {...{ now, summary, chosen }}
+        onChoose={(index) => now.chosen.setState(index)}
+      />
       <div className="visually-hidden" role="status" aria-label={t('compare.told')}>
         {summary.groups
           .map(({ heading, start, size }) =>

@@ -19,6 +19,7 @@ import type { ComparedCluster } from '../../../session/alignComparedClusterLeade
 import { isTiedToRun } from '../../../session/commands/faultIntent';
 import type { ActiveComparison, App } from '../../state/context/appContext';
 import { getComparison } from '../../state/context/currentMode';
+import { getReplacedRun } from './exitComparison';
 import { loadClusters, openAsGiven } from './openClusters';
 import { startComparison } from './startComparison';
 
@@ -37,13 +38,20 @@ export async function compareAllFive(own: App): Promise<void> {
     own,
     FIVE_WAYS.map((scenario) => ({ ...scenario, commands })),
   );
-  if (clusters)
-    await openAsGiven(
-      own,
-      matchAll(clusters, FIVE_WAYS_DETECTION_MS),
-      1000 * FIVE_WAYS_FAULT_MS - 1000,
-      'open',
-    );
+  if (clusters === null) return;
+  const { simulate } = own.router.apps;
+  const replacedRun = getReplacedRun(simulate) ?? {
+    scenario: simulate.runAccess.content(false).scenario,
+    position: simulate.session.playhead,
+  };
+  const app = await openAsGiven(
+    own,
+    matchAll(clusters, FIVE_WAYS_DETECTION_MS),
+    1000 * FIVE_WAYS_FAULT_MS - 1000,
+    'open',
+  );
+  app?.stores.view.setState({ replacedRun });
+  app?.controls.changed('edited');
 }
 
 /** False if the run depends on its timing: on its own timeouts, a bug, or a single message. */

@@ -23,15 +23,16 @@ export async function loadClusters(
   return scenarios.map((scenario, index) => ({ scenario, algorithm: algorithms[index]! }));
 }
 
-/** Opens the clusters as they are, paused at the time `us`. */
+/** Opens the clusters as they are, paused at the time `us`. Resolves to the `App` that shows them. */
 export async function openAsGiven(
   own: App,
   [first, ...others]: readonly ComparedCluster[],
   us: number,
   cause: 'open' | 'revise',
-): Promise<void> {
+): Promise<App | null> {
   const app = await own.runAccess.openAtPosition(first!.scenario, RUN_START, 'push', others, cause);
   if (app !== null) getComparison(app)?.combinedApp.controls.seekUs(us);
+  return app;
 }
 
 /** A cluster of another size still starts with a leader, and with the same script. */

@@ -1,8 +1,8 @@
 /**
  * Sets up a side-by-side comparison. Each cluster is drawn separately, and all share one playhead,
- * playback bar and list of faults. The open run becomes the first cluster, and stays open when the
- * comparison ends.
+ * playback bar and list of faults. The open run becomes the first cluster.
  */
+import { createStore } from 'zustand/vanilla';
 import type { Micros } from '../../../engine/protocol';
 import type { AutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
 import { computeAutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
@@ -24,6 +24,8 @@ import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { editAllScenarios, loadClusters } from './openClusters';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
+import { advanceToTimeOf } from '../../state/player/seekToStart';
+import { exitComparison } from './exitComparison';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createRunStores } from '../../state/stores/createRunStores';
@@ -90,10 +92,9 @@ function showComparison(
     onSettled: () => front.controls.changed('moved'),
     paceAt: (_, us) => getSharedAutoPlaybackSpeed(together.runs, us),
   });
-  const leave = (): void => {
-    mode.send({ type: 'closeComparison' });
-    own.controls.changed('edited');
-  };
+  const leave = (): void => void exitComparison(own);
+  const chosen = createStore(() => 1 + (others ?? []).findIndex(({ at }) => at?.chosen));
+  chosen.subscribe(() => own.controls.changed('moved'));
   const revise = (all: readonly ComparedRun[] | null): void =>
     void (all && startComparison(own, all, 'revise'));
   const getControls = createComparisonControls({
@@ -127,6 +128,7 @@ function showComparison(
     id: ++shownCount,
     own,
     sides,
+    chosen,
     combinedApp: front,
     changeSetup: (scenario) => {
       const rest = together.runs.slice(1).map((run) => withEnvironmentOf(scenario, run.scenario));
@@ -162,11 +164,13 @@ function showComparison(
     },
     getShortcutTarget: () => sides.find(hasSelection)?.app ?? front,
     runs: (withPlace) =>
-      together.runs.slice(1).map((run) => {
+      together.runs.slice(1).map((run, index) => {
         const { at, ...rest } = run.toLink();
+        const isChosen = chosen.getState() === index + 1;
         return {
           ...rest,
-          ...(withPlace && at !== undefined && { at: { ...at, us: run.playhead.us } }),
+          ...(withPlace &&
+            at !== undefined && { at: { ...at, ...(isChosen && { chosen: true }) } }),
         };
       }),
   };
@@ -281,9 +285,11 @@ export function openRunsSideBySide(
   keepPosition: boolean,
   cause: OpenCause,
 ): void {
-  const sessions = others.map(({ scenario, algorithm, at }) =>
-    createSession(scenario, algorithm, at?.event ?? 0),
-  );
+  const sessions = others.map(({ scenario, algorithm, at }) => {
+    const session = createSession(scenario, algorithm, at?.event ?? 0);
+    advanceToTimeOf(session, at);
+    return session;
+  });
   const differs = others.some(
     ({ at }, index) => at !== undefined && sessions[index]?.hashAt(at.event) !== at.hash,
   );
@@ -295,9 +301,7 @@ export function openRunsSideBySide(
   );
   const together = new CombinedSession([own.session, ...sessions]);
   const isExercise = own.session.scenario.timing === 'textbook';
-  const linkedUs = others[0]?.at?.us;
-  if (linkedUs !== undefined) together.advanceTo(linkedUs, 0);
-  else if (!keepPosition && !isExercise && own.session.playhead.event === 0)
+  if (!keepPosition && !isExercise && own.session.playhead.event === 0)
     together.seekUs(ledUs + SETTLED_US);
   showComparison(own, { together, ledUs }, { playing, cause, others });
   if (differs) showNotice({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });

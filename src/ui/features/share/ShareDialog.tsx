@@ -20,7 +20,7 @@ import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { CopyField, useCopyField } from '../../components/forms/CopyField';
 import { ProblemList } from '../../components/ProblemList';
 import { EmbedSection } from './EmbedSection';
-import { useComparison, useIsEditorOpen } from '../../state/context/currentMode';
+import { useIsEditorOpen } from '../../state/context/currentMode';
 import { LinkReach } from './LinkReach';
 import { QrCodeSection } from './QrCodeSection';
 import { SavePageButton } from './SavePageButton';
@@ -41,7 +41,6 @@ export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
   const url = useShareUrl(fragment ?? '');
   const savePage = fragment !== null && <SavePageButton link={fragment} />;
   const isEditorOpen = useIsEditorOpen();
-  const isComparison = useComparison() !== null;
   useStore(stores.player, (state) => state.tick);
   // A program that starts, or a test that fails, replaces the run behind the dialog.
   const { revision } = session;
@@ -60,9 +59,6 @@ export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
       if (playing && isSame) controls.play();
     };
   }, [session, stores, runAccess, controls, revision]);
-  const { event } = session.playhead;
-  // A single run's link opens at the event's own timestamp, which may be earlier than the playhead.
-  const us = event === 0 ? 0 : session.trace.timeUs(event - 1);
   return (
     <div className="stack stack--loose share">
       {(isEditorOpen || session.scenario.program !== undefined) && (
@@ -72,11 +68,7 @@ export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
         </ErrorBoundary>
       )}
       <p className="dialog__intro">{t('share.intro')}</p>
-      <p className="strong">
-        {isComparison
-          ? t('share.time', { time: times.clock(session.playhead.us) })
-          : t('share.place', { event, time: times.instant(us) })}
-      </p>
+      <p className="strong">{t('share.place', { time: times.clock(session.playhead.us) })}</p>
       {link === null && <p>{t('share.making')}</p>}
       {link?.ok === true && (
         <>

@@ -21,8 +21,8 @@ export function openProgramEditor(from: App): void {
   const isOnSimulate = app === apps.simulate && pageStore.getState().index === null;
   if (isOnSimulate && app.session.scenario.program !== undefined) return takeRunTo(app, 'code');
   pageStore.setState({ dialog: null });
-  if (app === apps.code) getComparison(app)?.leave();
   void app.modes.showPage('code');
+  if (app === apps.code) getComparison(app)?.leave();
 }
 
 /** Goes from Code to Simulate, with the program's run if there is one. A comparison stays on Code. */

@@ -3,6 +3,7 @@
  * Learn, Code and each compared cluster have their own `App`, so they are independent.
  */
 import { createContext, use } from 'react';
+import type { StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
 import type { ComparisonSummary } from '../../../drawing/leader-bar/comparisonSummary';
@@ -96,7 +97,9 @@ export interface ActiveComparison extends ClosableComparison {
   readonly changeSetup: (scenario: Scenario) => void;
   /** Compares the branches of these clusters in `app`, which has the first one open. */
   readonly showBranch: (app: App, runs: readonly RunBranch[]) => void;
-  /** Ends the comparison and keeps the main run, including its actions. */
+  /** The index of the cluster that a phone draws. */
+  readonly chosen: StoreApi<number>;
+  /** Returns to the run that the comparison replaced, or else keeps the main run, including its actions. */
   readonly leave: () => void;
 }
 

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { OpenCause } from '../modes/modeTransitions';
 import type { ActiveLesson, LessonInstance } from '../stores/lessonStore';
 import type { Branch } from '../stores/branchStore';
+import type { ReplacedRun } from '../stores/runViewSettingsStore';
 
 /** Three pages and the branch each own an `App`. That of Learn plays all lessons, including lectures and previews. */
 export type AppId = Branch['origin'] | 'branch';
@@ -16,6 +17,7 @@ export interface HistoryEntry {
   readonly showsCode?: boolean;
   /** Set if the URL is that of a branch. */
   readonly branch?: Branch;
+  readonly replacedRun?: ReplacedRun;
   /** The title of the lesson. */
   readonly lesson?: string;
   readonly practice?: Pick<ActiveLesson, 'at' | 'tried' | 'responses'> &
@@ -41,6 +43,8 @@ export interface Router<App> {
   readonly getLeftBranch: () => Branch | null;
   /** Uncovers the `App` that the branch came from. Returns false outside a branch. */
   readonly leaveBranch: () => boolean;
+  /** Brings the current history entry up to date, and adds one for the run that `showRun` shows. */
+  readonly returnTo: (showRun: Commit) => Promise<void>;
   /** Shows the run that Simulate has, and puts it back into the URL. */
   readonly returnToSimulate: () => void;
   /** Gives an `App` the default run. */

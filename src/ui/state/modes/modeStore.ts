@@ -61,6 +61,8 @@ export function createModeStore<C extends ClosableComparison>(
     const comparison = getModeComparison(mode);
     if (comparison !== getModeComparison(next)) comparison?.close();
     if (event.type === 'openRun') clearRunNotices();
+    if ((event.type === 'openRun' || event.type === 'compare') && event.cause === 'open')
+      stores.view.setState({ replacedRun: null });
     // A comparison that is part of a link or a scene keeps the selection that came with it.
     const isSameView = event.type === 'compare' && event.cause !== 'open';
     if (event.type === 'openRun' || (isLeaving && !isSameView)) resetRunState(stores);

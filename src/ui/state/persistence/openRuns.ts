@@ -15,7 +15,7 @@ import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, OpenScenarioOptions } from '../context/runOpenSaveApiTypes';
-import { seekToStart } from '../player/seekToStart';
+import { advanceToTimeOf, seekToStart } from '../player/seekToStart';
 import type * as LinkCodec from './runLinkAndFileCodec';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import type { App } from '../context/appContext';
@@ -136,8 +136,7 @@ export async function loadAtPosition(
     if (cause === 'scene' && getComparison(origin)?.restart(scenario, position, beside))
       return origin;
     const app = showRun(origin, { scenario, algorithm }, cause, position.event);
-    // The position is between two events, so advance the time without running the next event.
-    if (app.session.playhead.us < position.us) app.session.advanceTo(position.us, 0);
+    advanceToTimeOf(app.session, position);
     startRun(app, false, historyMode);
     compare?.(app, true, 'revise');
     return app;
@@ -172,22 +171,24 @@ export async function loadRunLink(
     const { showsCode = router.shown.getState() === 'code' || hasRoomForCode } = entry;
     const position = at?.event ?? scenario.view?.at;
     const app = showRun(origin, loaded, 'open', position, showsCode);
+    app.stores.view.setState({ replacedRun: entry.replacedRun ?? null });
     if (source.kind === 'run') runFragments.set(app.session, source.fragment);
     const isOwnRun = 'showsCode' in entry;
     const isExercise = app.mode.getState().kind === 'exercise' && beside === undefined;
     if (isOwnRun && isExercise) resumeExercise(app);
+    advanceToTimeOf(app.session, at);
     // A link to a specific event opens paused.
     startRun(app, position === undefined && shouldPlay(scenario), historyMode);
     linkCodec?.showRunOpenedNotices(app.session, loaded, result.notes, isOwnRun);
     if (answer?.by !== undefined)
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
     if (historyMode !== 'again' && isExercise && !isOwnRun) showQuestion(app.stores, scenario);
-    compare?.(app, false, 'revise');
+    compare?.(app, at?.us !== undefined, 'revise');
     return app;
   };
 }
 
-/** Restores what a link leaves out: the end of the round, which is between two events, and a phone's panel with the question. */
+/** Finishes the round that the user left, and restores a phone's panel with the question. */
 function resumeExercise({ session, stores }: App): void {
   const { event, us } = session.playhead;
   if (event > getStartEvent(session) && session.flights().length > 0)

@@ -7,6 +7,11 @@ export function seekToStart(session: Session): void {
   session.seekEvent(getStartEvent(session));
 }
 
+/** Moves a playhead that is at a position's event on to its time, without running the next event. */
+export function advanceToTimeOf(session: Session, { us = 0 }: { readonly us?: number } = {}): void {
+  if (session.playhead.us < us) session.advanceTo(us, 0);
+}
+
 /** Moves a playhead that lies before an exercise's initial state, where logs are still empty, to it. */
 export function skipStartupEvents(session: Session): void {
   if (!hasRounds(session) || session.playhead.us > 0) return;

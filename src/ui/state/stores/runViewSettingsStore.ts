@@ -5,6 +5,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
+import type { Session } from '../../../session/types';
 
 export type PanelId =
   | 'overview'
@@ -15,6 +17,12 @@ export type PanelId =
   | 'choosing'
   | 'done'
   | 'violation';
+
+/** The run that a comparison has replaced, and that Exit reopens. */
+export interface ReplacedRun {
+  readonly scenario: Scenario;
+  readonly position: Session['playhead'];
+}
 
 export interface ViewState {
   /** `focus` hides routine traffic, and `all` shows every message. */
@@ -40,6 +48,7 @@ export interface ViewState {
   readonly timelineByKey: boolean;
   /** The nodes named in the caption. The cluster view always labels them. */
   readonly named: readonly NodeId[];
+  readonly replacedRun: ReplacedRun | null;
 }
 
 export type ViewStore = StoreApi<ViewState>;
@@ -56,6 +65,7 @@ export function createViewStore(): ViewStore {
     timeline: false,
     timelineByKey: false,
     named: [],
+    replacedRun: null,
   }));
 }
 
