@@ -1,4 +1,5 @@
 /** Tests moving between the four pages, the syllabus, short links, the teaching plan and Search. */
+import { getRoundEndUs } from '../../src/narration/rounds/rounds';
 import { clearFocus } from '../support/keyboardFocus';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -114,10 +115,9 @@ test(
 
     await learn.openActivity('Bully', /^Textbook: Bully/);
     await conclave.button('Next round').click();
-    await expect(conclave.clock).toContainText('1 delay');
-    await conclave.waitForUrlPosition();
+    await expect.poll(() => conclave.getLinkInUrl()?.at?.us).toBe(getRoundEndUs(1));
     await page.reload();
-    await expect(conclave.clock).toContainText('1 delay');
+    await expect(conclave.clock).toHaveText(/1 delay$/);
     await new OverviewPanel(conclave).showAnswer.click();
     await expect(new LessonPage(conclave).nextActivities.first()).toHaveText('Lab: Bully election');
     await setUrlFragment(page, '#learn');
