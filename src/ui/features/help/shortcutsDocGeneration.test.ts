@@ -27,6 +27,7 @@ it('lists every shortcut in the docs', async () => {
     '',
     'Press `?` on the page to see this list, along with mouse and touch gestures. You can turn off single-key shortcuts there. On a Mac, shortcuts use Command instead of Control.',
     'The [teaching guide](../lecturers/presenting.md#presenting) lists the shortcuts for presentation mode.',
+    '`←` and `→` skip background events, such as heartbeats and replies that change nothing.',
     'Under textbook timing, `←`, `→` and the step buttons move by one [round](exercises.md#textbook-timing). `,` and `.` still move by one event.',
     ...GROUPS.flatMap((group) => [
       '',
