@@ -9,6 +9,7 @@ import { createRewindableValue } from '../../../properties/rewindableState';
 import type { FaultStats, CheckerRunInfo } from '../../../properties/types';
 import type { Params, State } from '../protocol/types';
 import {
+  getParams,
   getReceivedMessage,
   getSentMessages,
   getTransition,
@@ -35,7 +36,7 @@ export function createTracker(run: CheckerRunInfo) {
     lastStartUs: createRewindableValue<Micros | null>(null),
     /** Describes an election that was already in progress when checking began. Null before the first step. */
     unfinishedElection: createRewindableValue<string | null>(null),
-    /** Describes the first node that started an election while a leader was still being announced. */
+    /** Describes the first node that started or joined an election while a leader was still being announced. */
     lateStart: createRewindableValue(''),
     /** Describes the first ACK timeout that was shorter than configured, as a scenario's random first timers can be. */
     shortAckTimeout: createRewindableValue(''),
@@ -79,6 +80,16 @@ function trackStart(step: Step, tracker: Tracker): void {
     lateStart.now = `${formatNode(transition.node)} started an election while an announcement was circulating`;
 }
 
+/** In these variants, a message that arrives after the announcement looks like the start of another election. */
+const REJOINING_VARIANTS: readonly Params['variant'][] = ['chang-roberts', 'hirschberg-sinclair'];
+
+function trackLateMessage(step: Step, { counts, lateStart }: Tracker): void {
+  if (counts.now.announced === 0 || !REJOINING_VARIANTS.includes(getParams(step).variant)) return;
+  const transition = getTransition(step);
+  if (transition !== null && !isParticipant(transition.before) && isParticipant(transition.after))
+    lateStart.now ||= `an election message reached ${formatNode(transition.node)} after the announcement`;
+}
+
 function trackMessages(step: Step, { inFlight, counts, unfinishedElection }: Tracker): void {
   const { kind, message: index } = step.event;
   const isEnd =
@@ -104,6 +115,7 @@ export function track(step: Step, tracker: Tracker): void {
   if (isShortAckTimeout(step) && shortAckTimeout.now === '')
     shortAckTimeout.now = `the first ACK timeout of ${formatNode(step.node)} expired early`;
   trackStart(step, tracker);
+  trackLateMessage(step, tracker);
   trackMessages(step, tracker);
 }
 

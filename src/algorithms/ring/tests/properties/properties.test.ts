@@ -191,6 +191,26 @@ describe('overlapping elections', () => {
     });
   });
 
+  it.each([
+    ['chang-roberts', 6, '13'],
+    ['hirschberg-sinclair', 4, '151'],
+  ])('include one that an overtaken message starts in %s', (variant, nodes, seed) => {
+    const check = (fifo: boolean) =>
+      getResultsById({
+        v: 2,
+        algorithm: 'ring',
+        seed,
+        nodes,
+        params: { variant, placement: 'random', pingEveryMs: 30_000 },
+        network: { fifo, delayMs: { dist: 'longTail', p50: 1, p99: 300, min: 0.1 } },
+      }).get('G2');
+    expect(check(false)).toMatchObject({
+      verdict: 'lesson',
+      unmet: expect.stringContaining('after the announcement, and messages were reordered'),
+    });
+    expect(check(true)).toMatchObject({ verdict: 'holds', assumed: true });
+  });
+
   it('G4 does not add a retry to the count of the first attempt', () => {
     const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
     expect(getResultsById(scenario).get('G4')?.breach ?? null).toBeNull();
