@@ -9,7 +9,7 @@ import { readSavedTestRun, saveTestRun } from './savedTestRun';
 
 installFakeBrowser();
 
-it('restores complete results without their runs, for the same code and assignment', () => {
+it('restores complete results without their runs, for the same code, assignment and version', () => {
   const choice = resolveAssignment('ring')!;
   openAssignment(choice);
   const { draft } = draftStore.getState();
@@ -23,4 +23,6 @@ it('restores complete results without their runs, for the same code and assignme
   ]);
   expect(readSavedTestRun(choice, { ...stored, source: '# Edited' })).toBeNull();
   expect(readSavedTestRun(resolveAssignment('bully')!, stored)).toBeNull();
+  const tested = { ...stored.tested!, version: '0.1.0' };
+  expect(readSavedTestRun(choice, { ...stored, tested })).toBeNull();
 });

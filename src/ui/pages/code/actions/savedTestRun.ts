@@ -1,5 +1,6 @@
 /** Saves test results with their draft, so that they outlast a reload. */
 import i18next from 'i18next';
+import { version } from '../../../../../package.json';
 import type { TestResult } from '../../../../assignments/types';
 import { hashText } from '../../../../lib/rollingHash';
 import type { AssignmentChoice } from '../drafts/assignmentStore';
@@ -22,12 +23,14 @@ export function saveTestRun({ choice, draft, results }: TestRun): void {
     draftStore.getState().draft.id === draft.id &&
     results.every((one) => typeof one !== 'string')
   )
-    updateDraft({ tested: { hash: hashInputs(choice, draft), results: results.map(omitRun) } });
+    updateDraft({
+      tested: { version, hash: hashInputs(choice, draft), results: results.map(omitRun) },
+    });
 }
 
-/** Returns null if the code or the assignment has changed since the tests. */
+/** Returns null if the code, the assignment or Conclave's version has changed since the tests. */
 export function readSavedTestRun(choice: AssignmentChoice, draft: Draft): TestRun | null {
   const { tested } = draft;
-  if (!tested || tested.hash !== hashInputs(choice, draft)) return null;
+  if (tested?.version !== version || tested.hash !== hashInputs(choice, draft)) return null;
   return { choice, draft, results: tested.results, progress: {}, isRunning: false, error: null };
 }

@@ -27,8 +27,12 @@ export interface Draft {
   readonly ranSource?: string;
   /** The assignment that this draft was started for: a built-in ID, or the text of a file. */
   readonly assignment?: string;
-  /** The last complete test results, and a hash of the source and the assignment that gave them. */
-  readonly tested?: { readonly hash: number; readonly results: readonly TestResult[] };
+  /** The last complete test results, with the version of Conclave and a hash of the source and the assignment that gave them. */
+  readonly tested?: {
+    readonly version: string;
+    readonly hash: number;
+    readonly results: readonly TestResult[];
+  };
   /** Real time, in milliseconds since 1970. */
   readonly editedAt: number;
   /** Set if storage refused this version: the source from which it was made. */
