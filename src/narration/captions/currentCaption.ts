@@ -84,6 +84,9 @@ export function getCurrentCaption(
   const clusterState = isStateDescribed
     ? null
     : (describeCrashedNewLeader(run, event - 1) ?? explainLeadershipStatus(run));
+  // A countdown starts at the playhead, so it would be false beside the time of an earlier event.
+  if (clusterState?.values?.['untilMs'] !== undefined && us > run.trace.timeUs(event - 1))
+    return { ...alone, phrase: clusterState, us: null };
   return {
     phrase,
     us: run.trace.timeUs(event - 1),

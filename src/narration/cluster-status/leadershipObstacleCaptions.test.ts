@@ -10,6 +10,7 @@ import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
+import { getCurrentCaption } from '../captions/currentCaption';
 import { getPlaybackCaption } from '../captions/playbackCaption';
 import { toRoughMs } from '../timerRemainingTime';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
@@ -45,6 +46,15 @@ function parseRemainingMs(text: string, prefix: string): number | null {
   const [, left, unit] = text.startsWith(prefix) ? (pattern.exec(text) ?? []) : [];
   return left === undefined ? null : Number(left) * (unit === 's' ? 1000 : 1);
 }
+
+it('does not give a paused countdown the time of an earlier event', async () => {
+  const run = await openSession('raft', []);
+  const countdown = { key: 'narration:firstToAsk' };
+  run.seekUs(0);
+  expect(getCurrentCaption(run, false, 1)).toMatchObject({ us: 0, leadershipStatus: countdown });
+  run.seekUs(100_000);
+  expect(getCurrentCaption(run, false, 1)).toMatchObject({ us: null, phrase: countdown });
+});
 
 it('blames missing votes on a fault only if the candidate cannot win because of it', async () => {
   const explain = async (...faults: readonly Command[]) => {
