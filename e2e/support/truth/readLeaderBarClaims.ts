@@ -29,7 +29,9 @@ export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly Ui
       : x + width <= headX + EDGE_PX;
     if (!isPlaced)
       errors.push(`${tip}, from ${x} to ${x + width} px with the playhead at ${headX}`);
-    const labels = ['', status, status.split(': ')[1] ?? 'Outage'];
+    const outageEnd = /^No working .* to (.*) \(/.exec(tip)?.[1];
+    const full = outageEnd === undefined ? status : `${status} until ${outageEnd}`;
+    const labels = ['', full, status.split(': ')[1] ?? 'Outage'];
     if (when === undefined || !labels.includes(label)) errors.push(`${tip}, labeled ${label}`);
     if (isCurrent) current.push(normalizeStatus(status));
   }

@@ -108,6 +108,7 @@ export const initialPageTexts = {
   'strip.stale_one': 'Stale leader: {{nodes}}',
   'strip.stale_other': 'Stale leaders: {{nodes}}',
   'strip.since': '{{status}}, since {{from}}',
+  'strip.until': '{{status}} until {{to}}',
   'strip.during': '{{status}}, from {{from}} to {{to}} ({{span}})',
   'strip.crowd': '{{count}} changes, too short to display',
   'strip.finer': 'Fine scrubbing: 1/{{share}}',

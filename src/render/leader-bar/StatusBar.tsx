@@ -67,7 +67,13 @@ export function StatusBar({
   const measure = (text: string): number => estimateTextWidth(text, fontPx, true) + 2 * PADDING;
   const getLabel = (segment: BarSegment): string => {
     const brief = segment.kind === 'outage' ? t('strip.none') : formatFullList(segment.nodes);
-    const labels = isBrief ? [brief] : [describe(segment), brief];
+    const status = describe(segment);
+    // A new leader's band is too short for a label, so the outage before it must not read as the present.
+    const full =
+      segment.kind === 'outage' && segment.toUs !== null
+        ? t('strip.until', { status, to: instant(segment.toUs) })
+        : status;
+    const labels = isBrief ? [brief] : [full, brief];
     return labels.find((label) => measure(label) - PADDING <= segment.shownWidth) ?? '';
   };
   const middle = y + height / 2;
