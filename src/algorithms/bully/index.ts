@@ -24,9 +24,9 @@ import { detection as originalDetection } from './protocol/garcia-molina/detecti
 const original: VariantDefinition = {
   about: originalAbout,
   // A follower waits one interval and one reply timeout before it asks.
-  matchDetection: ({ pingMs, replyMs }) => ({
-    pingEveryMs: pingMs - originalParams.params.okWaitMs.default,
-    pingWaitMs: replyMs,
+  matchDetection: ({ heartbeatMs, replyMs }) => ({
+    pingEveryMs: heartbeatMs,
+    pingWaitMs: replyMs - originalParams.params.okWaitMs.default,
   }),
   params: originalParams.params,
   deriveParams: originalParams.deriveParams,

@@ -31,8 +31,8 @@ type PingTimer = 'ping' | 'pingWait';
 type PingContext = Context<PingMessages, PingTimer, PingParams>;
 type PingMessageContext = MessageContext<PingMessages, PingTimer, PingParams>;
 
-export const matchPingDetection = ({ pingMs, replyMs }: DetectionTiming) => ({
-  pingEveryMs: pingMs,
+export const matchPingDetection = ({ heartbeatMs, replyMs }: DetectionTiming) => ({
+  pingEveryMs: heartbeatMs,
   pingWaitMs: replyMs,
 });
 

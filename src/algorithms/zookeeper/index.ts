@@ -24,7 +24,7 @@ export const algorithm = defineAlgorithm({
   leadershipRule: 'granted',
   authority: findLowestZnodeOwner,
   storeLeader: findEnsembleLeader,
-  matchDetection: ({ silenceMs, replyMs }) => ({ sessionTimeoutMs: silenceMs, tickMs: replyMs }),
+  matchDetection: ({ silenceMs }) => ({ sessionTimeoutMs: silenceMs, tickMs: silenceMs / 6 }),
   variants: { successor: {}, herd: {} },
   params,
   deriveParams,

@@ -189,7 +189,7 @@ describe('compare', () => {
     );
     expect(clusters).toHaveLength(6);
     expect(clusters[0]?.scenario.params).toMatchObject({ electionTimeoutMs: [600, 900] });
-    expect(clusters[5]?.scenario.params).toMatchObject({ pingEveryMs: 500 });
+    expect(clusters[5]?.scenario.params).toMatchObject({ pingEveryMs: 250 });
   });
 
   it.each([

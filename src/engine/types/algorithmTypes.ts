@@ -53,11 +53,10 @@ export interface LockClaim {
 export interface DetectionTiming {
   /** The silence after a heartbeat that makes a node suspect its leader, before any random wait. */
   readonly silenceMs: number;
-  /** A follower that asks does so every `pingMs`, and waits `replyMs`. Together they make `silenceMs`. */
-  readonly pingMs: number;
-  readonly replyMs: number;
-  /** A leader that sends heartbeats does so twice per ping. */
+  /** The interval of heartbeats and of pings. If they differed, a fault would find some clusters closer to their timeout. */
   readonly heartbeatMs: number;
+  /** How long a follower that pings waits for a reply: the rest of `silenceMs`. */
+  readonly replyMs: number;
 }
 
 /** The algorithm properties that a variant may override. */

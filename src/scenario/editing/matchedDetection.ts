@@ -22,9 +22,8 @@ export function getDetectionParams(
 ): Params | null | undefined {
   const params = selectAlgorithmVariant(algorithm, scenario.params).matchDetection?.({
     silenceMs,
-    pingMs: (5 * silenceMs) / 6,
-    replyMs: silenceMs / 6,
     heartbeatMs: (5 * silenceMs) / 12,
+    replyMs: (7 * silenceMs) / 12,
   });
   const roundToUs = (_: string, value: Json): Json =>
     typeof value === 'number' ? Math.round(1000 * value) / 1000 : value;

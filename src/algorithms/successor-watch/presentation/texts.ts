@@ -11,7 +11,7 @@ const watchTexts: Texts = {
   'word.PING': 'Alive?',
   'word.ALIVE': 'Alive',
   countingNote:
-    'The first check of each new successor and its reply count. Periodic checks do not.',
+    'This includes the first check of a new successor and its reply, but no periodic checks.',
 
   'awaits.check':
     '{{who, Node}} watches {{target, node}}, and has not yet noticed that it is down.',

@@ -45,8 +45,8 @@ export function deriveParams(_resolved: object, given: ScenarioParams) {
 export type Params = DerivedParams<typeof params, typeof deriveParams>;
 export type MajorityParams = DerivedParams<typeof majorityParams, typeof deriveParams>;
 
-export const matchDetection = ({ pingMs, replyMs }: DetectionTiming) => ({
-  checkEveryMs: pingMs,
+export const matchDetection = ({ heartbeatMs, replyMs }: DetectionTiming) => ({
+  checkEveryMs: heartbeatMs,
   replyWaitMs: replyMs,
 });
 

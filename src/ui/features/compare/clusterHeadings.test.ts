@@ -68,6 +68,18 @@ it('groups the five by their status, and says the same after computing ahead', a
   expect(summarizeAt(400)).toEqual(early);
 });
 
+it('gives the clusters that ping the same outage if the crash comes one heartbeat later', async () => {
+  const measure = async (atMs: number) => {
+    const commands = [{ atMs, do: 'crash', node: 'n5' }] as const;
+    const summarizeAt = await open(
+      FIVE_WAYS.map((one) => ({ ...one, commands })),
+      300,
+    );
+    return summarizeAt(1100).columns[0]?.cells.slice(0, 3);
+  };
+  expect(await measure(425)).toEqual(await measure(300));
+});
+
 it('names long detection times in seconds', async () => {
   expect((await open(FIVE_WAYS, 30_000))(0).settings).toMatch(/30.s after a heartbeat/);
 });
