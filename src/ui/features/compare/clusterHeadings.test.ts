@@ -116,3 +116,15 @@ it('names each node that a scripted fault hits', async () => {
   );
   expect(summarizeAt(200).faults).toMatchObject([{ label: 'n1 crashes / n5 crashes' }]);
 });
+
+it('gives one short label to partitions with different groups', async () => {
+  const summarizeAt = await open(
+    ['n1', 'n5'].map((node) => ({
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      commands: [{ atMs: 100, do: 'partition', groups: [[node], ['rest']] }],
+    })),
+  );
+  expect(summarizeAt(200).faults).toMatchObject([{ label: 'Partition' }]);
+});

@@ -42,7 +42,13 @@ function describeFault(runs: readonly RunView[], fault: RunView['commands'][numb
     commands.filter(({ us, command }) => us === fault.us && command.do === fault.command.do);
   const rank = listAlike(runs[0]!).findIndex(({ command }) => command === fault.command);
   const counterparts = runs.flatMap((run) => listAlike(run)[rank] ?? []);
-  return [...new Set(counterparts.map(({ command }) => formatFault(i18next.t, command, runs[0]!)))];
+  const wordings = new Set(
+    counterparts.map(({ command }) => formatFault(i18next.t, command, runs[0]!)),
+  );
+  // Several lists of groups would not fit above the bars.
+  return wordings.size > 1 && fault.command.do === 'partition'
+    ? [i18next.t('faults.partition')]
+    : [...wordings];
 }
 
 /** A comparison without a name is named after its only fault, or else after its clusters. */
