@@ -56,6 +56,14 @@ it('does not give a paused countdown the time of an earlier event', async () => 
   expect(getCurrentCaption(run, false, 1)).toMatchObject({ us: null, phrase: countdown });
 });
 
+it.each([
+  [10, /no node has started an election yet/],
+  [1000, /is due to time out first/],
+])('forecasts a timeout only if none is forced earlier: forced at %i ms', async (atMs, caption) => {
+  const run = await openSession('raft', [{ atMs, do: 'timeout', node: 'n1' }]);
+  expect(getCaptionAt(run, 5)).toMatch(caption);
+});
+
 it('blames missing votes on a fault only if the candidate cannot win because of it', async () => {
   const explain = async (...faults: readonly Command[]) => {
     const run = await openSession('raft', [

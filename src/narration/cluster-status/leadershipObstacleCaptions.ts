@@ -224,5 +224,12 @@ function describeFirstTimeout(run: RunView): TranslatablePhrase | null {
   const first = isQuiet
     ? findFirstDueTimer(run, running, ({ detection }) => detection === true)
     : null;
-  return first && createNarrationPhrase('firstToAsk', first);
+  if (first === null || isTimeoutForcedBy(run, first.untilMs)) return null;
+  return createNarrationPhrase('firstToAsk', first);
 }
+
+/** The timers do not tell which node is first if a command is going to fire one early. */
+const isTimeoutForcedBy = ({ commands, playhead }: RunView, untilMs: number): boolean =>
+  commands.some(
+    ({ command, us }) => command.do === 'timeout' && us >= playhead.us && us <= untilMs * 1000,
+  );
