@@ -128,11 +128,11 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
     on: { election: 'election timer' },
     summary:
       'Any server but the leader starts an election in the next term. With PreVote, it first asks whether it could win.',
-    conditions: { E3: 'Was it the leader?', PV1: 'Was PreVote on?' },
+    conditions: { E3: 'Was it the leader?' },
     listFacts: ({ state, params }) => [
       { label: 'Term', node: state.stable.currentTerm },
       { label: 'Voted for', node: state.stable.votedFor },
-      { label: 'Uses PreVote', node: params.preVote },
+      ...(params.preVote ? [{ label: 'Uses PreVote', node: true }] : []),
     ],
     outcomes: [
       { rules: ['E1'], text: 'Raises its term and asks for support' },

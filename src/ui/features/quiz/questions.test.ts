@@ -121,3 +121,15 @@ it('explains a vote with the conditions that the voter tested', async () => {
     [false, '(0, 0) = (0, 0)'],
   ]);
 });
+
+it.each([false, true])('lists PreVote only if it is on: %s', async (preVote) => {
+  const run = await openScenarioDocument({
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    params: { preVote },
+  });
+  const timeout = findNextQuestion(run, [])!;
+  const rows = [timeout.facts, listConditions(run, timeout)];
+  expect(JSON.stringify(rows).includes('PreVote')).toBe(preVote);
+});
