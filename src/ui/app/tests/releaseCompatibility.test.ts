@@ -11,6 +11,7 @@ import { findLessonByTitle, findTaskByTitle } from '../../../lessons/findByCurre
 import { startGradingAnswers, findLessonTitleInAnswers } from '../../../grading/tasks/grading';
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
 import { readTaskSolutions } from '../../../lessons/readTaskSolutions';
+import { LECTURES, loadLectureScenes } from '../../../lessons/lectures';
 import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
 import { parseLessonProgress } from '../../state/stores/lessonProgress';
 import { parseLessonDraft } from '../../features/lesson-editor/drafts/lessonDraft';
@@ -108,6 +109,18 @@ it('keeps the position in a lecture, and starts a lesson that was only opened at
   );
   expect(scenes[migrate('file #lecture=2', 8, 12).at]?.title).toBe('Electing a coordinator');
   expect(parseLessonProgress('[{"id":"raft","at":0,"of":6,"tried":{}}]')[0]?.at).toBe(0);
+});
+
+it('keeps the position in the Raft lecture, which no longer has its last two scenes', async () => {
+  const { scenes } = (await loadLectureScenes(LECTURES.find(({ id }) => id === '3')!)).lesson;
+  const former = [
+    ...formerSceneTitles.raft,
+    ...formerSceneTitles['course/7-why-every-rule-matters'],
+  ];
+  const places = [...scenes.map(({ title }) => title), 'end'];
+  const moved = former.map((_, at) => places[migrate('file #lecture=3', at, former.length).at]);
+  expect(moved).toEqual([...former.slice(0, -2), 'end', 'end']);
+  expect(places).not.toContain('Rules that seem unnecessary');
 });
 
 it.each([

@@ -1,7 +1,8 @@
 /** Says where the scenes of earlier releases are today, because stored progress refers to scenes by index. */
 import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
-import { getLectureProgressId, LECTURES } from '../../../lessons/lectures';
+import type { Lecture } from '../../../lessons/lectures';
+import { getLectureProgressId, LECTURES, loadExcerpt } from '../../../lessons/lectures';
 
 /** The scenes of each lesson in 0.3, under their current titles. */
 const FORMER_TITLES: Readonly<Record<string, readonly string[]>> = formerSceneTitles;
@@ -31,6 +32,17 @@ function findIndexes(lessons: readonly string[], omitted: readonly string[] = []
   return [...former.map((title) => current.indexOf(title)), current.length];
 }
 
+/** A scene that the lecture now leaves out moves to the next one that it presents, or to its end. */
+async function findLectureIndexes(lecture: Lecture): Promise<number[]> {
+  const isPresented: boolean[] = [];
+  for (const id of lecture.lessons) {
+    const { lesson, scenes } = await loadExcerpt(lecture, id);
+    for (const { title } of lesson.scenes)
+      isPresented.push(scenes.some(({ scene }) => scene.title === title));
+  }
+  return findIndexes(lecture.lessons).map((at) => isPresented.slice(0, at).filter(Boolean).length);
+}
+
 /**
  * For each earlier edition of a lesson or lecture: the current index of each of its scenes, and then
  * that of its end. An edition is recognized by its number of scenes.
@@ -42,6 +54,6 @@ for (const id of Object.keys(FORMER_TITLES)) {
     findIndexes([id], added.slice(0, count)),
   );
 }
-for (const { id, lessons } of LECTURES)
-  if (lessons.every((lesson) => lesson in FORMER_TITLES))
-    movedScenes[getLectureProgressId(id)] = [findIndexes(lessons)];
+for (const lecture of LECTURES)
+  if (lecture.lessons.every((lesson) => lesson in FORMER_TITLES))
+    movedScenes[getLectureProgressId(lecture.id)] = [await findLectureIndexes(lecture)];
