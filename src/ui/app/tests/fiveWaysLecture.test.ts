@@ -6,6 +6,7 @@
 import { expect, it } from 'vitest';
 import { getStatusAfter } from '../../../measure/statusHistory';
 import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
+import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { getActiveApp } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -25,6 +26,14 @@ async function presentScene(title: string): Promise<Tab> {
 it('offers no single algorithm’s rules in a comparison', async () => {
   const { app } = await presentScene('The partition heals');
   expect(findRulesScene(app.stores.lesson.getState().active!)).toBe(-1);
+});
+
+it('groups the scenes by lesson in the speaker notes', async () => {
+  const { app } = await presentScene('Ask the higher nodes');
+  const { scenes, sections } = buildPresenterNotes(app, null);
+  expect(sections).toHaveLength(6);
+  expect(sections[0]?.title).toContain('Bully');
+  expect(sections.flatMap(({ indexes }) => indexes)).toEqual([...scenes.keys()]);
 });
 
 it('answers a question about all five in two presses, and goes back in two', async () => {

@@ -110,10 +110,11 @@ it('presents each step and each page of rules with one press, in both directions
   };
   expect(await press('on', 5)).toBe('1.0 2.0 3.0 3.1 4.0');
   expect(await press('back', 5)).toBe('3.1 3.0 2.0 1.0 0.0');
+  expect(buildPresenterNotes(tab.app, null).notes).toBe('Go slowly.');
   goToLessonScene(tab.app, 3, 5);
   await settle();
   expect(buildPresenterNotes(tab.app, null)).toMatchObject({
-    notes: 'Go slowly.',
+    notes: '',
     fullText: RULES,
   });
   expect(await press('on', 2)).toBe('3.1 5.0');

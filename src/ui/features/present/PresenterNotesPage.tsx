@@ -220,27 +220,32 @@ interface ControlsProps {
 }
 
 /** Lets the presenter jump to any lesson scene. The audience does not see this list. */
-function SceneNavigation({ notes: { scenes, at }, send }: ControlsProps): ReactNode {
+function SceneNavigation({ notes: { scenes, sections, at }, send }: ControlsProps): ReactNode {
   const { t } = useTranslation();
   return (
     <nav className="notes__scenes" aria-label={t('notes.scenes')}>
-      <ol>
-        {scenes.map((title, index) => (
-          <li key={title}>
-            <button
-              dir="auto"
-              type="button"
-              className="list-row"
-              aria-current={index === at ? 'step' : undefined}
-              ref={index === at ? showInList : undefined}
-              onClick={() => send({ do: 'scene', at: index })}
-            >
-              <span aria-hidden>{index + 1}</span>
-              {title}
-            </button>
-          </li>
-        ))}
-      </ol>
+      {sections.map(({ title, indexes }) => (
+        <section key={indexes[0]}>
+          {title !== '' && <h2 dir="auto">{title}</h2>}
+          <ol start={indexes[0]! + 1}>
+            {indexes.map((index) => (
+              <li key={index}>
+                <button
+                  dir="auto"
+                  type="button"
+                  className="list-row"
+                  aria-current={index === at ? 'step' : undefined}
+                  ref={index === at ? showInList : undefined}
+                  onClick={() => send({ do: 'scene', at: index })}
+                >
+                  <span aria-hidden>{index + 1}</span>
+                  {scenes[index]}
+                </button>
+              </li>
+            ))}
+          </ol>
+        </section>
+      ))}
     </nav>
   );
 }

@@ -5,8 +5,7 @@ import { computeCorrectResponse, describeInstance } from '../../../lessons';
 import type { App } from '../../state/context/appContext';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
-import { findPlaceholderNames } from '../../../lessons/fillMetricPlaceholders';
-import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { listSections } from '../lesson/control/lessonSections';
 import { isStudentHomework, needsGivens } from '../lesson/control/sceneDisplayRules';
 import { isPlainExercise } from './exerciseRounds';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
@@ -44,12 +43,6 @@ function getGivens(run: SceneDryRun): readonly string[] {
   return givens;
 }
 
-/** Placeholders are measured over their own scene, so notes that have them do not carry over. */
-function findStepNotes({ loaded, at }: ActiveLesson): string {
-  const { notes = '' } = loaded.scenes[at]?.continued?.[0] ?? {};
-  return findPlaceholderNames(notes).length === 0 ? notes : '';
-}
-
 export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
@@ -76,6 +69,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
       ...common,
       title: branch?.title ?? name ?? algorithm,
       scenes: [],
+      sections: [],
       at: 0,
       notes: branch === null ? notes : `${branch.origin}\n${branch.warning}`,
       fullText: about.split('\n').filter(Boolean),
@@ -86,8 +80,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   const { loaded, at, run } = active;
   const { title, scenes } = loaded.lesson;
   const {
-    // The notes of a run's first scene stay up during its steps.
-    notes = isStudentHomework(active) ? '' : findStepNotes(active),
+    notes = '',
     say = '',
     rules = [],
     ask,
@@ -99,6 +92,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     title,
     at,
     scenes: scenes.map((scene) => scene.title),
+    sections: listSections(scenes),
     notes: fill(notes),
     fullText: [fill(say), ...rules, ...(run && needsGivens(active) ? getGivens(run) : [])].filter(
       Boolean,

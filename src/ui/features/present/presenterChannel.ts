@@ -2,6 +2,7 @@
  * The protocol between the two presentation windows. The audience window sends notes, and the
  * presenter's window sends requests.
  */
+import type { LessonSection } from '../lesson/control/lessonSections';
 import type { ClickerAction } from './clickerKeys';
 import type { PresentationPanelId } from './presentationDetailPanels';
 import type { PresentationStep } from './nextPresentationStep';
@@ -14,6 +15,7 @@ export interface PresenterNotes {
   readonly title: string;
   /** The titles of the lesson's scenes. Empty if a single run is presented instead of a lesson. */
   readonly scenes: readonly string[];
+  readonly sections: readonly LessonSection[];
   /** Index of the current scene. Equals the number of scenes at the end of the lesson. */
   readonly at: number;
   readonly notes: string;
