@@ -105,6 +105,14 @@ describe('initial.terms and initial.votedFor', () => {
     expect(await readDisks({ algorithm: 'raft', initial }, 'votedFor')).toEqual(['n2', 'n2', null]);
   });
 
+  it.each([
+    [{}, null],
+    [{ votedFor: { n3: 'n1' } }, 'n1'],
+  ])('derives no vote for a leader that ran with an older log, given %j', async (more, vote) => {
+    const initial = { leader: 'n1', logs: { n1: [1, 3], n2: [1], n3: [1, 2] }, ...more };
+    expect(await readDisks({ algorithm: 'raft', initial }, 'votedFor')).toEqual(['n1', 'n1', vote]);
+  });
+
   it('sets the promised ballots of Multi-Paxos', async () => {
     const document = {
       algorithm: 'paxos',

@@ -16,6 +16,8 @@ import { getMajoritySize } from '../../shared/quorum';
 import { getFollowerRole, getInitialMembers, isMember } from './configuration';
 import type { ClusterEnv } from './configuration';
 import { initLeaderState } from './leader';
+import { isMoreUpToDate, takeBefore } from './log';
+import type { Terms } from './log';
 import { broadcastHeartbeat } from './replication';
 import { setKnownLeader } from './roles';
 import { randomizeTickPhase, resetElectionTimer, startTimer } from './timers';
@@ -28,6 +30,8 @@ export function onInitialState(s: RaftState, initial: InitialState, ctx: Ctx): v
   const terms = getOwnProperty(initial.logs, ctx.self) ?? [];
   s.stable.log = appendToList(emptyList(), ...terms.map((term) => ({ term, command: null })));
   Object.assign(s.stable, getInitialTermAndVote(initial, ctx, ctx.self));
+  if (hasRefusedLeader(initial, ctx) && s.stable.votedFor === initial.leader)
+    s.stable.votedFor = null;
   // Only the members in the leader's term know the leader.
   const knowsLeader =
     isMember(s.members, ctx.self) && s.stable.currentTerm === getElectedTerm(initial, ctx);
@@ -46,6 +50,22 @@ export function onInitialState(s: RaftState, initial: InitialState, ctx: Ctx): v
   }
   if (leader !== null) setKnownLeader(s, leader, ctx);
   ctx.persist();
+}
+
+/**
+ * True if this server's log is ahead of the one with which the initial leader was elected (Raft §5.4.1).
+ * A stated vote stays, and so does one that a server in an earlier term could still request.
+ */
+function hasRefusedLeader(initial: InitialState, ctx: Ctx): boolean {
+  const term = getElectedTerm(initial, ctx);
+  const getEarlierLog = (node: NodeId): Terms =>
+    takeBefore(getOwnProperty(initial.logs, node) ?? [], term);
+  return (
+    initial.leader !== null &&
+    isMoreUpToDate(getEarlierLog(ctx.self), getEarlierLog(initial.leader)) &&
+    getOwnProperty(initial.votedFor ?? {}, ctx.self) === undefined &&
+    ctx.all.every((node) => (getStatedTerm(initial, node) ?? term) >= term)
+  );
 }
 
 /** Returns the initial leader's term. Without a leader, returns the highest term in any log. */

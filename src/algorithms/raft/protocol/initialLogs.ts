@@ -6,9 +6,8 @@ import { getMajoritySize } from '../../shared/quorum';
 import { getInitialMembers } from './configuration';
 import type { ClusterEnv } from './configuration';
 import { getInitialTermAndVote } from './initialCluster';
-
-/** The term of each entry. */
-type Terms = readonly number[];
+import { isMoreUpToDate, takeBefore } from './log';
+import type { Terms } from './log';
 
 interface Server {
   readonly log: Terms;
@@ -20,11 +19,6 @@ type Elections = ReadonlyMap<number, Terms>;
 
 const isPrefix = (part: Terms, whole: Terms): boolean =>
   part.every((term, at) => whole[at] === term);
-
-const takeBefore = (log: Terms, term: number): Terms => log.filter((one) => one < term);
-
-const isMoreUpToDate = (a: Terms, b: Terms): boolean =>
-  ((a.at(-1) ?? 0) - (b.at(-1) ?? 0) || a.length - b.length) > 0;
 
 /** True if a leader after `term` may have sent this log. A leader whose entries are all gone may have had any log. */
 function mayBeFromLaterLeader(

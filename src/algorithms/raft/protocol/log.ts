@@ -40,3 +40,11 @@ export function countMatchingEntries(
   while (getTermAt(log, prevIndex + 1 + count) === entries[count]?.term) count += 1;
   return count;
 }
+
+/** The term of each entry. */
+export type Terms = readonly number[];
+
+export const takeBefore = (log: Terms, term: number): Terms => log.filter((one) => one < term);
+
+export const isMoreUpToDate = (a: Terms, b: Terms): boolean =>
+  ((a.at(-1) ?? 0) - (b.at(-1) ?? 0) || a.length - b.length) > 0;
