@@ -12,11 +12,7 @@ import {
 import { formatNodes, formatNodesInSentence } from '../../session/exercises/describeExercise';
 import { countByType, formatFormulaInputs } from '../../session/exercises/exerciseAnswer';
 import { getTimeUnit, hasGivenDelays } from '../../scenario/displayUnit';
-import {
-  formatDuration,
-  formatInstant,
-  formatDefaultQuestion,
-} from '../../session/exercises/exerciseTime';
+import { formatDuration, formatInstant } from '../../session/exercises/exerciseTime';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { groupBy } from '../../lib/collections/groupBy';
@@ -335,7 +331,7 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   const task = add(addSection(article, 'Question'), 'div', { class: 'solution__question' });
   const words = add(task, 'div');
   for (const text of asked?.givens ?? [question.join(' ')]) add(words, 'p', {}, text);
-  add(words, 'p', {}, asked?.text ?? formatDefaultQuestion(solution.scenario));
+  add(words, 'p', {}, asked?.text ?? solution.prompt);
   if (solution.logsWarning !== null)
     add(add(words, 'p'), 'strong', {}, `Warning: ${solution.logsWarning}`);
   addDrawing(task, solution.questionFigure);

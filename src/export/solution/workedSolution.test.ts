@@ -134,6 +134,13 @@ describe('a worked solution', () => {
     expect(html).toContain('Entry 2 from term 2 was overwritten on servers S2 and S3.');
   });
 
+  it('poses a Textbook exercise’s own question, and otherwise the default one', async () => {
+    expect((await solve('raft/figure-8-d')).html).toContain(
+      '<p>Does the entry from term 2 survive?</p>',
+    );
+    expect((await solve(createWorstBully(3))).html).toContain('<p>Which node wins, if any?');
+  });
+
   it('escapes the scenario’s text', async () => {
     const { html } = await solve({ ...createWorstBully(3), name: '</title><b>&' });
     expect(html).toContain('<h1>&lt;/title&gt;&lt;b&gt;&amp;</h1>');

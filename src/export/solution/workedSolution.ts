@@ -49,6 +49,8 @@ export interface WorkedSolution {
   /** Names the deliberate bug, if the run has one. */
   readonly bugLabel: string;
   readonly question: readonly string[];
+  /** What is asked, after the givens in `question`. */
+  readonly prompt: string;
   readonly questionFigure: SvgDrawing;
   /** No step has a layout if the exercise is too large for pictures. */
   readonly steps: readonly (SolutionStep & { readonly layout: FigureLayout | null })[];
@@ -110,7 +112,7 @@ function applyNodeNoun(run: Session, text: string): string {
 /** The run must be computed to its end. Its playhead is left where it was. */
 export async function buildWorkedSolution(
   run: Session,
-  { algorithmName, title, citation }: ExerciseSource,
+  { algorithmName, title, citation, prompt }: ExerciseSource,
 ): Promise<SolutionResult> {
   const answer = computeExerciseAnswer(run);
   if (answer === null) {
@@ -135,6 +137,7 @@ export async function buildWorkedSolution(
       citation,
       bugLabel: formatBugLabel(run),
       question: describeExercise(run, algorithmName),
+      prompt,
       questionFigure: drawBareFigure(run),
       steps: steps.map((step) => ({
         ...step,

@@ -390,7 +390,13 @@ describe('the counts so far', () => {
 });
 
 it.each([
-  ['raft/figure-8-d', ['Entry 2 from term 2 was overwritten on servers S2 and S3.']],
+  [
+    'raft/figure-8-d',
+    [
+      'Entry 2 from term 2 was overwritten on servers S2 and S3.',
+      'An old entry is not committed until a majority also stores one from the leader’s term.',
+    ],
+  ],
   ['raft/figure-8-e', ['Every log entry survives: none was overwritten.']],
   [
     'raft/figure-7-a',

@@ -4,12 +4,15 @@ import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import { getNamedVariant, listExerciseAlgorithms } from '../../scenario/exercise/definitions';
 import { findEquivalentLibraryEntry } from '../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
+import { formatDefaultQuestion } from './exerciseTime';
 
 export interface ExerciseSource {
   /** The algorithm's display name, with its variant if it has several. */
   readonly algorithmName: string;
   readonly title: string;
   readonly citation: Citation | null;
+  /** The question that ends a Textbook scenario's description, or else the default one. */
+  readonly prompt: string;
 }
 
 /** Returns the algorithm's display name, with its variant if it has several. */
@@ -35,5 +38,6 @@ export async function findExerciseSource(
       entry?.title ??
       (/ (election|voting)$/i.test(name) ? name : `${name} election`),
     citation: entry?.citation ?? null,
+    prompt: entry?.watch.match(/[^.?]+\?$/)?.[0].trim() ?? formatDefaultQuestion(scenario),
   };
 }

@@ -24,6 +24,24 @@ function getTerm({ lastIndex, getEntry }: LogRow, index: number): number | undef
   return index > lastIndex ? undefined : getEntry(index)?.term;
 }
 
+const NOT_COMMITTED =
+  'An old entry is not committed until a majority also stores one from the leader’s term.';
+
+/** True if an entry that a majority stored gave way to an initial entry from a later term. */
+function hasLostMajorityEntry(
+  rows: readonly LogRow[],
+  logs: ReadonlyMap<string, readonly number[]>,
+): boolean {
+  const countCopies = (at: number, term: number): number =>
+    [...logs.values()].filter((log) => log[at] === term).length;
+  return rows.some((row) =>
+    logs.get(row.node)?.some((term, at) => {
+      const now = getTerm(row, at + 1) ?? term;
+      return now > term && countCopies(at, now) > 0 && countCopies(at, term) > rows.length / 2;
+    }),
+  );
+}
+
 /**
  * Compares the logs at the playhead with the scenario's. Returns no sentence unless the scenario
  * gives logs that differ, and whose entries are identified by index and term.
@@ -37,11 +55,12 @@ export function describeOverwrittenEntries(run: RunView): readonly string[] {
     describeLosses(row, logs.get(row.node) ?? []).map((text) => ({ text, node: row.node })),
   );
   if (losses.length === 0) return ['Every log entry survives: none was overwritten.'];
-  return [...groupBy(losses, ({ text }) => text)].map(
+  const sentences = [...groupBy(losses, ({ text }) => text)].map(
     ([text, group]) =>
       `${text} on ${formatNodesInSentence(
         run,
         group.map(({ node }) => node),
       )}.`,
   );
+  return hasLostMajorityEntry(grid.rows, logs) ? [...sentences, NOT_COMMITTED] : sentences;
 }

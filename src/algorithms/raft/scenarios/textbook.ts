@@ -27,7 +27,7 @@ const FIGURE_7_NODES = ['Top', 'a', 'b', 'c', 'd', 'e', 'f'];
 function createFigure7Exercise(candidate: string): ScenarioDefinition {
   return {
     title: `Raft Figure 7: can server ${candidate} win?`,
-    description: `The leader of term 8, in the top row of the figure, has crashed. Server ${candidate} times out first and needs four of the seven votes. Which servers vote for it?`,
+    description: `The leader of term 8, in the top row of the figure, has crashed. Server ${candidate} times out first and needs four of the seven votes. Which servers vote for server ${candidate}?`,
     citation: citeFigure(7),
     scenario: createExercise(FIGURE_7_NODES, createFigure7Logs(FIGURE_7_NODES), candidate),
   };
@@ -76,14 +76,14 @@ export const textbookScenarios = defineScenarios(base, {
     highlight: {
       when: 'seated',
       node: 'S5',
-      say: 'S5 wins, because its last term is 3. It overwrites the entry from term 2, which a majority had stored.',
+      say: 'S5 wins, because its last term is 3. It overwrites the entry from term 2, which a majority had stored but S1 had not committed.',
     },
     scenario: createFigure8Scenario([1, 2]),
   },
   'figure-8-e': {
     title: 'Raft Figure 8 (e): an entry from the current term',
     description:
-      'Before it crashed, S1 also copied an entry from its own term, 4, to a majority. S5 times out first. Can it still win and overwrite the entry from term 2?',
+      'Before it crashed, S1 also copied an entry from its own term, 4, to a majority. S5 times out first. Can S5 still win and overwrite the entry from term 2?',
     citation: citeFigure(8),
     highlight: {
       when: 'delivered',
