@@ -10,7 +10,7 @@ import { countNodeLabelConflicts, placeNodeLabels } from '../nodes/nodeLabelPlac
 import { getLabelSizesToTry } from '../nodes/labelSizes';
 import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
 import { computeNodeLayout, getCircleRotation } from './nodeLayout';
-import type { PartitionGapMark } from '../types';
+import type { PartitionGapMark, Point } from '../types';
 
 /**
  * Keeps nodes at least 40 px wide. The extra half pixel allows for the drawing being scaled down
@@ -113,24 +113,47 @@ function doNodesTouch({ positions, nodeRadius }: NodeLayout): boolean {
 }
 
 /**
- * Builds lines from the circle's center that separate the sides of a network partition. Returns
+ * Builds lines from a common corner that separate the sides of a network partition. Returns
  * null if the nodes on one side are not all adjacent.
  */
 function buildGapBetweenNeighbors(
   topology: NodeLayoutTopology,
-  { groupOf, center, radius, nodeRadius, table }: NodeLayout,
+  plan: NodeLayout,
   width: number,
 ): PartitionGapMark | null {
   const { main } = topology;
+  const { groupOf, center, radius, nodeRadius, table } = plan;
   const groups = main.map((id) => groupOf.get(id));
   const indexes = [...groups.keys()];
   const members = [...new Set(groups)].map((group) => indexes.filter((at) => groups[at] === group));
   if (!arePartitionGroupsContiguous(members, main.length)) return null;
+  const corner = findGapCorner(topology, plan, members, width);
   const lines = indexes
     .filter((at) => groups[at] !== groups[(at + 1) % main.length])
     .map((at) => {
       const angle = getUnpartitionedNodeAngle(at + 0.5, main.length) + getCircleRotation(topology);
-      return [center, getPointOnEllipse(center, radius + nodeRadius, angle, table.wide)] as const;
+      return [corner, getPointOnEllipse(center, radius + nodeRadius, angle, table.wide)] as const;
     });
-  return { lines, center, width };
+  return { lines, center: corner, width };
+}
+
+/**
+ * Moves the corner from the center toward the smaller of two sides, if there is room, so that no
+ * link within the larger side crosses the gap.
+ */
+function findGapCorner(
+  topology: NodeLayoutTopology,
+  { center, radius, clearance, table }: NodeLayout,
+  sides: readonly (readonly number[])[],
+  width: number,
+): Point {
+  const count = topology.main.length;
+  const [smaller = []] = sides.toSorted((a, b) => a.length - b.length);
+  const getChordDistance = (steps: number): number => radius * Math.cos((Math.PI * steps) / count);
+  const shift = getChordDistance(smaller.length + 1) + width;
+  const room = getChordDistance(smaller.length - 1) - clearance - width / 2;
+  if (sides.length !== 2 || shift <= 0 || shift > room) return center;
+  const last = smaller.find((at) => !smaller.includes((at + 1) % count)) ?? 0;
+  const angle = getUnpartitionedNodeAngle(last - (smaller.length - 1) / 2, count);
+  return getPointOnEllipse(center, shift, angle + getCircleRotation(topology), table.wide);
 }

@@ -6,7 +6,7 @@
  */
 import { expect, it } from 'vitest';
 import { loadBuiltInLesson, loadLessonCatalog } from '../../../../lessons/lessonCatalog';
-import { distance, isBoxWithinBounds } from '../../../../drawing/geometry';
+import { distance, findSegmentIntersection, isBoxWithinBounds } from '../../../../drawing/geometry';
 import { getNodeIdFontPx } from '../../../../drawing/layout/nodeSizes';
 import { getSceneBoundingBoxes } from '../../../../drawing/testing/boundingBoxes';
 import { findLayoutProblems } from '../../../../drawing/testing/findLayoutProblems';
@@ -85,4 +85,16 @@ it('names one message of a broadcast that has no room for more names', async () 
   const scenes = (await loadBuiltInLesson('successor-watch')).scenes.map(playLessonScene);
   const [, end] = scenes.find(({ scene }) => scene.title === 'The watcher takes over')!.moments;
   expect(end!.draw('phone').messages.map(({ text }) => text)).toContain('LEADER');
+});
+
+it('keeps the gap around an isolated node off the link between its neighbors', async () => {
+  const scenes = (await loadBuiltInLesson('raft')).scenes.map(playLessonScene);
+  const rejoining = scenes.find(({ scene }) => scene.title === 'Rejoining with a higher term')!;
+  for (const screen of ['phone', 'laptop'] as const) {
+    const { nodes, partitionGap } = rejoining.moments[0]!.draw(screen);
+    const crossings = partitionGap?.lines.map(([a, b]) =>
+      findSegmentIntersection(nodes[0]!, nodes[3]!, a, b),
+    );
+    expect(crossings, screen).toEqual([null, null]);
+  }
 });
