@@ -143,7 +143,6 @@ function TopicRow({
             aria-label={t('learn.activity', { kind: more, title: lesson.title })}
             icon={ChevronDown}
             iconSize={16}
-            tip={more}
             expanded={showsAll}
             onPress={() => setShowsAll(!showsAll)}
           >
