@@ -13,6 +13,7 @@ export type StorageKey =
   | 'work'
   | 'kept'
   | 'lessons'
+  | 'practice'
   | 'latestActivity'
   | 'name'
   | 'courseSite'

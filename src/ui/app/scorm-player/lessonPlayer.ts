@@ -14,6 +14,7 @@ import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer
 interface Progress
   extends
     Pick<ActiveLesson, 'at' | 'tried' | 'responses'>,
+    Pick<LessonInstance, 'misses'>,
     Required<Pick<LessonInstance, 'earlierResults'>> {
   readonly key: string;
   /** The indexes of the scenes whose task was solved. */
@@ -90,7 +91,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
       at,
       phase,
       responses,
-      instance: { key, earlierResults = [] },
+      instance: { key, earlierResults = [], misses = {} },
     } = active;
     ({ lesson } = active.loaded);
     // Starting the lesson again must not give a second try that the lecturer has not allowed.
@@ -104,6 +105,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
       at,
       tried,
       earlierResults,
+      ...(purpose === 'practice' && { misses }),
       responses,
       solved,
       furthest: Math.max(progress.furthest, at),
@@ -117,10 +119,10 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
   return {
     title,
     open: () => {
-      const { key, earlierResults, responses, at, tried } = progress;
+      const { key, earlierResults, misses = {}, responses, at, tried } = progress;
       return openLessonInstance(
         app,
-        { template, purpose, key, earlierResults },
+        { template, purpose, key, earlierResults, misses },
         { id: `file ${title}`, at, tried, responses },
       );
     },

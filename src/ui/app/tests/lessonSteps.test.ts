@@ -11,8 +11,12 @@ import {
   restartLesson,
   retryScene,
 } from '../../features/lesson/control/lessonController';
-import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
-import { answerQuestion } from '../../features/lesson/control/sceneAnswers';
+import {
+  openAnotherInstance,
+  openLessonInstance,
+} from '../../features/lesson/control/openLessonInstance';
+import { savePracticeProgress } from '../../features/lesson/control/practiceProgress';
+import { answerQuestion, findMiss } from '../../features/lesson/control/sceneAnswers';
 import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 import { runClickerAction } from '../../features/present/runClickerAction';
@@ -156,12 +160,33 @@ it('gives practice a second try that does not count, unless there are two option
   await openLessonInstance(tab.app, instance, { id: 'topic', at: 0 });
   await goToSceneTitled(tab, 'Three');
   await answerQuestion(tab.app, WRONG);
-  expect(getLesson(tab)).toMatchObject({ miss: WRONG, response: null, revealed: false });
+  expect(getLesson(tab)).toMatchObject({ response: null, revealed: false });
+  expect(findMiss(getLesson(tab))).toEqual(WRONG);
   await answerQuestion(tab.app, computeCorrectResponse(getLesson(tab).run!)!);
   expect(getLesson(tab)).toMatchObject({ revealed: true, tried: { 4: false } });
   await goToSceneTitled(tab, 'Two');
   await answerQuestion(tab.app, WRONG);
   expect(getLesson(tab)).toMatchObject({ response: WRONG, revealed: true });
+});
+
+it('keeps a wrong first answer in another scene, after a reload and in a new tab', async () => {
+  const url = '#practice=raft&instance=627073';
+  const miss = { type: 'nodes', value: ['S4'] } as const;
+  let tab = await openTab(url);
+  await answerQuestion(tab.app, miss);
+  await goToSceneTitled(tab, 'The result');
+  expect(findMiss(getLesson(tab))).toBeUndefined();
+  await goToSceneTitled(tab, 'Votes');
+  savePracticeProgress(tab.app, getLesson(tab));
+  tab = await tab.load();
+  expect(findMiss(getLesson(tab))).toEqual(miss);
+  tab.close();
+  tab = await openTab(url);
+  expect(findMiss(getLesson(tab))).toEqual(miss);
+  await Promise.all([openAnotherInstance(tab.app), settle()]);
+  expect(getLesson(tab).instance?.misses).toEqual({});
+  await tab.goTo('#practice=raft&instance=1');
+  expect(getLesson(tab).tried).toEqual({});
 });
 
 it('keeps the answers that an LMS saved in 0.3 with their scenes, and moves them only once', async () => {

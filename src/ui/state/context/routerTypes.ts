@@ -21,7 +21,7 @@ export interface HistoryEntry {
   /** The title of the lesson. */
   readonly lesson?: string;
   readonly practice?: Pick<ActiveLesson, 'at' | 'tried' | 'responses'> &
-    Pick<LessonInstance, 'earlierResults'>;
+    Pick<LessonInstance, 'earlierResults' | 'misses'>;
 }
 
 export interface Router<App> {

@@ -33,6 +33,9 @@ export interface LessonProgress {
   readonly responses?: SceneResponses;
   /** The key of the instance, if the lesson has variants. */
   readonly key?: string;
+  /** Only practice has these two. See `LessonInstance`. */
+  readonly misses?: SceneResponses;
+  readonly earlierResults?: readonly boolean[];
 }
 
 const MAX_LESSONS = 60;
@@ -89,6 +92,8 @@ function isLessonProgress(value: unknown): value is LessonProgress {
     of,
     tried = {},
     responses = {},
+    misses = {},
+    earlierResults = [],
     key = '',
   } = value as Readonly<Record<string, unknown>>;
   return (
@@ -98,7 +103,9 @@ function isLessonProgress(value: unknown): value is LessonProgress {
     isCount(of) &&
     at <= of &&
     isRecordOf(tried, (right) => typeof right === 'boolean') &&
-    isRecordOf(responses, isResponse)
+    isRecordOf(responses, isResponse) &&
+    isRecordOf(misses, isResponse) &&
+    Array.isArray(earlierResults)
   );
 }
 

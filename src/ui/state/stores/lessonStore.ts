@@ -27,6 +27,8 @@ export interface LessonInstance {
   readonly purpose: 'lesson' | 'practice' | 'homework' | 'preview';
   /** Whether the first answer was correct, for each question of the earlier practice instances. */
   readonly earlierResults?: readonly boolean[];
+  /** The wrong first answers to the practice questions that are open for a second try. */
+  readonly misses?: SceneResponses;
 }
 
 export interface ActiveLesson {
@@ -76,8 +78,6 @@ export interface ActiveLesson {
   readonly tried: FirstAnswerCorrectness;
   /** A scene shows its answer when it reopens. */
   readonly responses: SceneResponses;
-  /** The wrong first answer to a practice question, which is open for a second try. */
-  readonly miss?: QuestionResponse;
   /**
    * If the learner is reviewing the explanation of an answer, the index of the lesson scene with
    * that question. Otherwise null.

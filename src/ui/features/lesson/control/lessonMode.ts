@@ -1,6 +1,5 @@
 /** What a lesson owns while it is the current mode: its page, its URL and its state. */
 import type { LoadedLesson } from '../../../../lessons';
-import { getRouteUrl, parseRoute } from '../../../lib/route';
 import type { App } from '../../../state/context/appContext';
 import type { LessonMode } from '../../../state/modes/modeTransitions';
 import { isLessonMode } from '../../../state/modes/modeTransitions';
@@ -47,20 +46,6 @@ export function enterLessonMode(
         way: { key: 'lesson.return', go },
       });
   });
-}
-
-/**
- * Writes the instance to the URL, and the progress to its history entry. A reload or the browser's
- * Back button then resumes, while anyone who follows the link starts with blank questions.
- */
-export function savePracticeProgress(
-  { router }: App,
-  { id, instance, at, tried, responses }: ActiveLesson,
-): void {
-  if (parseRoute(window.location).kind !== 'practice') return;
-  const { key, earlierResults = [] } = instance ?? {};
-  const url = getRouteUrl({ kind: 'practice', id, instance: key ?? undefined });
-  router.writeUrl('replace', url, { practice: { at, tried, earlierResults, responses } });
 }
 
 /** Closes the lesson, and shows the list of its page. */

@@ -17,6 +17,7 @@ import { isNotFoundResponse } from '../../../lib/offline/hostedFileCache';
 import { loadCatalogLesson, loadLecture, loadParsedLesson } from './openCatalogOrFileLesson';
 import { loadLessonInstance } from './openLessonInstance';
 import { setLessonLocation } from './lessonMode';
+import { findPracticeProgress } from './practiceProgress';
 import { repairLessonPath } from '../../../../scenario/links/repairLink';
 import type { Commit } from '../../../state/context/routerTypes';
 import type { LessonRoute } from '../../../lib/route';
@@ -96,13 +97,15 @@ async function loadPractice(
   url: string,
   key = generateSeed(),
 ): Promise<Commit> {
-  const { at, tried, responses, ...answers } = app.router.readEntry().practice ?? {
-    at: 0,
-    tried: {},
-    responses: {},
-  };
+  const {
+    at = 0,
+    tried = {},
+    responses = {},
+    earlierResults = [],
+    misses = {},
+  } = findPracticeProgress(app, id, key);
   const template = await loadPracticeTemplate(id);
-  const instance = { template, key, purpose: 'practice', ...answers } as const;
+  const instance = { template, key, purpose: 'practice', earlierResults, misses } as const;
   const commit = await loadLessonInstance(app, instance, { id, at, tried, responses });
   return () => {
     setLessonLocation(template, { url });

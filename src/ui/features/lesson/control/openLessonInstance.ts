@@ -92,7 +92,7 @@ export async function openAnotherInstance(app: App): Promise<void> {
   const instance = { ...active.instance, key: generateSeed() };
   if (isPractice(active)) {
     const earlierResults = listPracticeResults(active);
-    await openLessonInstance(app, { ...instance, earlierResults }, { id, at: 0 });
+    await openLessonInstance(app, { ...instance, earlierResults, misses: {} }, { id, at: 0 });
   } else {
     const responses = Object.fromEntries(
       Object.entries(active.responses).filter(

@@ -3,6 +3,7 @@ import type { QuestionResponse } from '../../../../lessons';
 import { computeCorrectResponse, getQuestionType, isCorrectResponse } from '../../../../lessons';
 import type { App } from '../../../state/context/appContext';
 import { pageStore } from '../../../state/stores/globalUiStore';
+import type { SceneResponses } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import { saveProgress } from './saveProgress';
@@ -23,6 +24,10 @@ export function findEarlierResponse({
   return response.type === 'choice' && !ask.options?.[response.value] ? null : response;
 }
 
+/** Returns the wrong first answer, if the question is open for a second try. */
+export const findMiss = ({ instance, tried, at }: ActiveLesson): QuestionResponse | undefined =>
+  at in tried ? instance?.misses?.[at] : undefined;
+
 /**
  * Records an answer and plays the scene from the question, discarding any changes made to the run
  * in the meantime. An exercise sheet shows the feedback at once, and plays only on request.
@@ -42,10 +47,16 @@ export async function answerQuestion(app: App, response: QuestionResponse): Prom
     !(active.at in active.tried) &&
     run.scene.scene.ask?.options?.length !== 2;
   const responses = { ...active.responses, [active.at]: response };
+  const { [active.at]: _, ...otherMisses } = active.instance?.misses ?? {};
+  const withMisses = (misses: SceneResponses): ActiveLesson => ({
+    ...active,
+    tried,
+    instance: active.instance && { ...active.instance, misses },
+  });
   const answered =
     hasSecondTry && !isCorrect
-      ? { ...active, tried, miss: response }
-      : { ...active, tried, responses, response, revealed: true };
+      ? withMisses({ ...otherMisses, [active.at]: response })
+      : { ...withMisses(otherMisses), responses, response, revealed: true };
   saveProgress(answered, active.questionIndex ?? active.at);
   app.stores.lesson.setState({ active: answered });
   if (answered.response !== null && !usesExerciseSheet(answered)) await playPastQuestion(app);

@@ -23,7 +23,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { LessonLoading } from './LessonLoading';
 import { LessonHeader } from './LessonHeader';
 import { AnotherOneButton, PracticeStatus } from './PracticeControls';
-import { savePracticeProgress } from '../control/lessonMode';
+import { savePracticeProgress } from '../control/practiceProgress';
 import type { AttemptProps } from './RetryButton';
 import { RetryButton } from './RetryButton';
 import { useAttemptReport } from './useAttemptReport';

@@ -11,7 +11,12 @@ import type { AnswerOption, QuestionResponse } from '../../../../lessons';
 import { computeCorrectResponse, isCorrectResponse } from '../../../../lessons';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import { answerQuestion, playPastQuestion, setAnswerRevealed } from '../control/sceneAnswers';
+import {
+  answerQuestion,
+  findMiss,
+  playPastQuestion,
+  setAnswerRevealed,
+} from '../control/sceneAnswers';
 import { goToLessonScene } from '../control/lessonController';
 import { seekToAnswer } from '../../../state/actions/exerciseActions';
 import { pageStore } from '../../../state/stores/globalUiStore';
@@ -29,7 +34,8 @@ import { useKeptState } from '../../../lib/useKeptState';
 export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { phase, response, revealed, miss } = activeLesson;
+  const { phase, response, revealed } = activeLesson;
+  const miss = findMiss(activeLesson);
   const isOpen = phase === 'stands' && response === null;
   const isChecked = response !== null && usesExerciseSheet(activeLesson);
   const clue = miss && describeMethod(run);
@@ -125,6 +131,9 @@ function ExerciseFollowUps({ activeLesson, run }: Pick<Props, 'activeLesson' | '
   );
 }
 
+const keepComparisonsTogether = (text: string): string =>
+  text.replace(/ ([<>]) /g, '\u00A0$1\u00A0');
+
 const ANSWER_FORM_ID = 'lesson-answer';
 
 /** Submits the answer form, from inside or outside it. */
@@ -142,7 +151,7 @@ const draftAnswers = new WeakMap<object, QuestionResponse | null>();
 function AnswerForm({ activeLesson, run, ask }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const [value, setValue] = useKeptState(draftAnswers, run, null);
+  const [value, setValue] = useKeptState(draftAnswers, run, findMiss(activeLesson) ?? null);
   const [isMissing, setMissing] = useState(false);
   return (
     <form
@@ -267,7 +276,7 @@ function Explanation({ answer, at, isCorrect = false }: ExplanationProps): React
         <ul className="lesson__steps">
           {steps.map((step) => (
             <li dir="auto" key={step}>
-              {step}
+              {keepComparisonsTogether(step)}
             </li>
           ))}
         </ul>

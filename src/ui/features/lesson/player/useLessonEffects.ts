@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { useLessonLayout } from '../../../state/context/lessonLayout';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { findMiss } from '../control/sceneAnswers';
 import { updateLessonProgress } from '../control/sceneProgress';
 
 /** Notifies the lesson controller of every change to the run. */
@@ -15,7 +16,9 @@ export function useLessonProgress(): void {
 }
 
 /** Focuses the next control to use, unless the user is working outside the lesson. */
-export function useFocusOnNext({ at, phase, response, miss, isNarrated, run }: ActiveLesson) {
+export function useFocusOnNext(activeLesson: ActiveLesson) {
+  const { at, phase, response, isNarrated, run } = activeLesson;
+  const miss = findMiss(activeLesson);
   const isStep = isNarrated && run?.scene.scene.continues;
   const root = useRef<HTMLDivElement>(null);
   const layout = useLessonLayout();

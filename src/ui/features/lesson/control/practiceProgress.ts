@@ -1,0 +1,45 @@
+/** Keeps the answers to practice instances, so that a reload, Back or the instance's URL resumes it. */
+import { readLocalStorage, writeLocalStorage } from '../../../lib/browserStorage';
+import { getRouteUrl, parseRoute } from '../../../lib/route';
+import type { App } from '../../../state/context/appContext';
+import type { LessonProgress } from '../../../state/stores/lessonProgress';
+import { parseLessonProgress } from '../../../state/stores/lessonProgress';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+
+const MAX_INSTANCES = 30;
+
+const readStored = (): readonly LessonProgress[] =>
+  parseLessonProgress(readLocalStorage('practice'));
+
+const getInstanceId = (topic: string, key: string): string => `${topic} ${key}`;
+
+/** The history entry has the tally of an unanswered instance, and also works if storage is blocked. */
+export function findPracticeProgress(
+  { router }: App,
+  topic: string,
+  key: string,
+): Partial<LessonProgress> {
+  return (
+    readStored().find(({ id }) => id === getInstanceId(topic, key)) ??
+    router.readEntry().practice ??
+    {}
+  );
+}
+
+/** The URL gets only the instance, so that anyone else who follows it starts with blank questions. */
+export function savePracticeProgress(
+  { router }: App,
+  { id: topic, instance, loaded, at, tried, responses }: ActiveLesson,
+): void {
+  const { key = null, earlierResults = [], misses = {} } = instance ?? {};
+  if (key === null || parseRoute(window.location).kind !== 'practice') return;
+  const practice = { at, tried, earlierResults, responses, misses };
+  router.writeUrl('replace', getRouteUrl({ kind: 'practice', id: topic, instance: key }), {
+    practice,
+  });
+  if (Object.keys(tried).length === 0) return;
+  const id = getInstanceId(topic, key);
+  const others = readStored().filter((one) => one.id !== id);
+  const all = [...others, { ...practice, id, of: loaded.scenes.length }];
+  writeLocalStorage('practice', JSON.stringify(all.slice(-MAX_INSTANCES)));
+}
