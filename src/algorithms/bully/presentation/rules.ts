@@ -191,7 +191,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  start pingWait unless it is already running',
     ],
     caption:
-      '{{node, Node}} sends PING to its coordinator, {{leader, node}}. If no PONG arrives within {{pingMs, duration}}, it will suspect a crash.',
+      '{{node, Node}} sends PING to its coordinator, {{leader, node}}. It suspects a crash once a PING has gone unanswered for {{pingMs, duration}}.',
   }),
   SU1: {
     ...DETECT,
