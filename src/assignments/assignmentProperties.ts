@@ -183,7 +183,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (!isNewLeader || leader === null) return null;
         if (leader === node) wins.set(`${node} ${term}`, true);
         if (isStart(step) || wins.get(`${leader} ${term}`)) return null;
-        return `${formatNode(node)} named ${formatNode(leader)} as its leader in term ${term}, which ${formatNode(leader)} had not won`;
+        return `${formatNode(node)} named ${formatNode(leader)} as its leader in term ${term}, but ${formatNode(leader)} had not named itself the leader in that term`;
       };
     },
   },

@@ -89,6 +89,24 @@ it('points to where a leader steps down, not to its heartbeat timer that runs ou
   });
 });
 
+it.each([
+  ['only the followers set', /self\.leader = self\.id/g],
+  ['no node sets', /self\.leader = (self\.id|sender)/g],
+])('points to the change of role if %s `leader`', async (_, assignment) => {
+  const program = PYTHON_EXAMPLES['raft-election'].replaceAll(assignment, 'pass');
+  expect(await explain('raft-election', 'Initial election', program)).toMatchObject({
+    patterns: ['leaderNotSet'],
+    text: expect.stringContaining('did not set `self.leader` to its own ID'),
+    code: expect.stringContaining('self.role = Role.LEADER'),
+  });
+});
+
+it('points to the only heartbeat of a leader that sets no timer', async () => {
+  const program = edit(RAFT, ["node.setTimer('heartbeat', 50);", '']);
+  const { code } = await explain('raft-election', 'Initial election', program);
+  expect(code).toContain("node.broadcast('Heartbeat'");
+});
+
 it('says that a heartbeat timer fired once, and calls no handler a bug', async () => {
   const handler = "heartbeat(state, node) { node.broadcast('COORDINATOR'); }";
   const program = edit(BULLY, ['heartbeat: announce', handler]);

@@ -26,7 +26,13 @@ import {
 } from './timerPatterns';
 import { translateToPython } from './translateToPython';
 import type { Conclusion, Explanation, Failure, FinalNodeState } from './types';
-import { findDoubleVote, findKeptLeadership, findLostTerm, findRivalClaim } from './votePatterns';
+import {
+  findDoubleVote,
+  findKeptLeadership,
+  findLostTerm,
+  findRivalClaim,
+  findUnsetLeader,
+} from './votePatterns';
 
 const MAX_CONCLUSIONS = 3;
 /** The stuck nodes whose last steps are listed. */
@@ -59,6 +65,8 @@ const findLastChoice = (call: HandlerCall | null | undefined): HandlerCall[] => 
 };
 
 function diagnoseStep(run: RecordedRun, call: HandlerCall): Diagnosis {
+  const unset = findUnsetLeader(run.latest.get(call.leader ?? ''));
+  if (unset) return { roots: [call], findings: [unset] };
   const rival = findRivalClaim(run, call);
   const decisions = rival === null ? [call] : [call, rival];
   const kept = findKeptLeadership(call) ?? (rival && findKeptLeadership(rival));
@@ -87,6 +95,9 @@ function diagnoseDeadline(run: RecordedRun): Diagnosis {
   const winner = findWinner(run);
   const stall = findStall(run, winner);
   const { leader, wrong, members, recent } = stall;
+  const finalCalls = [...new Set([...wrong, ...members])].slice(0, MAX_FINAL_STATES);
+  const unset = members.map(findUnsetLeader).find(Boolean);
+  if (unset) return { roots: [], findings: [unset], finalCalls };
   const stuck = wrong.slice(0, leader === null ? MAX_STUCK_NODES : 1);
   const timeout = recent.findLast(
     (one) => one.fired !== null && one.changesLeader && one.previous?.leader,
@@ -103,7 +114,7 @@ function diagnoseDeadline(run: RecordedRun): Diagnosis {
       ? []
       : [...stuck, ...choices],
     findings,
-    finalCalls: [...new Set([...wrong, ...members])].slice(0, MAX_FINAL_STATES),
+    finalCalls,
   };
 }
 

@@ -106,6 +106,10 @@ export class HandlerCall {
     return this.observed?.result.term ?? null;
   }
 
+  get role(): string | null {
+    return this.observed?.result.role ?? null;
+  }
+
   get leads(): boolean {
     return this.leader === this.node;
   }

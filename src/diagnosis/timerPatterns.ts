@@ -107,7 +107,9 @@ function findMissingHeartbeat(run: RecordedRun, call: HandlerCall, leader: NodeI
       (one) => one.changesLeader || one.previous?.runningTimers.length !== 0,
     ) as HandlerCall;
     const text = clause`Heartbeats stopped: ${silence}. It had no timer running after ${decisive}. ${timeout}`;
-    return { pattern: 'heartbeatsStopped', decisive, clause: text };
+    // The missing timer belongs beside the line that sent the last heartbeat.
+    const subject = { effect: sent.message.type };
+    return { pattern: 'heartbeatsStopped', decisive, subject, clause: text };
   }
   // No heartbeat interval is short enough for a timeout that was forced early.
   if (call.trigger.kind === 'timer' && call.trigger.lateUs < 0) return null;

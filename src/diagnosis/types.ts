@@ -83,6 +83,7 @@ export type PatternId =
   | 'votedTwice'
   | 'sharedSupporter'
   | 'keptLeadership'
+  | 'leaderNotSet'
   | 'staleMessage'
   | 'countedRefusal'
   | 'countedTwice'

@@ -1,4 +1,4 @@
-/** Patterns behind two leaders in one term, and behind a term or a vote that a restart lost. */
+/** Patterns behind a wrong or missing claim to lead a term, and behind a term or a vote that a restart lost. */
 import { VALUE_TAGS, readTaggedValue } from '../lib/programs/programValues';
 import type { NodeId } from '../engine/protocol';
 import { readAnswer } from '../programs/programPresentation';
@@ -187,6 +187,19 @@ export function findKeptLeadership(claim: HandlerCall): Finding | null {
     subject: { variable: 'term' },
     decisive: claim,
     clause: clause`${nameNode(claim)} became the leader in ${win}. It entered term ${claim.term ?? 0} in ${claim}, but \`state.leader\` still held its own ID.`,
+  };
+}
+
+/** `last` is a node's latest call. Without terms, as on a ring, a winner may rightly name itself later. */
+export function findUnsetLeader(last: HandlerCall | undefined): Finding | null {
+  if (last?.role !== 'leader' || last.term === null) return null;
+  const win = last.findLast((one) => one.leads || one.isStart || one.previous?.role !== 'leader');
+  if (!win || win.leads || win.isStart) return null;
+  return {
+    pattern: 'leaderNotSet',
+    subject: { variable: 'role' },
+    decisive: win,
+    clause: clause`${nameNode(win)} changed its role to leader in ${win}, but did not set \`state.leader\` to its own ID. The role alone does not make a node the leader.`,
   };
 }
 

@@ -19,6 +19,11 @@ export const RAFT_BUGS: readonly (readonly [
 ])[] = [
   ['no timer after a reply deposes the leader', ...IDLE, edit(RAFT, [REARM, ''])],
   [
+    'no timer after a late refusal deposes a leader whose heartbeats get no reply',
+    ...IDLE,
+    edit(RAFT, [REARM, ''], [" node.send(from, 'Vote', { term: state.term, granted: false })", '']),
+  ],
+  [
     'no timer after a request deposes the leader',
     ...IDLE,
     edit(
