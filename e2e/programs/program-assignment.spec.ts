@@ -115,6 +115,13 @@ test(
     await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
     await expect(editor.handlerLines).toContainText(['init:', 'onStart(state']);
 
+    await page.setViewportSize({ width: 1366, height: 500 });
+    const second = page.locator('.tests__name').nth(1);
+    await second.evaluate((name) => name.scrollIntoView());
+    await second.click();
+    await expect(second).toHaveAttribute('aria-expanded', 'true');
+    await expect(second).toBeInViewport({ ratio: 0.9 });
+
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(conclave.stage).toBeHidden();
     await editor.showFailedRun('Three nodes');
@@ -164,6 +171,9 @@ test('the echo election passes on a graph, and keeps its results', FULL, async (
   await page.reload();
   await editor.openTab('Tests');
   await expect(editor.testSummary).toHaveText('All 12 tests passed');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download my program' }).click();
+  expect((await download).suggestedFilename()).toBe('echo-election.js');
   await editor.solutions.click();
   await expect(editor.testSummary).toHaveText('Not tested yet');
   await page.getByRole('button', { name: 'Back to my code' }).click();
@@ -176,6 +186,13 @@ test(
   async ({ page }) => {
     const editor = new ProgramEditorPage(page);
     await editor.openAssignment('raft-election');
+    await page.setViewportSize({ width: 1366, height: 768 });
+    // Headless Chromium hides scrollbars, so a border takes their width.
+    await editor.runPane.evaluate((pane) => (pane.style.borderRight = '17px solid'));
+    await expect(editor.runPane.locator('.transport')).toBeVisible();
+    await expect
+      .poll(() => editor.runPane.evaluate((pane) => pane.scrollHeight - pane.clientHeight))
+      .toBe(0);
     await page.getByText('The rules from the lesson').click();
     await expect(page.getByText('On election timeout:')).toBeVisible();
     await editor.openTab('Tutorial');

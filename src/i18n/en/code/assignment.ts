@@ -18,6 +18,9 @@ export const assignmentTexts = {
   'assignment.fileFailed': 'The assignment could not be opened.',
   'assignment.fileWarnings': 'This assignment file may have a mistake.',
   'assignment.unknown': "Unknown assignment '{{id}}'. The built-in assignments are {{ids}}.",
+  'assignment.handIn':
+    'To hand in this lab, download your program and submit the file where your lecturer asks.',
+  'assignment.download': 'Download my program',
   'assignment.link': 'Link to this assignment:',
   'assignment.restart': 'Start again from the starter code',
   'assignment.isStarter': 'The editor already shows the starter code.',

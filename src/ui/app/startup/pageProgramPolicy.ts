@@ -8,6 +8,7 @@ import { approveProgram, isProgramApproved } from '../../state/programs/approved
 import { loadInterpreter, tryProgram } from '../../state/programs/tryProgram';
 import { askForConsent } from './ConsentDialog';
 import type { App } from '../../state/context/appContext';
+import './programStarting.css';
 
 /** A comparison or a lesson loads several runs at once, often of the same program, so questions are queued. */
 let lastQuestion: Promise<unknown> = Promise.resolve();
@@ -30,7 +31,8 @@ function showProgressOnBlankPage(): void {
   const root = document.getElementById('root');
   if (root === null || root.hasChildNodes()) return;
   const progress = root.appendChild(document.createElement('p'));
-  progress.className = 'panel__loading';
+  progress.className = 'program-starting';
+  progress.setAttribute('role', 'status');
   progress.textContent = i18next.t('consent.starting');
 }
 

@@ -24,6 +24,7 @@ import type { AssignmentChoice } from '../drafts/assignmentStore';
 import { chooseAssignment, fileProblemsStore, switchAssignment } from '../actions/chooseAssignment';
 import { draftStore, getDraftLanguage } from '../drafts/draftStore';
 import { LinkReach } from '../../../features/share/LinkReach';
+import { HandIn } from './HandIn';
 import { labRules } from './labRules.precomputed';
 import '../../../features/syllabus/nextActivities.css';
 
@@ -68,6 +69,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
         </details>
       )}
       <Markdown text={translateApiNames(choice.assignment.description, getDraftLanguage(draft))} />
+      <HandIn />
       {ASSIGNMENT_IDS.includes(choice.key) && (
         <>
           <p>

@@ -1,6 +1,8 @@
 /** One test with its result. Choosing it shows its details, and opens its run if it has failed. */
 import { Check, Circle, Hourglass, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { AssignmentTest, TestFailure } from '../../../../assignments/types';
@@ -79,13 +81,17 @@ export function TestRow({ test, index, status, run }: Props): ReactNode {
   const notes = [result?.passed ? result.explored : undefined, ...(result?.notes ?? [])];
   const isCutShort = failure?.scenario && test.about && 'steps' in test;
   const about = isCutShort ? t('assignment.fullTest', { about: test.about }) : test.about;
+  const row = useRef<HTMLLIElement>(null);
   const toggle = (): void => {
-    chooseTest(isChosen ? null : index);
+    flushSync(() => chooseTest(isChosen ? null : index));
+    // The row moves up when one above it closes. If it is taller than the pane, its start matters most.
+    row.current?.scrollIntoView({ block: 'nearest' });
+    row.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
     if (!isChosen && run !== null && failure !== null) void openFailure(app, failure, run);
   };
   const Icon = ICONS[status];
   return (
-    <li className={isChosen ? 'card' : undefined} data-status={status}>
+    <li ref={row} className={isChosen ? 'card' : undefined} data-status={status}>
       <Button label={test.name} className="tests__name" expanded={isChosen} onPress={toggle}>
         <Icon size={16} aria-hidden />
         <span className="visually-hidden">{t(`assignment.status.${status}`)}</span> {test.name}

@@ -11,6 +11,7 @@ import { assignmentStore } from '../drafts/assignmentStore';
 import { showPane } from '../actions/codeLayoutStore';
 import { openExample } from '../drafts/draftStore';
 import { listEarnedSolutions } from './exampleSolutions';
+import { HandIn } from './HandIn';
 import { TestRow } from './TestRow';
 import { getTestStatus } from '../actions/testRunStore';
 import { useDraftLanguage } from '../drafts/useDraftLanguage';
@@ -52,6 +53,7 @@ export function TestsTab(): ReactNode {
       {run !== null && run.error !== null && (
         <p className="assignment__problems">{t('assignment.error', { why: run.error })}</p>
       )}
+      {hasPassed && <HandIn />}
       {hasPassed && ASSIGNMENT_IDS.includes(key) && (
         <NextActivities after={{ kind: 'assignment', id: key }} />
       )}
