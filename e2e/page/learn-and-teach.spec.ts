@@ -164,6 +164,11 @@ test(
     await expect(lesson.title).toHaveText('Electing a coordinator');
     await lesson.exit.click();
 
+    // WebKit blocks a window that opens too long after the click.
+    await page.evaluate(() => {
+      const open = window.open.bind(window);
+      window.open = (...args) => (location.hash === '#teach' ? open(...args) : null);
+    });
     const [notes] = await Promise.all([
       page.waitForEvent('popup'),
       teach.press('Notes', 'Rings and Bully'),

@@ -185,6 +185,17 @@ test.describe('with a fake clock', () => {
       await presentation.expectCursorHidden();
     });
 
+    await test.step('an Esc that the browser takes to leave fullscreen closes only the dialog', async () => {
+      await page.keyboard.press('s');
+      await expect(page.getByRole('dialog').and(page.locator(':focus-within'))).toBeVisible();
+      await page.evaluate(() => document.exitFullscreen());
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+      await expect(presentation.toolbar).toBeVisible();
+      await page.keyboard.press('PageUp');
+      await expect.poll(() => presentation.isFullscreen()).toBe(true);
+      await waitForPaint(page);
+    });
+
     await test.step('leaving fullscreen ends the mode, which also works without it', async () => {
       await page.evaluate(() => document.exitFullscreen());
       await expect(getAlgorithmPicker(page)).toBeVisible();

@@ -26,8 +26,10 @@ export const presentationModeTexts = {
   'present.messages_other': '{{count}} messages',
   'present.black': 'Black screen',
   'present.dark': 'The screen is blacked out. Press Next to show the presentation again.',
+  'present.leftBranch': 'Back on script, without your fault.',
+  'present.redo': 'Redo',
   'present.blocked':
-    'Your browser blocked the speaker notes window. Allow pop-ups for this page, then press O again.',
+    'Your browser blocked the speaker notes window. Allow pop-ups for this page, then press O.',
 
   'notes.window': 'Speaker notes',
   'notes.waiting':

@@ -39,6 +39,9 @@ import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import { replaceRun } from '../../state/actions/replaceRun';
 import { loadProperties } from '../../../properties/registry';
 import { closeProgramEditor, openProgramEditor } from '../../state/actions/editorActions';
+import * as search from '../../../fuzz/search/findCounterexample';
+import type { SearchResult } from '../../../fuzz/search/types';
+import { startSearch } from '../../pages/simulate/find-bugs/searchStore';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -102,6 +105,14 @@ describe.each<[string, string, () => Promise<Tab>]>([
     }
     await tab.goBack();
     expect(describeShown(tab)).toEqual(before);
+  });
+
+  it('keeps several faults when stepping back past them', async () => {
+    const tab = await open();
+    partition(tab);
+    const commands = listCommands(await press(tab, 'heal'));
+    await press(tab, 'keyEventBack', 'keyEventBack', 'keyEventBack');
+    expect([isInBranch(tab), listCommands(tab)]).toEqual([true, commands]);
   });
 
   it('keeps a change of settings to itself', async () => {
@@ -258,4 +269,29 @@ it('says that an algorithm has no failure detection', async () => {
   const tab = await openTab('#learn=franklin');
   partition(tab);
   expect(describeBranch(tab.app)?.warning).toMatch(/^Franklin.* has no failure detection/);
+});
+
+it('a counterexample that is found in a branch keeps the way back', async () => {
+  const tab = await openScene(0);
+  const before = describeShown(tab);
+  vi.stubGlobal('navigator', { hardwareConcurrency: 2 });
+  const found = { found: true, scenario: COUNTEREXAMPLE, event: 0, atMs: 0 } as SearchResult;
+  const spy = vi.spyOn(search, 'findCounterexample').mockResolvedValue(found);
+  onTestFinished(() => spy.mockRestore());
+  exploreScene(tab.app);
+  await startSearch(tab.app, {});
+  expect([isInBranch(tab), tab.app.mode.getState().kind]).toEqual([true, 'counterexample']);
+  expect(describeShown(await press(tab, 'leaveBranch'))).toEqual(before);
+});
+
+it('a branch keeps the user’s speed, but not the script’s', async () => {
+  const tab = await openTab(await createRunLink({ ...EXERCISE, view: { pace: 4 } }));
+  const getPace = () => tab.app.stores.player.getState().pace;
+  partition(tab);
+  expect(getPace()).toBe('auto');
+  await press(tab, 'leaveBranch');
+  expect(getPace()).toBe(4);
+  tab.app.controls.setPace(10);
+  partition(tab);
+  expect([isInBranch(tab), getPace()]).toEqual([true, 10]);
 });

@@ -197,6 +197,22 @@ it('marks the description as a preview', async () => {
   );
 });
 
+it('goes back one fault at a time, and offers Redo for a branch that it leaves', async () => {
+  const tab = await openTab('#lecture=3');
+  await goToSceneTitled(tab, 'Heartbeats prevent new elections');
+  present(tab);
+  tab.app.controls.act({ do: 'crash', node: 'leader' });
+  const crashed = tab.app.session.playhead;
+  await pressTimes(tab, 'back');
+  expect(isInBranch(tab)).toBe(false);
+  noticeStore.getState().notices.at(-1)!.way!.go();
+  partition(tab);
+  await pressTimes(tab, 'back');
+  expect([isInBranch(tab), tab.app.session.playhead]).toEqual([true, crashed]);
+  await pressTimes(tab, 'on');
+  expect(tab.app.session.world.groups).toHaveLength(2);
+});
+
 async function askWhatIf(tab: Tab): Promise<void> {
   partition(tab);
   expect(isInBranch(tab)).toBe(true);

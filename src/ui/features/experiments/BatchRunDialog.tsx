@@ -12,6 +12,7 @@ import { getDefaultElectionToMeasure } from '../../../experiments/selectElection
 import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { RUN_LIMIT_TEXT } from '../../../session/runEndReasonAndTime';
+import { getResultOpenCause } from '../../state/actions/branchActions';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -49,15 +50,12 @@ registerUiTranslations(batchRunTexts);
  * Opens the run that a chart dot represents, at the start of its election. A notification links
  * back to the results.
  */
-async function openRun(
-  { runAccess }: App,
-  { report }: ExperimentResultGroup,
-  row: ClusterComparisonRow,
-) {
+async function openRun(app: App, { report }: ExperimentResultGroup, row: ClusterComparisonRow) {
   pageStore.setState({ dialog: null });
   // The user can play on after the recovery.
   const { untilMs: _, ...run } = buildScenarioForResultRow(report.scenario, row);
-  const opened = await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push');
+  const cause = getResultOpenCause(app);
+  const opened = await app.runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push', [], cause);
   if (opened === null) return;
   opened.controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
   const way = { key: 'batch.back', go: () => pageStore.setState({ dialog: 'batch' }) };

@@ -18,7 +18,7 @@ import { SceneChoices } from '../lesson/player/SceneChoices';
 import { presentLessonScene } from './presentationNavigation';
 import { usePresenterFaults } from './usePresenterFaults';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
-import { canBranch } from '../../state/actions/branchActions';
+import { canBranch, canRedo } from '../../state/actions/branchActions';
 
 /** Below this page width, presentationBar.css hides the fault buttons. */
 const FAULT_BUTTONS_MIN_PX = 880;
@@ -55,6 +55,7 @@ function Items(): ReactNode {
           <PageActionMenuItem action="undo" />
         </>
       )}
+      {canRedo(app) && <PageActionMenuItem action="redo" />}
       {active !== null && (
         <Submenu label={t('present.scenes')} icon={GalleryVertical}>
           <SceneChoices

@@ -19,7 +19,7 @@ import { ExerciseBoard } from './ExerciseBoard';
 import { startPresenting } from './startPresenting';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
-import { openPresenterWindow } from './presenterWindowConnection';
+import { reportBlockedWindow, startBroadcastingNotes } from './presenterWindowConnection';
 import { PresentationBar } from './PresentationBar';
 import { presentationStore } from './presentationStore';
 import {
@@ -49,10 +49,10 @@ export function togglePresentationMode(stores: RunStores): void {
   void (present ? enterFullscreen() : exitFullscreen());
 }
 
-/** Opens the presenter's window, or brings it to the front. */
-export function openPresenterNotes(app: App): void {
+export function connectPresenterNotes(app: App, id: string, isBlocked: boolean): void {
   savePresentationOnPageHide(app);
-  openPresenterWindow(app);
+  startBroadcastingNotes(app, { id, startedMs: null });
+  reportBlockedWindow(isBlocked);
 }
 
 /** Handles a presentation remote's key, or leaves it to the global shortcuts. */
@@ -77,10 +77,9 @@ function usePresentationMode(): void {
     for (const { id, key } of noticeStore.getState().notices)
       if (key === 'time.atQuestion') closeNotice(id);
     startPresenting(app);
-    const onExitFullscreen = (): void => pageStore.setState({ present: false });
     const cleanups = [
       scaleTextToScreen(),
-      watchFullscreenExit(onExitFullscreen),
+      watchFullscreenExit(),
       listenForClickerKeys((click) => handleClickerKey(app, click)),
     ];
     return () => {

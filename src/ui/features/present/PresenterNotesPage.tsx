@@ -17,7 +17,8 @@ import { listenForClickerKeys } from './clickerKeys';
 import { PRESENTATION_PANELS } from './presentationDetailPanels';
 import { PRESENTER_FAULT_ACTIONS } from './presenterFaultActions';
 import type { PresenterNotes, PresenterRequest } from './presenterChannel';
-import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './presenterChannel';
+import { NOTES_URL_PARAM } from './notesWindow';
+import { openPresenterChannel, postPresenterMessage } from './presenterChannel';
 import '../../components/listRow.css';
 import './presenterNotes.css';
 

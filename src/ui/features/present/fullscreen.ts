@@ -1,8 +1,8 @@
 /** Fullscreen handling and text scaling for presentation mode. */
 import { getPresentationScreenScale } from '../../state/context/stageScale';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { notesWindow } from './notesWindow';
 
-/** Opening a popup makes browsers exit fullscreen, which must not end presentation mode. */
-let isExitExpected = false;
 /**
  * True while the app's own exit request is pending. Presentation mode may be reentered before it
  * completes.
@@ -13,6 +13,8 @@ let isLeaving = false;
 export async function enterFullscreen(): Promise<void> {
   try {
     await document.documentElement.requestFullscreen({ navigationUI: 'hide' });
+    // The input that restored fullscreen may also have ended the presentation.
+    if (!pageStore.getState().present) return await exitFullscreen();
     // Where supported, use Keyboard Lock so that the app receives Escape. Holding Escape still
     // exits fullscreen.
     const { keyboard } = navigator as { keyboard?: { lock?(keys: string[]): Promise<void> } };
@@ -38,31 +40,32 @@ export async function exitFullscreen(): Promise<void> {
  */
 export function enterFullscreenOnNextInput(): void {
   const eventTypes = ['keydown', 'pointerdown'] as const;
-  const fill = (): void => {
+  const fill = (event: Event): void => {
+    if ('key' in event && event.key === 'Escape') return;
     for (const eventType of eventTypes) window.removeEventListener(eventType, fill, true);
-    void enterFullscreen();
+    if (pageStore.getState().present) void enterFullscreen();
   };
   for (const eventType of eventTypes) window.addEventListener(eventType, fill, true);
 }
 
-/** Returns null if the browser blocks the popup. */
-export function openPopupWindow(url: string, name: string): Window | null {
-  isExitExpected = document.fullscreenElement !== null;
-  return window.open(url, name, 'popup,width=1100,height=760');
+function pressEscape(): void {
+  const init = { key: 'Escape', code: 'Escape', bubbles: true, cancelable: true };
+  for (const type of ['keydown', 'keyup'])
+    document.activeElement?.dispatchEvent(new KeyboardEvent(type, init));
 }
 
 /**
- * Calls `onExit` when the user leaves fullscreen through the browser. Returns a function that stops
- * watching.
+ * A browser without Keyboard Lock takes Escape to leave fullscreen. This passes the key on to the page,
+ * where it closes what is open, or else ends the presentation. Returns a function that stops watching.
  */
-export function watchFullscreenExit(onExit: () => void): () => void {
+export function watchFullscreenExit(): () => void {
   let wasFullscreen = document.fullscreenElement !== null && !isLeaving;
   const handleChange = (): void => {
     const isFullscreen = document.fullscreenElement !== null;
     if (wasFullscreen && !isFullscreen) {
-      if (isExitExpected) enterFullscreenOnNextInput();
-      else onExit();
-      isExitExpected = false;
+      if (!notesWindow.isEndingFullscreen && pageStore.getState().present) pressEscape();
+      enterFullscreenOnNextInput();
+      notesWindow.isEndingFullscreen = false;
     }
     wasFullscreen = isFullscreen;
   };

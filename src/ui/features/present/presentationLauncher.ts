@@ -5,6 +5,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { readPresentationState } from '../../lib/browserStorage';
 import type { RunStores } from '../../state/stores/createRunStores';
+import { openNotesWindow } from './notesWindow';
 
 export const loadPresentationMode = () => import('./PresentationToolbar');
 export const LazyPresentationToolbar = createLazyComponent(
@@ -30,7 +31,8 @@ export function loadAndTogglePresentationMode(stores: RunStores): void {
 }
 
 export function launchPresenterNotes(app: App): void {
-  void withPresentationModule(({ openPresenterNotes }) => openPresenterNotes(app));
+  const { id, isBlocked } = openNotesWindow();
+  void withPresentationModule((module) => module.connectPresenterNotes(app, id, isBlocked));
 }
 
 /** Resumes a presentation that was interrupted by a page reload. */

@@ -5,6 +5,8 @@
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
+import { getActiveApp } from '../../state/context/currentMode';
+import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { setAnswerRevealed, playSceneWithoutAnswering } from '../lesson/control/sceneAnswers';
 import { playStep } from '../lesson/control/sceneRun';
@@ -18,7 +20,7 @@ import { findNextRound, findPreviousRound, isPlainExercise } from './exerciseRou
 import { getNextPresentationStep } from './nextPresentationStep';
 import type { PresentationStep } from './nextPresentationStep';
 import { presentationStore } from './presentationStore';
-import { leaveBranchAtStart } from '../../state/actions/branchActions';
+import { leaveBranchAtStart, redoLastChange } from '../../state/actions/branchActions';
 import {
   computePosition,
   computeStart,
@@ -76,7 +78,8 @@ export async function advancePresentation(app: App): Promise<void> {
 
 /** Goes back one step in the presentation, undoing the last press of Next. */
 export function stepPresentationBack(app: App): void {
-  if (clearBlackScreen() || leaveBranchAtStart(app)) return;
+  if (clearBlackScreen()) return;
+  if (leaveBranchAtStart(app)) return offerRedo(getActiveApp(app));
   const quiz = quizStore.getState();
   if (quiz !== null) return quiz.goBack();
   const { session, stores } = app;
@@ -136,10 +139,21 @@ function playRunToNextStop(app: App): void {
   if (isAtStop(session) && session.playhead.us !== getRunEndUs(session.scenario))
     return playTo(app, computePosition(session, session.playhead.us + getQuietUs(session)));
   controls.pause();
-  const { next: id } = noticeStore.getState();
   const key = stores.branch.getState() === null ? 'present.noStop' : 'present.noStopInBranch';
-  showNotice({ key, values: {}, tone: 'info', way: null });
-  // The notice is outdated as soon as the presenter does anything.
+  showBriefNotice(app, key, null);
+}
+
+function offerRedo(app: App): void {
+  showBriefNotice(app, 'present.leftBranch', {
+    key: 'present.redo',
+    go: () => redoLastChange(app),
+  });
+}
+
+/** The notice is outdated as soon as the presenter does anything. */
+function showBriefNotice({ stores }: App, key: string, way: Notice['way']): void {
+  const { next: id } = noticeStore.getState();
+  showNotice({ key, values: {}, tone: 'info', way });
   const unsubscribe = stores.player.subscribe(({ tick }, before) => {
     if (tick === before.tick) return;
     closeNotice(id);

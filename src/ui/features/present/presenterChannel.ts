@@ -58,9 +58,6 @@ export type PresenterMessage =
   | { readonly gone: true }
   | { readonly order: PresenterRequest };
 
-/** The query parameter that links the presenter's window to its audience window. */
-export const NOTES_URL_PARAM = 'notes';
-
 export function openPresenterChannel(
   id: string,
   onMessage: (message: PresenterMessage) => void,

@@ -1,21 +1,20 @@
 /**
- * The audience window's side of the presenter channel: opens the presenter's window, keeps it up to
+ * The audience window's side of the presenter channel: keeps the presenter's window up to
  * date and executes its requests. Either window can be closed or reloaded, and reconnects by the
  * channel's name.
  */
-import { showNotice } from '../../state/stores/noticeStore';
+import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { generateRandomId } from '../../lib/randomId';
 import { togglePresentationPanel } from './presentationDetailPanels';
 import { presentLessonScene } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
 import { runPresenterFaultAction } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
-import { openPopupWindow } from './fullscreen';
+import { notesWindow } from './notesWindow';
 import { buildPresenterNotes } from './buildPresenterNotes';
 import type { PresenterRequest } from './presenterChannel';
-import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './presenterChannel';
+import { openPresenterChannel, postPresenterMessage } from './presenterChannel';
 import { getActiveApp } from '../../state/context/currentMode';
 
 /** Identifies this page's channel once the presenter's window has been opened. */
@@ -23,41 +22,34 @@ export interface PresenterConnection {
   readonly id: string;
   /** Unix time at which the presentation started, or null if it has not. */
   readonly startedMs: number | null;
+  /** The lesson that is being timed. Another lesson restarts the time, but a detour to a run does not. */
+  readonly lessonId?: string | undefined;
 }
 
 let connection: PresenterConnection | null = null;
 
 export const getPresenterConnection = (): PresenterConnection | null => connection;
 
-/** Brings the window to the front if it is already open. */
-export function openPresenterWindow(app: App): void {
-  const { id } = startBroadcastingNotes(
-    app,
-    connection ?? { id: generateRandomId(), startedMs: null },
-  );
-  const { origin, pathname } = window.location;
-  const opened = openPopupWindow(
-    `${origin}${pathname}?${NOTES_URL_PARAM}=${id}`,
-    `conclave-notes-${id}`,
-  );
-  if (opened === null) showNotice({ key: 'present.blocked', values: {}, tone: 'alert', way: null });
-  else opened.focus();
+export function reportBlockedWindow(isBlocked: boolean): void {
+  const key = 'present.blocked';
+  for (const notice of noticeStore.getState().notices)
+    if (notice.key === key) closeNotice(notice.id);
+  // On Teach, the lecture opens afterward, and must not clear the notice.
+  if (isBlocked) showNotice({ key, values: {}, tone: 'alert', way: null, isPageWide: true });
 }
 
 /** Broadcasts the notes on every change for the lifetime of the page. */
-export function startBroadcastingNotes(
-  app: App,
-  initial: PresenterConnection,
-): PresenterConnection {
-  if (connection !== null) return connection;
+export function startBroadcastingNotes(app: App, initial: PresenterConnection): void {
+  if (connection !== null) return;
+  notesWindow.id = initial.id;
   connection = initial;
-  let { startedMs } = initial;
+  let { startedMs, lessonId } = initial;
   let lastSent = '';
   const broadcast = (): void => {
-    if (startedMs === null && pageStore.getState().present) {
-      startedMs = Date.now();
-      connection = { ...initial, startedMs };
-    }
+    const { active } = app.router.apps.learn.stores.lesson.getState();
+    if (active !== null && active.id !== lessonId) [lessonId, startedMs] = [active.id, null];
+    if (pageStore.getState().present) startedMs ??= Date.now();
+    connection = { id: initial.id, startedMs, lessonId };
     const notes = buildPresenterNotes(getActiveApp(app), startedMs);
     const text = JSON.stringify(notes);
     if (text === lastSent) return;
@@ -79,7 +71,6 @@ export function startBroadcastingNotes(
     broadcast();
   });
   broadcast();
-  return initial;
 }
 
 function handleRequest(app: App, request: Exclude<PresenterRequest, { do: 'hello' }>): void {

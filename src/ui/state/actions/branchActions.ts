@@ -7,6 +7,7 @@ import { getDetectionUs } from '../../../session/detectionTime';
 import { isScormPackage } from '../../lib/detectHosting';
 import type { App } from '../context/appContext';
 import { getActiveApp, getComparison, getShownApp } from '../context/currentMode';
+import type { OpenCause } from '../modes/modeTransitions';
 import { pageStore } from '../stores/globalUiStore';
 import { selectNode } from '../stores/selectionStore';
 import { replaceRun } from './replaceRun';
@@ -63,7 +64,8 @@ function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly Ap
   app.session.advanceTo(playhead.us, 0);
   app.stores.view.setState({ messages, positions, zoom, timeline });
   app.stores.view.setState({ panel: panel === 'violation' ? null : panel });
-  app.stores.player.setState({ pace });
+  // The script's speed suits only the moment that it shows.
+  if (pace !== session.scenario.view?.pace) app.stores.player.setState({ pace });
   selectNode(app.stores.selection, node);
   comparison?.showBranch(app, runs);
   router.showBranch({
@@ -108,11 +110,20 @@ export function returnFromBranch({ router }: App): boolean {
   return true;
 }
 
-/** Stepping back past a branch's first fault leaves the branch. Returns true if it did. */
-export function leaveBranchAtStart(app: App): boolean {
-  const isAtStart = app.session.playhead.us <= (app.stores.branch.getState()?.start?.us ?? -1);
-  return isAtStart && app.router.leaveBranch();
+/**
+ * Stepping back past a branch's only fault leaves the branch. Returns true if it did. A branch with
+ * more faults stays, so that one press too many does not lose them.
+ */
+export function leaveBranchAtStart({ session, stores, router }: App): boolean {
+  const start = stores.branch.getState()?.start;
+  if (!start || session.playhead.us > start.us) return false;
+  const faults = session.commands.filter(({ outcome }) => !outcome || outcome.event >= start.event);
+  return faults.length <= 1 && router.leaveBranch();
 }
+
+/** The result of a search or an experiment stays in its branch, which keeps the way back. */
+export const getResultOpenCause = ({ stores }: App): OpenCause =>
+  stores.branch.getState() === null ? 'open' : 'revise';
 
 /** Undoing a branch's first fault leaves the branch. */
 export function undoLastChange(app: App): void {

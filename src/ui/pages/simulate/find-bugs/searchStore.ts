@@ -13,6 +13,7 @@ import type {
 } from '../../../../fuzz/search/types';
 import { switchBugOn } from '../../../../scenario/bugSettings';
 import type { Scenario } from '../../../../scenario/types';
+import { getResultOpenCause } from '../../../state/actions/branchActions';
 import { closeDialogAndFocusCaption } from '../../../state/actions/closeDialog';
 import type { App } from '../../../state/context/appContext';
 import { pageStore } from '../../../state/stores/globalUiStore';
@@ -56,7 +57,7 @@ export function getSearchedScenario({ session }: App, bug: BugDescription | null
 async function openCounterexample(app: App, found: Counterexample): Promise<void> {
   const position = { event: found.event + 1, us: Math.round(found.atMs * 1000) };
   closeDialogAndFocusCaption();
-  await app.runAccess.openAtPosition(found.scenario, position, 'push');
+  await app.runAccess.openAtPosition(found.scenario, position, 'push', [], getResultOpenCause(app));
 }
 
 /** Opens the counterexample if there is one. Never rejects: a failure becomes the status. */

@@ -105,9 +105,14 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
   const { modes, stores } = app.router.apps.learn;
   const { id, title, lessons, minutes } = lecture;
   const material = { kind: 'lecture', id } as const;
-  const open = async (then: () => void): Promise<void> => {
+  const present = async (): Promise<void> => {
     await modes.navigate(material);
-    if (stores.lesson.getState().active !== null) then();
+    if (stores.lesson.getState().active !== null) modes.togglePresentation(stores);
+  };
+  const openWithNotes = (): void => {
+    // WebKit blocks a window that opens too long after the click, so nothing may load first.
+    modes.openSpeakerNotes(app);
+    void modes.navigate(material);
   };
   const action = t('teach.do.present');
   return (
@@ -126,7 +131,7 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
         variant="outlined"
         icon={Presentation}
         aria-label={t('teach.of', { action, title })}
-        onPress={() => void open(() => modes.togglePresentation(stores))}
+        onPress={() => void present()}
       >
         {action}
       </Button>
@@ -134,7 +139,7 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
         className="plan-card__notes"
         tip={t('teach.notesTip')}
         aria-label={t('teach.of', { action: t('teach.notes'), title })}
-        onPress={() => void open(() => modes.openSpeakerNotes(app))}
+        onPress={openWithNotes}
       >
         {t('teach.notes')}
       </Button>
