@@ -26,7 +26,7 @@ export const presentationModeTexts = {
   'present.messages_other': '{{count}} messages',
   'present.black': 'Black screen',
   'present.dark': 'The screen is blacked out. Press Next to show the presentation again.',
-  'present.leftBranch': 'Back on script, without your fault.',
+  'present.leftBranch': 'Back on script. The fault was undone.',
   'present.redo': 'Redo',
   'present.blocked':
     'Your browser blocked the speaker notes window. Allow pop-ups for this page, then press O.',

@@ -8,9 +8,11 @@ import { notesWindow } from './notesWindow';
  * completes.
  */
 let isLeaving = false;
+let isAwaitingInput = false;
 
 /** Enters fullscreen if possible. Presentation mode also works without it. */
 export async function enterFullscreen(): Promise<void> {
+  isAwaitingInput = false;
   try {
     await document.documentElement.requestFullscreen({ navigationUI: 'hide' });
     // The input that restored fullscreen may also have ended the presentation.
@@ -39,13 +41,11 @@ export async function exitFullscreen(): Promise<void> {
  * response to user input.
  */
 export function enterFullscreenOnNextInput(): void {
-  const eventTypes = ['keydown', 'pointerdown'] as const;
-  const fill = (event: Event): void => {
-    if ('key' in event && event.key === 'Escape') return;
-    for (const eventType of eventTypes) window.removeEventListener(eventType, fill, true);
-    if (pageStore.getState().present) void enterFullscreen();
-  };
-  for (const eventType of eventTypes) window.addEventListener(eventType, fill, true);
+  isAwaitingInput = true;
+}
+
+function handleInput(event: Event): void {
+  if (isAwaitingInput && !('key' in event && event.key === 'Escape')) void enterFullscreen();
 }
 
 function pressEscape(): void {
@@ -69,8 +69,13 @@ export function watchFullscreenExit(): () => void {
     }
     wasFullscreen = isFullscreen;
   };
-  document.addEventListener('fullscreenchange', handleChange);
-  return () => document.removeEventListener('fullscreenchange', handleChange);
+  const listening = new AbortController();
+  const { signal } = listening;
+  document.addEventListener('fullscreenchange', handleChange, { signal });
+  // These must be added before the clicker's listener, which hides its keys from later ones.
+  for (const type of ['keydown', 'pointerdown'])
+    window.addEventListener(type, handleInput, { capture: true, signal });
+  return () => listening.abort();
 }
 
 /** Scales the root font size with the screen size. Returns a function that restores it. */
