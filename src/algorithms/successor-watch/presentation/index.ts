@@ -4,6 +4,7 @@ import { formatMs, listVariables } from '../../../sdk/styles';
 import type { PresentationOptions } from '../../../sdk/types';
 import { getMajoritySize } from '../../shared/quorum';
 import { heartbeats, isFirstCheck } from '../protocol/messages';
+import { getPeriodicWaitUs } from '../protocol/params';
 import type { MajorityState, Params, WatchState } from '../protocol/types';
 import { getCaptionValues } from './rules';
 import { majorityTexts, texts } from './texts';
@@ -22,9 +23,9 @@ const common: PresentationOptions = {
   },
   timers: { reply: { label: 'reply timeout', arc: false, awaitsReply: true } },
   routine: (message) => heartbeats.includes(message.type) && !isFirstCheck(message),
-  periods: ({ checkEveryUs, replyWaitUs }: Params) => ({
-    routineUs: checkEveryUs,
-    detectionUs: checkEveryUs + replyWaitUs,
+  periods: (params: Params) => ({
+    routineUs: params.checkEveryUs,
+    detectionUs: params.checkEveryUs + getPeriodicWaitUs(params),
   }),
   chain: listAscending,
   centerText: { title: 'center.title', detail: 'center.detail' },

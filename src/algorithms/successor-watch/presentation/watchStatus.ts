@@ -5,7 +5,7 @@ import type {
   TranslatablePhrase,
   WorldView,
 } from '../../../engine/protocol';
-import type { Params, WatchState } from '../protocol/types';
+import type { WatchState } from '../protocol/types';
 
 const getState = (world: WorldView, node: NodeId) => world.node(node).state as WatchState;
 
@@ -21,7 +21,8 @@ export function getWatchDecorations(
 ): readonly NodeDecoration[] {
   if (watches === null) return [];
   const arrow: NodeDecoration = { kind: 'watch', to: watches };
-  if (reply !== 'overdue') return [arrow];
+  const timer = world.node(node).timers.find(({ name }) => name === 'reply');
+  if (reply !== 'overdue' || timer === undefined) return [arrow];
   const takesOver =
     role !== 'leader' && (watches === leader || watches === listAscending(world).at(-1));
   return [
@@ -31,7 +32,7 @@ export function getWatchDecorations(
       title: { key: takesOver ? takeOverTitle : 'countdown.skips' },
       note: { key: 'countdown.noReply', values: { target: watches } },
       until: { timer: 'reply', of: node },
-      wholeUs: (world.node(node).params as Params).replyWaitUs,
+      wholeUs: timer.dueUs - timer.setUs,
     },
   ];
 }

@@ -1,5 +1,10 @@
 /** The parameters of both variants. The course gives no values, so all defaults are Conclave's. */
-import type { DetectionTiming, ScenarioParams, TextbookTiming } from '../../../engine/protocol';
+import type {
+  DetectionTiming,
+  Micros,
+  ScenarioParams,
+  TextbookTiming,
+} from '../../../engine/protocol';
 import type { DerivedParams, ParamDefinitions } from '../../../sdk/params';
 
 const source = 'Conclave’s default. The course gives no value';
@@ -15,6 +20,13 @@ export const params = {
     default: 300,
     label: 'Reply timeout',
     help: 'How long a node waits for a reply. It must be longer than a round trip.',
+    source,
+  },
+  graceMs: {
+    default: null,
+    typical: 400,
+    label: 'Grace period',
+    help: 'How much longer a node waits for the reply to a periodic check. The first check of a new successor gets only the reply timeout.',
     source,
   },
 } as const satisfies ParamDefinitions;
@@ -45,10 +57,17 @@ export function deriveParams(_resolved: object, given: ScenarioParams) {
 export type Params = DerivedParams<typeof params, typeof deriveParams>;
 export type MajorityParams = DerivedParams<typeof majorityParams, typeof deriveParams>;
 
+/** Skipping a dead node during an election costs as much as in Bully and Ring. */
+const MATCHED_REPLY_MS = 50;
+
 export const matchDetection = ({ heartbeatMs, replyMs }: DetectionTiming) => ({
   checkEveryMs: heartbeatMs,
-  replyWaitMs: replyMs,
+  replyWaitMs: MATCHED_REPLY_MS,
+  graceMs: replyMs - MATCHED_REPLY_MS,
 });
+
+export const getPeriodicWaitUs = ({ replyWaitUs, graceUs }: Params): Micros =>
+  replyWaitUs + (graceUs ?? 0);
 
 export const getParamWarnings = ({ leaseUs, confirmEveryUs }: MajorityParams): readonly string[] =>
   leaseUs <= confirmEveryUs ? ['doubt.noLeader'] : [];

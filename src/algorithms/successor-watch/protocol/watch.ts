@@ -7,6 +7,7 @@ import type {
   NodeId,
 } from '../../../engine/protocol';
 import type { watchMessages } from './messages';
+import { getPeriodicWaitUs } from './params';
 import type { Params, WatchState } from './types';
 
 export type WatchTimer = 'reply' | 'overdue' | 'check';
@@ -52,8 +53,9 @@ function checkSuccessor(state: WatchState, first: boolean, ctx: Ctx): void {
   ctx.send(state.watches, { type: 'PING', first, leads: state.role === 'leader' });
   if (state.reply !== 'none') return;
   state.reply = 'awaited';
-  ctx.setTimer('overdue', Math.floor(ctx.params.replyWaitUs * OVERDUE_SHARE));
-  ctx.setTimer('reply', ctx.params.replyWaitUs);
+  const waitUs = first ? ctx.params.replyWaitUs : getPeriodicWaitUs(ctx.params);
+  ctx.setTimer('overdue', Math.floor(waitUs * OVERDUE_SHARE));
+  ctx.setTimer('reply', waitUs);
 }
 
 export function watchNextHigher(state: WatchState, checksAtOnce: boolean, ctx: Ctx): void {

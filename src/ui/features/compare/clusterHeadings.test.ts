@@ -80,6 +80,18 @@ it('gives the clusters that ping the same outage if the crash comes one heartbea
   expect(await measure(425)).toEqual(await measure(300));
 });
 
+it.each([300, 3000])(
+  'charges Successor watch 50 ms per skipped node, as Ring, at %i ms',
+  async (ms) => {
+    const measure = async (...node: string[]) => {
+      const commands = [{ atMs: 1, do: 'crash', node }] as const;
+      const summarizeAt = await open([{ ...FIVE_WAYS[2]!, commands }], ms);
+      return Number(summarizeAt(3 * ms).columns[0]?.cells[0]?.text.replace(/\D/g, ''));
+    };
+    expect((await measure('n4', 'n5')) - (await measure('n5'))).toBe(50);
+  },
+);
+
 it('names long detection times in seconds', async () => {
   expect((await open(FIVE_WAYS, 30_000))(0).settings).toMatch(/30.s after a heartbeat/);
 });
