@@ -100,7 +100,9 @@ const SCREENS: Record<string, (conclave: ConclavePage, page: Page) => Promise<un
     const editor = new ProgramEditorPage(page);
     await page.goto('/#assignment=raft-election');
     await conclave.button('Run tests').waitFor();
-    await editor.openProgramFile('raft.py', readFileSync('examples/programs/raft_with_bug.py'));
+    // An unchanged example would get a banner.
+    const source = `${readFileSync('examples/programs/raft_with_bug.py', 'utf8')}# Edited\n`;
+    await editor.openProgramFile('raft.py', Buffer.from(source));
     await page.getByText('raft.py').first().waitFor();
     await conclave.button('Run tests').click();
     await page.getByRole('tab', { name: 'Failed run' }).waitFor();
