@@ -119,7 +119,7 @@ describe('command captions', () => {
       'From now on, messages from n1 to n2 may be reordered.',
       'From now on, messages between n1 and n2 take about 5 ms (99th percentile: 90 ms).',
       'From now on, messages between the leader and n2 take 7 ms.',
-      'The parameters change to heartbeatMs = 40, electionTimeoutMs = 200–400.',
+      'The parameters change to electionTimeoutMs = 200–400, heartbeatMs = 40.',
     ]);
   });
 

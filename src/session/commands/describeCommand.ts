@@ -80,8 +80,10 @@ function formatSpan(ms: number | readonly number[], context: CommandContext): st
     : appendTimeUnit(formatRange(ms), unit);
 }
 
+/** Sorts by name, as a link does, so that its sender and its reader see the same text. */
 export const formatParamAssignments = (params: object): string =>
   Object.entries(params)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => `${name} = ${formatRange(value)}`)
     .join(', ');
 
