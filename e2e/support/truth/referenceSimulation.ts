@@ -253,6 +253,7 @@ export class ReferenceSimulation {
       variables(view.part(node.id, part)),
     );
     const listed = [...own, ...layerVariables];
+    const isEstablished = view.leaderships.some((leadership) => leadership.node === node.id);
     const seated = hasSolidCrown(view, status, node.id);
     return {
       up: node.up,
@@ -263,12 +264,12 @@ export class ReferenceSimulation {
       badge: badge === null ? '' : `${this.word(badge.word)} ${badge.value}`,
       believes: node.up ? node.belief.leader : null,
       seated,
-      isEstablished: view.leaderships.some((leadership) => leadership.node === node.id),
+      isEstablished,
       inbox: node.inbox,
       timers: node.timers.length,
       variables: new Map(listed.map(({ name, value, shown = value }) => [name, shown])),
       number: node.up ? this.numberOf(node) : '',
-      votes: node.up && !seated ? this.votesOf(node) : '',
+      votes: node.up ? this.votesOf(node, isEstablished) : '',
     };
   }
 
@@ -292,14 +293,14 @@ export class ReferenceSimulation {
     return String(token ?? '');
   }
 
-  private votesOf(node: NodeView): string {
+  private votesOf(node: NodeView, isEstablished: boolean): string {
     const decorations = this.algorithm.presentation.decorations(
       node.state,
       this.kernel.view,
       node.id,
     );
     const ring = decorations.find((one) => one.kind === 'voters');
-    if (ring === undefined) return '';
+    if (ring === undefined || (isEstablished && !ring.hasLines)) return '';
     return `${ring.voters.filter(({ vote }) => vote === 'yes').length} of ${ring.notch}`;
   }
 

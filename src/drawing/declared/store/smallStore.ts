@@ -29,13 +29,15 @@ export interface SmallStoreArrangement {
   readonly route: NonNullable<NodeLayout['route']>;
 }
 
-/** The card shows the timers that matter, except those of servers that need a leader. */
+/** The card shows the timers that matter, except those of servers that need a leader. It shows no votes. */
 export const hideIdleRings = (
   { nodes: servers, leader }: StorePanel,
   nodes: readonly NodeDrawingData[],
 ): readonly NodeDrawingData[] =>
   nodes.map((node) =>
-    node.ring === null || (leader === null && servers.includes(node.id))
+    node.ring === null ||
+    node.ring.kind === 'voters' ||
+    (leader === null && servers.includes(node.id))
       ? node
       : { ...node, ring: null },
   );

@@ -44,3 +44,30 @@ for (const algorithm of ['raft', 'bully']) {
     });
   });
 }
+
+it.each([
+  ['bully', { variant: 'garcia-molina' }, 'n5'],
+  ['chubby', { leaseMs: 300, renewEveryMs: 100 }, 'n1'],
+])('give the votes that are drawn for %s with %j', async (algorithm, params, cutOff) => {
+  const session = await createTestSession({
+    v: 2,
+    algorithm,
+    params,
+    nodes: 5,
+    initial: { leader: 'n5' },
+    commands: [{ atMs: 100, do: 'partition', groups: [[cutOff], ['rest']] }],
+  });
+  session.seekUs(1_500_000);
+  const { length } = session.trace;
+  let counted = 0;
+  for (let event = 0; event < length; event++) {
+    session.seekEvent(event);
+    const summaries = getNodeSummaries(session);
+    for (const node of buildStageScene(session, createTestViewOptions()).nodes) {
+      const { votes } = summaries.find(({ id }) => id === node.id)!;
+      expect(nodeMarkToSummary(node).votes, `${node.id} at event ${event}`).toEqual(votes);
+      if (votes !== null) counted += 1;
+    }
+  }
+  expect(counted).toBeGreaterThan(0);
+});

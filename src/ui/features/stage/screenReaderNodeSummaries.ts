@@ -27,6 +27,7 @@ function summarizeNode(run: RunView, node: NodeView, status?: ClusterStatus): No
   const voters = up
     ? presentation.decorations(node.state, world, id).find((one) => one.kind === 'voters')
     : undefined;
+  const isEstablished = world.leaderships.some((leadership) => leadership.node === id);
   const overdue = node.timers.some(({ dueUs }) => dueUs < playhead.us);
   return {
     id,
@@ -43,7 +44,7 @@ function summarizeNode(run: RunView, node: NodeView, status?: ClusterStatus): No
     clock: getClockDriftDirection(node),
     heldTimer: up && !node.paused && world.holding.includes('timers') && overdue,
     votes:
-      voters === undefined || (seated && !voters.hasLines)
+      voters === undefined || (isEstablished && !voters.hasLines)
         ? null
         : {
             have: voters.voters.filter(({ vote }) => vote === 'yes').length,
