@@ -18,7 +18,8 @@ import {
   openRandomRun,
 } from '../support/truth/generateAndOpenRandomRuns';
 
-const SEEDS = listSeeds(6, 18);
+/** In the last run, a stale leader's mark is almost wide enough to be drawn. */
+const SEEDS = [...listSeeds(6, 18), 723_232_490];
 /**
  * The number of events that the test steps away from the target event before stepping back to it.
  */

@@ -15,7 +15,7 @@ import type { RunView } from '../../../session/types';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 
-/** The labels are fitted again whenever the playhead has moved this far. */
+/** During playback, the labels are fitted again whenever the playhead has moved this far. */
 const LABEL_CHECK_STEP_PX = 16;
 
 export function useLeaderBarFormatters(): LeaderBarFormatters {
@@ -74,7 +74,7 @@ const THROTTLE_MS = 250;
 
 /** Returns a key that changes when the bars of these runs have something new to show. */
 export function useBarChangeKey(runs: readonly RunView[], spanUs: number, widthPx: number): string {
-  const { frames } = useApp();
+  const { frames, stores } = useApp();
   const fail = useThrowToBoundary();
   const [changeKey, setChangeKey] = useState('');
   useEffect(() => {
@@ -86,6 +86,8 @@ export function useBarChangeKey(runs: readonly RunView[], spanUs: number, widthP
       run.ended?.us,
       countChanges(run.statusChanges, run.playhead.event),
       Math.floor(((getBarEndUs(run, spanUs) / spanUs) * widthPx) / LABEL_CHECK_STEP_PX),
+      // A paused bar must not depend on how the playhead got there.
+      stores.player.getState().playing || run.playhead.us,
     ];
     return frames.on(
       'after',
@@ -102,7 +104,7 @@ export function useBarChangeKey(runs: readonly RunView[], spanUs: number, widthP
       },
       fail,
     );
-  }, [runs, frames, spanUs, widthPx, fail]);
+  }, [runs, frames, stores, spanUs, widthPx, fail]);
   return changeKey;
 }
 
