@@ -6,7 +6,6 @@ import {
 } from '../../../properties/election/createLivenessProperty';
 import type { LivenessPropertyOptions } from '../../../properties/election/createLivenessProperty';
 import type { Property } from '../../../properties/types';
-import { getPeriodicWaitUs } from '../protocol/params';
 import type { MajorityParams, Params } from '../protocol/types';
 import { oneActiveLeader, oneLeader } from './activeLeaders';
 import { keepsPromise, oneAckPerEpoch, oneCommitPerEpoch, stepsDownUnconfirmed } from './epochs';
@@ -18,8 +17,13 @@ const announce: LivenessPropertyOptions = {
     'For the length of the time limit, no node crashes or pauses, all network links are up, no message is lost or late, and no clock drifts. The majority variant also needs a majority of the nodes.',
   // Each node costs a timeout if it is down, or an interval to pass on the leader's name if it is up.
   timeLimitUs(params, { nodes }) {
-    const { checkEveryUs, leaseUs = 0 } = params as Params & Partial<MajorityParams>;
-    return (nodes + 2) * (checkEveryUs + getPeriodicWaitUs(params as Params)) + 2 * leaseUs;
+    const {
+      checkEveryUs,
+      replyWaitUs,
+      graceUs,
+      leaseUs = 0,
+    } = params as Params & Partial<MajorityParams>;
+    return (nodes + 2) * (checkEveryUs + replyWaitUs + (graceUs ?? 0)) + 2 * leaseUs;
   },
   maxDelayUs: (params) => (params as Params).replyWaitUs / 2 - 1,
 };
