@@ -323,6 +323,17 @@ describe('several elections', () => {
   });
 });
 
+it('does not count the start of an initial leader as a won election', async () => {
+  const answer = await solveExercise('successor-watch', {
+    variant: 'majority',
+    ids: '2, 3, 1, 0',
+    leader: '3',
+    down: '1, 0',
+    starters: '2',
+  });
+  expect(answer.elections).toMatchObject([{ winner: null, total: 6 }]);
+});
+
 const VARIANTS = listExerciseAlgorithms().flatMap(({ id, variants }) =>
   (variants.length > 0 ? variants : [null]).map((variant) => ({ id, variant })),
 );

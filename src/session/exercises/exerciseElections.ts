@@ -108,6 +108,17 @@ export function findMajorityWin(
   return win?.fact === 'belief' ? { winner: win.node, end: win.event + 1 } : undefined;
 }
 
+/** The initial leader has won nothing by starting after another node's first message. */
+function findNewMajorityWin(
+  run: RunView,
+  after: number,
+  before: number,
+): ElectionResult | undefined {
+  const win = findMajorityWin(run, after, before);
+  if (win === undefined || win.winner !== run.scenario.initial?.leader) return win;
+  return run.trace.kind(win.end - 1) === 'start' ? undefined : win;
+}
+
 /** Finds a node that claims the leadership in these events and crashes, and that all live nodes then follow. */
 export function findCrashedWinner(
   run: RunView,
@@ -198,7 +209,7 @@ export function groupByElection(
     );
     return (
       wasWon ||
-      findMajorityWin(run, first.sentBy, sentBy) !== undefined ||
+      findNewMajorityWin(run, first.sentBy, sentBy) !== undefined ||
       wasIdleBeforeCommand(run, sentUs)
     );
   };
@@ -239,7 +250,7 @@ export function findElectionResult(
   return (
     results.findLast(({ end }) => end >= limit) ??
     results.at(-1) ??
-    findMajorityWin(run, sentBy, limit) ??
+    findNewMajorityWin(run, sentBy, limit) ??
     findCrashedWinner(run, sentBy, limit) ?? { winner: null, end: limit }
   );
 }
