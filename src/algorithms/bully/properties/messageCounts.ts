@@ -62,6 +62,11 @@ function countFollowers(world: WorldView, run: CheckerRunInfo, leader: NodeId): 
   return run.candidates.filter((id) => world.node(id).belief.leader === leader).length;
 }
 
+/** A node that already knows the winner may answer without holding an election. */
+function isLateElection({ message, node, world }: Step, winner: NodeId): boolean {
+  return message?.type === 'ELECTION' && node !== null && world.node(node).belief.leader === winner;
+}
+
 function addMessages(counts: MessageCounts, step: Step, rank: Rank): MessageCounts {
   const { node } = step;
   const sends = (type: string): number => getRecipients(step, type).length;
@@ -93,7 +98,8 @@ export const messageCount = defineProperty({
   kind: 'COUNT',
   claim:
     'If the highest of n nodes crashes and the lowest node to detect the crash has m nodes above it, the election takes m(m + 1)/2 ELECTION, m(m - 1)/2 OK and n - 2 COORDINATOR messages.',
-  assumes: 'There are no other faults, and every node holds at most one election.',
+  assumes:
+    'There are no other faults, every node holds at most one election, and no ELECTION reaches a node that already knows the winner.',
   source:
     'Derived from the rules. The worst case is n² - n - 1 messages, which matches the O(n²) in Coulouris et al.',
   appliesTo: (run) => !isGarciaMolina(run.params),
@@ -114,7 +120,7 @@ export const messageCount = defineProperty({
     counts.now = addMessages(counts.now, step, run.rank);
     const { began, COORDINATOR } = counts.now;
     const hasRepeatedElection = new Set(began).size < began.length;
-    if (invalidatesCount(facts) || hasRepeatedElection) {
+    if (invalidatesCount(facts) || hasRepeatedElection || isLateElection(step, second)) {
       phase.now = 'invalid';
       return true;
     }

@@ -73,6 +73,26 @@ describe('when all assumptions hold', () => {
     expect(assumed).toBeGreaterThan(360);
   });
 
+  it.each(['election', 'coordinator'])(
+    'B6 does not count an ELECTION that crosses the announcement, with incumbent %s',
+    (incumbent) => {
+      for (let atMs = 20; atMs < 90; atMs += 3) {
+        const run = startScenarioRun({
+          ...BASE_SCENARIO,
+          params: { incumbent },
+          initial: { leader: 'n5' },
+          network: { delayMs: 10 },
+          commands: [
+            { atMs: 10, do: 'crash', node: 'n5' },
+            { atMs: 20, do: 'timeout', node: 'n4' },
+            { atMs, do: 'timeout', node: 'n1' },
+          ],
+        }).to(500);
+        expect(listViolations(run), `at ${atMs} ms`).toEqual([]);
+      }
+    },
+  );
+
   it('B3 allows two leaders to overlap for one message delay', () => {
     let overlaps = 0;
     for (let seed = 0; seed < 40; seed++) {
