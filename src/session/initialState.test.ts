@@ -113,6 +113,15 @@ describe('initial.terms and initial.votedFor', () => {
     expect(await readDisks({ algorithm: 'raft', initial }, 'votedFor')).toEqual(['n1', 'n1', vote]);
   });
 
+  it.each([{ leader: 'n1' }, {}])(
+    'spends such a vote if a server could still request it, given %j',
+    async (more) => {
+      const initial = { logs: { n1: [1, 3], n2: [1], n3: [1, 2] }, terms: { n5: 2 }, ...more };
+      const votes = await readDisks({ algorithm: 'raft', nodes: 5, initial }, 'votedFor');
+      expect(votes).toEqual(['n1', 'n1', 'n3', 'n1', null]);
+    },
+  );
+
   it('sets the promised ballots of Multi-Paxos', async () => {
     const document = {
       algorithm: 'paxos',

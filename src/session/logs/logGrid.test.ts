@@ -235,6 +235,9 @@ describe("Raft's vote prediction", () => {
     const lagging = await predict(session, 'S5');
     expect(getReason(lagging, 'S2')).toBe('higherLastTerm');
     expect(getReason(lagging, 'S3')).toBe('termHadLeader');
+    expect(lagging.votes[2]?.reason.values, 'a vote does not show who won').not.toHaveProperty(
+      'other',
+    );
     expect(lagging).toMatchObject({ canWin: false, outcome: { key: 'raftVote.winsLater' } });
   });
 

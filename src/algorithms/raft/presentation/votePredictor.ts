@@ -33,7 +33,7 @@ const texts = {
   'raftVote.isLeader': 'Is the leader, and supports no candidate',
   'raftVote.laterTerm': 'Is already in term {{own}}',
   'raftVote.votedForOther': 'Already voted for {{other, node}} in term {{term}}',
-  'raftVote.termHadLeader': 'Term {{term}} already had a leader, {{other, node}}',
+  'raftVote.termHadLeader': 'Term {{term}} already had a leader',
   'raftVote.lowerLastTerm': 'Its last term is lower ({{own}} < {{asked}})',
   'raftVote.higherLastTerm': 'Its last term is higher ({{own}} > {{asked}})',
   'raftVote.shorter': 'Same last term, shorter log ({{own}} < {{asked}})',
@@ -111,9 +111,9 @@ function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term:
   if (term < currentTerm) return [false, 'laterTerm', { own: currentTerm }];
   if (term === currentTerm && votedFor !== null && votedFor !== candidate) {
     // A scenario's initial leader or logs imply such votes, although the user never entered them.
-    const hasLed =
+    const hadLeader =
       own.leaderHint === votedFor || getLastTerm(getState(world, votedFor).stable.log) === term;
-    return [false, hasLed ? 'termHadLeader' : 'votedForOther', { other: votedFor }];
+    return hadLeader ? [false, 'termHadLeader'] : [false, 'votedForOther', { other: votedFor }];
   }
   return reply === false ? [false, 'refused'] : answer;
 }

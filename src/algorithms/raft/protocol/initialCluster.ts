@@ -30,8 +30,9 @@ export function onInitialState(s: RaftState, initial: InitialState, ctx: Ctx): v
   const terms = getOwnProperty(initial.logs, ctx.self) ?? [];
   s.stable.log = appendToList(emptyList(), ...terms.map((term) => ({ term, command: null })));
   Object.assign(s.stable, getInitialTermAndVote(initial, ctx, ctx.self));
-  if (hasRefusedLeader(initial, ctx) && s.stable.votedFor === initial.leader)
-    s.stable.votedFor = null;
+  // If the vote could still be requested, it must be spent, so the server counts as a losing candidate.
+  if (isDerivedVoteForbidden(initial, ctx, s.stable.votedFor))
+    s.stable.votedFor = hasServerInEarlierTerm(initial, ctx) ? ctx.self : null;
   // Only the members in the leader's term know the leader.
   const knowsLeader =
     isMember(s.members, ctx.self) && s.stable.currentTerm === getElectedTerm(initial, ctx);
@@ -52,20 +53,24 @@ export function onInitialState(s: RaftState, initial: InitialState, ctx: Ctx): v
   ctx.persist();
 }
 
-/**
- * True if this server's log is ahead of the one with which the initial leader was elected (Raft §5.4.1).
- * A stated vote stays, and so does one that a server in an earlier term could still request.
- */
-function hasRefusedLeader(initial: InitialState, ctx: Ctx): boolean {
-  const term = getElectedTerm(initial, ctx);
+/** True if the scenario states no vote, and this server's log is ahead of the one with which the candidate ran (Raft §5.4.1). */
+function isDerivedVoteForbidden(
+  initial: InitialState,
+  ctx: Ctx,
+  candidate: NodeId | null,
+): boolean {
   const getEarlierLog = (node: NodeId): Terms =>
-    takeBefore(getOwnProperty(initial.logs, node) ?? [], term);
+    takeBefore(getOwnProperty(initial.logs, node) ?? [], getElectedTerm(initial, ctx));
   return (
-    initial.leader !== null &&
-    isMoreUpToDate(getEarlierLog(ctx.self), getEarlierLog(initial.leader)) &&
+    candidate !== null &&
     getOwnProperty(initial.votedFor ?? {}, ctx.self) === undefined &&
-    ctx.all.every((node) => (getStatedTerm(initial, node) ?? term) >= term)
+    isMoreUpToDate(getEarlierLog(ctx.self), getEarlierLog(candidate))
   );
+}
+
+function hasServerInEarlierTerm(initial: InitialState, cluster: ClusterEnv): boolean {
+  const term = getElectedTerm(initial, cluster);
+  return cluster.all.some((node) => (getStatedTerm(initial, node) ?? term) < term);
 }
 
 /** Returns the initial leader's term. Without a leader, returns the highest term in any log. */
@@ -87,8 +92,8 @@ function getInitialTerm(initial: InitialState, cluster: ClusterEnv, node: NodeId
  */
 function findElectedServer(initial: InitialState, cluster: ClusterEnv): NodeId | null {
   if (initial.leader !== null) return initial.leader;
+  if (!hasServerInEarlierTerm(initial, cluster)) return null;
   const term = getElectedTerm(initial, cluster);
-  if (cluster.all.every((node) => (getStatedTerm(initial, node) ?? term) >= term)) return null;
   // A leader has every entry of its own term, so its log is the longest that ends in that term.
   const length = (node: NodeId): number =>
     getLastLogTerm(initial, node) === term ? (getOwnProperty(initial.logs, node)?.length ?? 0) : 0;
