@@ -7,6 +7,7 @@ import { downloadFile } from '../support/fileTransfer';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { FULL, expect, PAUSED, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { LessonPage } from '../support/lessonPageObject';
 import { Library } from '../support/libraryPageObject';
 import { chooseOption } from '../support/select';
 
@@ -119,4 +120,21 @@ test('split brain that never ends is shown as such', FULL, async ({ page }) => {
     await expect(batch.dialog).toContainText('FloodMax has a different setup from Ring');
     await expect(batch.dialog).toContainText('your last experiment, with Raft and Bully.');
   });
+});
+
+test('a run that opens in a branch keeps the way back to the lesson', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [batch, lesson] = [new BatchRunDialog(conclave), new LessonPage(conclave)];
+  await conclave.open('#learn=raft');
+  await lesson.goToScene('Heartbeats prevent new elections');
+  await lesson.explore.click();
+  await batch.open();
+  await chooseOption(batch.runs, '100');
+  await batch.run.click();
+  await expect(batch.dots).toHaveAttribute('aria-valuemax', '100', { timeout: 60_000 });
+  await batch.dots.press('End');
+  await batch.dots.press('Enter');
+  await expect(batch.backToAllRuns).toBeVisible();
+  await lesson.backToLesson.click();
+  await expect(lesson.title).toHaveText('Heartbeats prevent new elections');
 });

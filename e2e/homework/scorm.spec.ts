@@ -176,18 +176,30 @@ test('homework resumes at a step, and grades a task that continues it', FULL, as
   expect(await lms.submit()).toBe('100');
 });
 
-test('practice keeps its tally, and goes full screen', FULL, async ({ page }) => {
-  const lms = await launch(page, await exportWithCli('practice:bully'));
-  const givens = await lms.frame.getByRole('list', { name: 'Givens' }).innerText();
-  await lms.frame.getByRole('radio', { name: findBullyWinner(givens), exact: true }).check();
-  await lms.button('Check answer').click();
-  await lms.visitAgain();
-  await expect(lms.frame.getByText('1 of 1 correct')).toBeVisible();
-  await lms.button('Full screen').click();
-  await expect.poll(() => page.evaluate(() => document.fullscreenElement?.tagName)).toBe('IFRAME');
-  await lms.button('Exit full screen').click();
-  expect(await lms.submit()).toBe('33.33');
-});
+test(
+  'practice keeps its tally and a wrong first answer, and goes full screen',
+  FULL,
+  async ({ page }) => {
+    const lms = await launch(page, await exportWithCli('practice:bully'));
+    const givens = await lms.frame.getByRole('list', { name: 'Givens' }).innerText();
+    await lms.frame.getByRole('radio', { name: findBullyWinner(givens), exact: true }).check();
+    await lms.button('Check answer').click();
+    await lms.visitAgain();
+    await expect(lms.frame.getByText('1 of 1 correct')).toBeVisible();
+    await lms.button('Next').click();
+    await lms.frame.getByRole('textbox').fill('999');
+    await lms.button('Check answer').click();
+    await expect(lms.frame.getByText('Try once more.')).toBeVisible();
+    await lms.visitAgain();
+    await expect(lms.frame.getByText('Try once more.')).toBeVisible();
+    await lms.button('Full screen').click();
+    await expect
+      .poll(() => page.evaluate(() => document.fullscreenElement?.tagName))
+      .toBe('IFRAME');
+    await lms.button('Exit full screen').click();
+    expect(await lms.submit()).toBe('33.33');
+  },
+);
 
 test(
   'a program resumes and is submitted again, and strict mode refuses a long one',
