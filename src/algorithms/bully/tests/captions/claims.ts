@@ -24,7 +24,8 @@ const extendsDeadline = ({ kind, step }: StepEvidence<unknown>): boolean =>
   kind === 'timer' && step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0);
 
 const textbookChecks = createStepPhraseChecks<State>({
-  PI1: ({ getTimerUs }, { pingMs }) => getTimerUs('pingWait') === toUs(pingMs),
+  PI1: ({ before, getTimerUs }, { pingMs }) =>
+    before.awaitingPong || getTimerUs('pingWait') === toUs(pingMs),
   DL1: extendsDeadline,
   'ST2.* SU1.*asks SU1.early ER1.asks CW1.* CO2.asks': (at, { higher }) =>
     doesCaptionListMatchNodes(String(higher), listHigherNodes(at)) &&

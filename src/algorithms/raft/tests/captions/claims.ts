@@ -38,6 +38,11 @@ function listOtherVoters(at: Evidence): readonly string[] {
   return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== at.node);
 }
 
+function listOtherMembers(at: Evidence): readonly string[] {
+  const { learners } = readMembers(at, 'after');
+  return [...new Set([...listOtherVoters(at), ...learners])].filter((id) => id !== at.node);
+}
+
 function getStatus(at: Evidence, when: 'before' | 'after', who: unknown): string {
   const { voters, learners } = readMembers(at, when);
   if (voters.includes(String(who))) return 'voter';
@@ -105,8 +110,9 @@ const termChecks = createStepPhraseChecks<RaftState>({
     wasLeader && !isLeader,
   'T1.candidate* RV2.candidate RV4.candidate AE2.other': ({ was, now }) =>
     was.role === 'candidate' && PASSIVE_ROLES.includes(now.role),
-  'T1.precandidate* AE2.precandidate': ({ was, now }) =>
-    was.role === 'precandidate' && now.role === 'follower',
+  'T1.precandidate*': ({ was, now }) =>
+    was.role === 'precandidate' && PASSIVE_ROLES.includes(now.role),
+  'AE2.precandidate': ({ was, now }) => was.role === 'precandidate' && now.role === 'follower',
   'AE2.* AE3.*': ({ now, from }) => now.leader === from,
 });
 
@@ -230,8 +236,9 @@ const optionalFeatureChecks = createStepPhraseChecks<RaftState>({
   'RD1.null RD2.null RD4.nothing': (at, { key }) => hasServedRead(at, key, null),
   'RD1.other RD2.other RD4.value': (at, { key, value }) => hasServedRead(at, key, value),
   'RD2.*': ({ before, nowUs }) => before.leaseUntilUs > nowUs,
-  RD3: ({ after, countRecipients, size }, { key }) =>
-    after.reading.at(-1)?.key === key && countRecipients('AppendEntries') === size - 1,
+  RD3: (at, { key }) =>
+    at.after.reading.at(-1)?.key === key &&
+    haveSameMembers(at.getRecipients('AppendEntries'), listOtherMembers(at)),
   'RD4.many': ({ after }, { count }) => after.answered.length === count,
   'CR3 TL4': ({ before }, { target }) => before.transferee === target,
   'MC2.other TL1.same': ({ after }, { transferee }) => after.transferee === transferee,
