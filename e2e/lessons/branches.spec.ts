@@ -2,10 +2,11 @@
 import { HOMEWORK, createLessonLink } from '../../src/ui/app/testing/modeWalkMaterial';
 import { ConclavePage } from '../support/conclavePageObject';
 import { FirstScreen } from '../support/firstScreenPageObject';
-import { getBox, waitForPaint } from '../support/geometry';
+import { getBox } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
+import { PHONE } from '../support/screens';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -89,7 +90,6 @@ test('a scene opens with its faults enabled and labeled', FULL, async ({ page })
   await expect(conclave.toolbar('n5').getByText('Force timeout')).toBeVisible();
 
   // A phone still has room for the logs that the scene is about.
-  await page.setViewportSize({ width: 390, height: 844 });
-  await waitForPaint(page);
+  await presentation.resize(PHONE);
   await expect(conclave.stage.getByText('index', { exact: true })).toBeVisible();
 });

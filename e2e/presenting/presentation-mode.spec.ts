@@ -145,10 +145,7 @@ test('the cluster, the caption and the bar each have their own space', FULL, asy
   expect(caption.y + caption.height).toBeLessThanOrEqual((await getBox(presentation.toolbar)).y);
 
   await test.step('a phone has the faults in the menu', async () => {
-    await presentation.leave();
-    await expect.poll(() => presentation.isFullscreen()).toBe(false);
-    await page.setViewportSize(PHONE);
-    await presentation.enter();
+    await presentation.resize(PHONE);
     await expect(presentation.partition).toBeHidden();
     await presentation.choose('Partition');
     await presentation.more.click();

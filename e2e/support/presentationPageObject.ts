@@ -1,7 +1,8 @@
 /** The page objects for presentation mode and the speaker notes window. */
-import type { Locator, Page } from 'playwright/test';
+import type { Locator, Page, ViewportSize } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
+import { resize } from './screens';
 
 export class PresentationPage {
   readonly toolbar: Locator;
@@ -41,6 +42,14 @@ export class PresentationPage {
   async leave(): Promise<void> {
     await this.conclave.page.keyboard.press('f');
     await expect(this.toolbar).toHaveCount(0);
+  }
+
+  /** Presents on another screen size. Chromium refuses to resize a fullscreen window. */
+  async resize(screen: ViewportSize): Promise<void> {
+    await this.leave();
+    await expect.poll(() => this.isFullscreen()).toBe(false);
+    await resize(this.conclave.page, screen);
+    await this.enter();
   }
 
   isFullscreen(): Promise<boolean> {
