@@ -5,6 +5,7 @@
 import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
 import { describeLongestPause } from '../../../properties/describeFaults';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 import { createRewindableValue } from '../../../properties/rewindableState';
 import type { FaultStats, CheckerRunInfo } from '../../../properties/types';
 import type { Params, State } from '../protocol/types';
@@ -164,7 +165,8 @@ export function findUnmetAssumption(
   const areAllLinksUp = ring.every((a) => ring.every((b) => a === b || world.linked(a, b)));
   const params = run.params as Params;
   return (
-    describeFault(faultStats, params) ||
+    // Failure detection can turn ACKs on during a run.
+    explainForAnyParams(listParamSets<Params>(world), (one) => describeFault(faultStats, one)) ||
     (down === undefined ? '' : `${formatNode(down)} is down, so the ring is broken`) ||
     (areAllLinksUp ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||

@@ -171,6 +171,32 @@ describe('random first timers', () => {
   });
 });
 
+describe('ACKs that failure detection turns on during a run', () => {
+  it.each([
+    ['G4', 'chang-roberts', 'n1', [timeout(22, 'n2')]],
+    ['G2', 'passive', 'n3', []],
+  ])('skip a paused node, which is an expected violation of %s', (id, variant, node, more) => {
+    const results = getResultsById({
+      v: 2,
+      algorithm: 'ring',
+      nodes: 3,
+      timing: 'textbook',
+      untilMs: 80,
+      params: { variant },
+      commands: [
+        timeout(0, 'n3'),
+        { atMs: 13, do: 'detect' },
+        { atMs: 13, do: 'pause', node, forMs: 20 },
+        ...more,
+      ],
+    });
+    expect(results.get(id)).toMatchObject({
+      verdict: 'lesson',
+      unmet: `${node} was paused for 20 message delays`,
+    });
+  });
+});
+
 describe('overlapping elections', () => {
   it('G4 does not add an election that starts during an announcement to the previous count', () => {
     // n2 wins at 130 ms, and its announcement returns at 150 ms.
