@@ -13,6 +13,10 @@ const SETTINGS: readonly Pick<Scenario, 'algorithm' | 'params' | 'network'>[] = 
   { algorithm: 'raft' },
   { algorithm: 'bully' },
   { algorithm: 'ring', network: { fifo: true } },
+  { algorithm: 'ring', params: { variant: 'highest-id' }, network: { fifo: true } },
+  { algorithm: 'successor-watch', params: { variant: 'announce' } },
+  { algorithm: 'successor-watch', params: { variant: 'majority' } },
+  { algorithm: 'chubby', params: { clients: 0 } },
   { algorithm: 'paxos', params: { variant: 'single' } },
   { algorithm: 'zookeeper' },
 ];
@@ -20,18 +24,20 @@ const SETTINGS: readonly Pick<Scenario, 'algorithm' | 'params' | 'network'>[] = 
 test('every switch is found quickly on the page', async ({ browser, page }) => {
   test.setTimeout(600_000);
   const conclave = new ConclavePage(page);
-  const buttons = conclave.dialog.getByRole('button', { name: /^Find a counterexample/ });
+  const button = page.getByRole('button', { name: /^Find a counterexample/ });
+  // The switches of other variants are listed without a button.
+  const cards = conclave.dialog.getByRole('listitem').filter({ has: button });
   const times: number[] = [];
   for (const settings of SETTINGS) {
     const link = await createShareLink({ v: 2, nodes: 5, ...settings });
     for (let index = 0, count = 1; index < count; index++) {
       await conclave.openWithFullLoad(link);
       await conclave.chooseFromMenu('What if?');
-      await expect(buttons.first()).toBeVisible();
-      count = await buttons.count();
-      const question = await conclave.dialog.locator('li h3').nth(index).innerText();
+      await expect(cards.first()).toBeVisible();
+      count = await cards.count();
+      const question = await cards.nth(index).getByRole('heading').innerText();
       const startMs = performance.now();
-      await buttons.nth(index).click();
+      await cards.nth(index).locator(button).click();
       await conclave.button('With the bug').waitFor({ timeout: 30_000 });
       const ms = performance.now() - startMs;
       times.push(ms);

@@ -206,14 +206,16 @@ test('the layout does not shift after loading', async ({ page }) => {
   await openForPlayback(page, './');
   await settle(page);
   reportLayoutShifts('layout shift/load', await shifts());
+  // A node's own box includes its crown, which may still be landing.
   const getNodePositions = (): Promise<readonly string[]> =>
-    conclave.nodes.evaluateAll((all) =>
+    conclave.nodes.locator('.node-disc').evaluateAll((all) =>
       all.map((node) => {
         const { x, y } = node.getBoundingClientRect();
         return `${Math.round(x)} ${Math.round(y)}`;
       }),
     );
   const before = await getNodePositions();
+  expect(before).toHaveLength(5);
   await conclave.openPanel('Why');
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
