@@ -1,5 +1,5 @@
 /**
- * The packed trace, which stores every event in typed-array columns (about 15 bytes per event and
+ * The packed trace, which stores every event in typed-array columns (about 16 bytes per event and
  * 24 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
  * by replay.
  */
@@ -100,6 +100,7 @@ export class Trace {
    * none.
    */
   private refs = new Int32Array(1024);
+  private notable = new Uint8Array(1024);
   private firstSend = new Uint32Array(1024);
   private sendEvent = new Uint32Array(1024);
   private sendFrom = new Uint8Array(1024);
@@ -126,6 +127,7 @@ export class Trace {
     this.kinds[at] = kind;
     this.actors[at] = actor < 0 ? NO_ACTOR : actor;
     this.refs[at] = ref;
+    this.notable[at] = 0;
     this.firstSend[at] = this.sends;
   }
 
@@ -135,6 +137,7 @@ export class Trace {
     this.kinds = growColumn(this.kinds, size);
     this.actors = growColumn(this.actors, size);
     this.refs = growColumn(this.refs, size);
+    this.notable = growColumn(this.notable, size);
     this.firstSend = growColumn(this.firstSend, size);
   }
 
@@ -187,6 +190,20 @@ export class Trace {
     this.sendDue = growColumn(this.sendDue, size);
     this.sendEnd = growColumn(this.sendEnd, size);
     this.sendFate = growColumn(this.sendFate, size);
+  }
+
+  markNotable(event: number): void {
+    this.notable[event] = 1;
+  }
+
+  isNotable(event: number): boolean {
+    return this.notable[event] === 1;
+  }
+
+  findNotable(from: number, by: 1 | -1): number {
+    if (from < 0) return -1;
+    const known = this.notable.subarray(0, this.length);
+    return by > 0 ? known.indexOf(1, from) : known.lastIndexOf(1, from);
   }
 
   markElectionMessage(sent: number): void {

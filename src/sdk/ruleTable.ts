@@ -96,6 +96,13 @@ export interface RuleDefinition<S = object, P = object> {
    */
   readonly caption?: string | CaptionVariants;
   /**
+   * What the node does, in a few words, for its row in Steps: `vote[s|] for {{peers}}`. It takes the
+   * caption's placeholders, and `peers`: the senders of the messages that the node handled in this
+   * way. `[one|many]` depends on the number of nodes. An object has a text for each of the caption's
+   * variants, and `other` for the rest.
+   */
+  readonly row?: string | { readonly [variant: string]: string };
+  /**
    * Computes caption values that the handler cannot record, such as the state after the step, a
    * manual action or a reformatted value.
    */
@@ -244,10 +251,12 @@ export function buildRuleConditionEvaluators(
   );
 }
 
-/** Returns all caption templates by translation key. */
+/** Returns all caption and row templates by translation key. */
 export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: string } {
   const texts: { [key: string]: string } = {};
-  for (const [id, { caption }] of Object.entries(table)) {
+  for (const [id, { caption, row = {} }] of Object.entries(table)) {
+    for (const [name, text] of Object.entries(typeof row === 'string' ? { other: row } : row))
+      texts[name === 'other' ? `row.${id}` : `row.${id}.${name}`] = text;
     if (typeof caption === 'string') texts[`say.${id}`] = caption;
     else if (caption !== undefined) {
       const { by: _, ...sentences } = caption;

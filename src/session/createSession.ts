@@ -79,6 +79,7 @@ function toNonNegativeInteger(value: number): number {
 
 class SessionImpl implements Session {
   revision = 0;
+  furthestPlayed = 0;
   dropped: readonly Command[] = [];
   private document!: Scenario;
   private module!: Algorithm;
@@ -120,6 +121,7 @@ class SessionImpl implements Session {
       this.algorithm.formerBehavior?.followsOnlyOpener,
     );
     this.head = { event: 0, us: 0 };
+    this.furthestPlayed = 0;
     this.dropped = [];
     this.revision++;
   }
@@ -133,12 +135,14 @@ class SessionImpl implements Session {
     this.details.setCommands(specs);
     this.dropped = [];
     this.revision++;
+    this.furthestPlayed = 0;
     this.moveHead(event, us);
   }
 
   private moveHead(event: number, us: Micros): void {
     this.viewer.moveTo(event);
     this.head = { event, us };
+    this.furthestPlayed = Math.max(this.furthestPlayed, event);
   }
 
   get scenario(): Scenario {
@@ -217,7 +221,9 @@ class SessionImpl implements Session {
 
   forgetFrom(position: Playhead): void {
     const { event, us } = this.head;
+    const played = Math.min(this.furthestPlayed, position.event);
     this.fork(position.event, position.us, this.log.commands);
+    this.furthestPlayed = played;
     this.moveHead(event, us);
   }
 

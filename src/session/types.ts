@@ -54,6 +54,10 @@ export interface TraceView {
   isCopy(sent: number): boolean;
   /** True if the algorithm counts this message as an election message. */
   isElectionMessage(sent: number): boolean;
+  /** False for an event that only handles routine traffic, and changes no role, leader or link. */
+  isNotable(event: number): boolean;
+  /** Returns the nearest notable event, starting at `from` in the direction `by`, or -1. */
+  findNotable(from: number, by: 1 | -1): number;
   /** Returns the number of events at or before time `us`. */
   countAt(us: Micros): number;
   /**
@@ -211,6 +215,8 @@ export interface Session extends RunView {
    * order.
    */
   readonly deviations: readonly TriggeredModelDeviation[];
+  /** The highest event count that the playhead has reached in this version of the run. */
+  readonly furthestPlayed: number;
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**

@@ -17,7 +17,7 @@ import {
 } from './diagnoseMissingQuorum';
 import { explainWhyNodeLeads } from './explainLeadershipStatus';
 import { scenarioHighlightHooks } from '../key-events/keyEventList';
-import { isRoutineMessage } from '../key-events/notableEvents';
+import { isRoutineMessage } from '../../measure/markNotableEvent';
 import { formatNameList, createNarrationPhrase } from '../phraseFormat';
 import { hasRounds } from '../rounds/rounds';
 import { findWorkingLeader, listClaimants } from './workingLeader';
@@ -155,7 +155,7 @@ function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   const leaders = listClaimants(run);
   const [leader, other] = leaders;
   const isQuiet = (): boolean =>
-    run.flights().every(({ message }) => isRoutineMessage(run, message));
+    run.flights().every(({ message }) => isRoutineMessage(run.algorithm, message));
   if (leader === undefined) return null;
   if (other === undefined) return stranded && isQuiet() ? stranded(world, leader) : null;
   // An exercise ends with its result. A command and a highlight keep their own captions.

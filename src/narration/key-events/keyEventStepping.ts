@@ -2,16 +2,17 @@
  * Finds where "Next key event" stops: at key events and, under textbook timing, at every message of
  * the election.
  */
+import { isRoutineMessage } from '../../measure/markNotableEvent';
 import type { RunView } from '../../session/types';
 import { hasRounds } from '../rounds/rounds';
 import { getKeyEvents } from './keyEventList';
-import { isNotableEvent, isRoutineMessage } from './notableEvents';
+import { isNotableEvent } from './notableEvents';
 
 /** True if the event delivers or drops a message of the election. */
 export function endsElectionMessage(run: RunView, event: number): boolean {
   const sent = run.trace.messageOf(event);
   if (sent < 0 || !run.trace.isElectionMessage(sent)) return false;
-  return isNotableEvent(run, event) && !isRoutineMessage(run, run.message(sent));
+  return isNotableEvent(run, event) && !isRoutineMessage(run.algorithm, run.message(sent));
 }
 
 /**

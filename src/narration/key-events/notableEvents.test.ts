@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import { getRunHistory } from '../runHistoryIndex';
 import type { Command } from '../../engine/protocol';
+import { isRoutineMessage } from '../../measure/markNotableEvent';
 import {
-  isRoutineMessage,
   isNotableEvent,
   findNextNotableEvent,
   findPreviousNotableEvent,
@@ -52,7 +52,7 @@ describe('isNotableMessage', () => {
     const routine = getSendIndexes(run).filter((index) => {
       const { fate, endedUs } = run.trace.sent(index);
       const message = run.messages.get(index);
-      const isHeartbeat = message !== undefined && isRoutineMessage(run, message);
+      const isHeartbeat = message !== undefined && isRoutineMessage(run.algorithm, message);
       return fate === 'lost' && isHeartbeat && agreed.at(endedUs);
     });
     expect(routine.length).toBeGreaterThan(2);

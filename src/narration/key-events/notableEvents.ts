@@ -3,6 +3,7 @@
  * depends on what later happens to a message in flight.
  */
 import type { AnyMessage, NodeId, SentMessageRecord, Micros } from '../../engine/protocol';
+import { isRoutineMessage } from '../../measure/markNotableEvent';
 import type { InFlightMessage, RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import type { LeaderBelief } from '../runHistoryIndex';
@@ -38,17 +39,6 @@ function getMessageKindCache(run: RunView, size: number): MessageKindCache {
   return cache;
 }
 
-/**
- * Returns true if the message, judged by content alone, is traffic that recurs in a healthy
- * cluster.
- */
-export function isRoutineMessage(run: RunView, message: AnyMessage): boolean {
-  const { presentation } = run.algorithm;
-  const describe = presentation.messages[message.type];
-  if (describe === undefined || !presentation.routine(message)) return false;
-  return describe(message).shape !== 'refusal';
-}
-
 /** Classifies a message by its send index using `isRoutineMessage`, and caches the result. */
 function classifyMessage(run: RunView, sent: number, message?: AnyMessage): number {
   const { kinds } = getMessageKindCache(run, Math.max(run.trace.sends, sent + 1));
@@ -58,7 +48,7 @@ function classifyMessage(run: RunView, sent: number, message?: AnyMessage): numb
   const routine = run.algorithm.presentation.bookkeeping?.includes(content.type)
     ? BOOKKEEPING
     : ROUTINE;
-  const kind = isRoutineMessage(run, content) ? routine : SPECIAL;
+  const kind = isRoutineMessage(run.algorithm, content) ? routine : SPECIAL;
   kinds[sent] = kind;
   return kind;
 }
@@ -173,22 +163,9 @@ function classifyMessagesInFlight(run: RunView, end: number): void {
  */
 export function isNotableEvent(run: RunView, event: number): boolean {
   const { trace } = run;
-  const kind = trace.kind(event);
-  if (kind === 'start' || kind === 'command' || kind === 'restart') return true;
-  if (kind === 'request' || kind === 'act') return true;
-  if (getRunHistory(run).hasFacts(event)) return true;
-  const message = trace.messageOf(event);
-  if (message >= 0 && isNotableMessageEnd(run, message, event)) return true;
-  const [first, end] = trace.event(event).sends;
-  for (let sent = first; sent < end; sent++)
-    if (classifyMessage(run, sent) === SPECIAL) return true;
-  return false;
-}
-
-function isNotableMessageEnd(run: RunView, index: number, event: number): boolean {
-  if (classifyMessage(run, index) === SPECIAL) return true;
-  const { kind, fate, sentBy, to } = { kind: run.trace.kind(event), ...run.trace.sent(index) };
-  if (kind !== 'drop') return false;
+  if (trace.isNotable(event)) return true;
+  if (trace.kind(event) !== 'drop' || trace.messageOf(event) < 0) return false;
+  const { fate, sentBy, to } = trace.sent(trace.messageOf(event));
   return (
     fate !== 'crashed' ||
     getRunHistory(run)
@@ -201,7 +178,7 @@ function isNotableMessageEnd(run: RunView, index: number, event: number): boolea
  * Returns true if a reply or a bookkeeping message changes nothing, because its receiver ignores it
  * or is down. A program's replies are exempt, since ignoring one may be its bug.
  */
-function isUnusedReply(run: RunView, event: number): boolean {
+export function isUnusedReply(run: RunView, event: number): boolean {
   const { trace, algorithm } = run;
   const sent = trace.messageOf(event);
   const history = getRunHistory(run);

@@ -3,6 +3,7 @@
  * movable playhead. `world` always shows the last simulated event, not the playhead.
  */
 import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
+import { markNotableEvent } from '../../measure/markNotableEvent';
 import { StatusRecorder } from '../../measure/statusHistory';
 import { Kernel } from '../../engine/kernel';
 import type {
@@ -81,6 +82,7 @@ export class RecordedRun implements RunView {
         for (const effect of step.effects) {
           if (effect.do === 'send') this.messages.set(effect.sent, effect.message);
         }
+        markNotableEvent(spec.algorithm, step, this.facts, this.trace);
         this.steps.push(step);
         this.record();
         onStepRecorded?.(step, this);

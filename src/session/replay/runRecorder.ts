@@ -16,6 +16,7 @@ import { PropertyMonitor } from '../../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../../properties/types';
 import { KeyframeStore } from './keyframeStore';
 import { markElectionMessages } from '../../measure/markElectionMessages';
+import { markNotableEvent } from '../../measure/markNotableEvent';
 import type { JournalChange, TriggeredModelDeviation, RunEndInfo } from '../types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
@@ -105,6 +106,7 @@ export class RunRecorder {
       facts: this.facts,
       onStep: (step) => {
         markElectionMessages(spec.algorithm, step, this.trace);
+        markNotableEvent(spec.algorithm, step, this.facts, this.trace);
         this.monitor.see(step, this.facts);
         this.recordDeviations(step);
         this.recordJournal(step);

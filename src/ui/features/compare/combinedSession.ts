@@ -169,6 +169,9 @@ export class CombinedSession implements Session {
   get frontier(): Session['frontier'] {
     return this.first.frontier;
   }
+  get furthestPlayed(): number {
+    return this.first.furthestPlayed;
+  }
   get trace(): Session['trace'] {
     return this.first.trace;
   }

@@ -163,6 +163,10 @@ const candidacyRules = {
       '  votedFor := self',
       '  reset the election timer to a random timeout in [min, max]',
     ],
+    row: {
+      early: 'time[s|] out early',
+      other: '[starts an election|start elections] for term {{term}}',
+    },
     caption: {
       by: 'how',
       first:
@@ -259,6 +263,7 @@ const votingRules = {
       'else: votedFor := the candidate; reset the election timer',
       '  persist currentTerm and votedFor, then grant the vote',
     ],
+    row: 'vote[s|] for {{peers}}',
     caption: {
       by: 'how',
       first: '{{node, Node}} has not voted in term {{term}} yet, so it votes for {{from, node}}.',
@@ -322,6 +327,7 @@ const voteCountingRules = {
   RVR2: {
     ...onReply,
     do: 'count the first reply from each voter in this term',
+    row: { true: 'count[s|] a vote', false: '[is|are] refused' },
     caption: {
       by: 'how',
       true: "{{node, Node}} receives {{from, node}}'s vote, but it needs {{majority}} votes and has only {{yes}} so far.",
@@ -337,6 +343,7 @@ const voteCountingRules = {
     if: 'votes granted >= majority',
     lines: ['if a majority of voters have granted their vote: become leader'],
     priority: 1,
+    row: 'is elected leader',
     caption: {
       by: 'isJoint',
       true: '{{node, Node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
