@@ -8,7 +8,7 @@ import { useApp } from '../../state/context/appContext';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
-import type { CaptionContent } from './useCaption';
+import type { CaptionContent } from './readCaption';
 import { useHighlightCaptionNodes } from './useCaption';
 import { useReadingPause } from './useReadingPause';
 import { useTimeFormatter } from '../../../i18n/initTranslations';

@@ -8,7 +8,7 @@ import {
 } from '../../../narration/pacing/captionReadingTime';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import type { CaptionContent } from './useCaption';
+import type { CaptionContent } from './readCaption';
 
 /** Returns the length of the current wait in ms, or 0 if playback is not waiting. */
 export function useReadingPause({ text, keyEvent }: CaptionContent, isEnabled: boolean): number {
