@@ -13,6 +13,7 @@ import { LECTURES } from '../../../lessons/lectures';
 import { groupBy } from '../../../lib/collections/groupBy';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { getRoundCaption } from '../../../narration/rounds/roundSummary';
+import { hasRounds } from '../../../narration/rounds/rounds';
 import { menuGroups } from '../../../scenario/library/algorithmCatalog';
 import type { Scenario } from '../../../scenario/types';
 import { readCaption } from '../../features/caption/readCaption';
@@ -39,16 +40,14 @@ const MAX_PRESSES = 40;
 const PLAYED_MS = 45_000;
 
 function readText(app: App): string {
-  const { text, prompt = '' } = readCaption(app, getRoundCaption);
+  const { text, prompt = '' } = readCaption(app, hasRounds(app.session) ? getRoundCaption : null);
   return `${text} ${prompt}`.trim();
 }
 
 function describeMoment(app: App): string {
   const { session, stores } = app;
   const { world, scenario, playhead } = session;
-  const byRole = groupBy(world.ids, (id) =>
-    world.node(id).up ? world.node(id).belief.role : 'down',
-  );
+  const byRole = groupBy(world.ids, (id) => (world.node(id).up ? world.node(id).role : 'down'));
   const roles = [...byRole].map(([role, ids]) => `${role}: ${ids.join(' ')}`).join('; ');
   const status = formatStatus(i18next.t, session, getShownStatus(session, stores));
   const time = getTimeFormatter(scenario).instant(playhead.us);
