@@ -114,6 +114,8 @@ export class RunHistory {
   readonly believers = new TimeSeries<readonly SelfDeclaredLeader[]>([]);
   /** The directed network links that are down. */
   readonly cuts = new TimeSeries<ReadonlySet<LinkName>>(new Set());
+  /** The groups of connected nodes. Empty until a link changes. */
+  readonly groups = new TimeSeries<readonly (readonly NodeId[])[]>([]);
   readonly rules = new TimeSeries<NetworkSettingsState>(INITIAL_NETWORK_SETTINGS);
   /** The kinds of events that are on hold. */
   readonly holding = new TimeSeries<readonly HeldEventKind[]>([]);
@@ -287,6 +289,7 @@ export class RunHistory {
         );
         return this.leaderships.push(fact, this.seated);
       case 'links':
+        this.groups.push(fact, fact.groups);
         return this.cuts.push(fact, fact.cuts);
       case 'rules':
         return this.rules.push(fact, applyLinkSettingsChange(this.rules.last, fact));

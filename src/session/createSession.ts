@@ -59,6 +59,7 @@ interface RunVersion {
   readonly commands: readonly Command[];
   readonly playhead: Playhead;
   readonly frontierUs: Micros;
+  readonly furthestPlayed: number;
 }
 
 interface UndoEntry {
@@ -326,6 +327,7 @@ class SessionImpl implements Session {
       algorithm: this.module,
       commands: this.log.commands,
       playhead: this.head,
+      furthestPlayed: this.furthestPlayed,
       frontierUs: this.recorder.reachedUs,
     };
   }
@@ -366,6 +368,7 @@ class SessionImpl implements Session {
     // Limit the recomputation to keep undo fast. Later events are recomputed on demand.
     this.recorder.reach(version.frontierUs, MAX_RECOMPUTED_EVENTS);
     this.recorder.reachEvent(version.playhead.event);
+    this.furthestPlayed = Math.min(version.furthestPlayed, this.recorder.events);
     this.moveHead(version.playhead.event, version.playhead.us);
   }
 

@@ -82,6 +82,8 @@ export const faultActionTexts = {
   'act.delayOne': 'Delay by',
   'act.delayOne.by': '{{ms, duration}}',
   'message.delayMs': 'Delay in {{unit}}',
+  'message.rewinds': 'A change rewinds the run to {{time}}.',
+  'message.advances': 'A change moves the run ahead to {{time}}.',
   'message.ended': 'This message is no longer in flight.',
 
   'rules.cut': 'cut',

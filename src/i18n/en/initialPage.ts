@@ -167,6 +167,7 @@ export const initialPageTexts = {
   'category.simulator': 'Simulator self-checks',
 
   'panel.overview': 'Overview',
+  'panel.steps': 'Steps',
   'panel.why': 'Why',
   'panel.node': 'Node',
   'panel.events': 'Events',

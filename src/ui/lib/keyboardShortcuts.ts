@@ -84,7 +84,7 @@ export interface KeyPress {
 }
 
 const INPUT_SELECTOR =
-  'input:not([type=checkbox]):not([type=radio]), textarea, select:not([data-chosen]), [contenteditable=true], [role=slider], [role=listbox], [role=menu], [role=combobox]:not([data-chosen]), [role=textbox], [role=spinbutton]';
+  'input:not([type=checkbox]):not([type=radio]), textarea, select:not([data-chosen]), [contenteditable=true], [role=slider], [role=listbox]:not([data-keeps-shortcuts]), [role=menu], [role=combobox]:not([data-chosen]), [role=textbox], [role=spinbutton]';
 const ARROW_NAVIGATION_SELECTOR = '[role=tablist], [role=radiogroup], [role=grid], [role=tree]';
 const ACTIVATABLE_SELECTOR =
   'input[type=checkbox], input[type=radio], button, a[href], summary, [role=tab], [role=switch], [role=option]';
@@ -100,6 +100,10 @@ export function shouldIgnoreShortcut(press: KeyPress): boolean {
   )
     return true;
   if (press.key === ' ' || press.key === 'Enter') return press.isFocusWithin(ACTIVATABLE_SELECTOR);
+  // Steps scrolls only up and down, and its rows follow the playhead.
+  if (/^Arrow(Left|Right)/.test(press.key) && press.isFocusWithin('[data-steps]'))
+    return press.isFocusWithin(ARROW_NAVIGATION_SELECTOR);
+  if (press.isFocusWithin('[data-keeps-shortcuts]')) return false;
   const isNavigationKey = /^(Arrow|Page|Home|End)/.test(press.key);
   return (
     isNavigationKey &&

@@ -17,6 +17,7 @@ import {
   LazyLessonDock,
   LazyInspectorPanels,
   LazyLessonEditorDock,
+  LazyStepsPanel,
   LazyViolationPanel,
 } from './lazyComponents';
 import { useHasPainted } from '../../lib/useHasPainted';
@@ -48,13 +49,19 @@ export function DetailsPanelDock(): ReactNode {
   const hasPainted = useHasPainted();
   const close = (): void => setInspectorOpen(app, false);
   useLayoutFlag('inspector', panel !== null);
+  useLayoutFlag('steps', panel === 'steps');
   if (panel === null) return null;
   return (
-    <aside className="panel" aria-label={t('app.panels')}>
+    <aside className="panel" data-tab={panel} aria-label={t('app.panels')}>
       <SectionBoundary name="panel" onClose={close}>
         <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
           {hasPainted && (
-            <LazyInspectorPanels open={panel} onClose={close} Violation={LazyViolationPanel} />
+            <LazyInspectorPanels
+              open={panel}
+              onClose={close}
+              Steps={LazyStepsPanel}
+              Violation={LazyViolationPanel}
+            />
           )}
         </LazyBoundary>
       </SectionBoundary>

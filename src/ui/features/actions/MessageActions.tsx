@@ -1,62 +1,78 @@
-/** The message card's buttons: drop, duplicate, deliver now and delay. */
+/** A message's buttons: drop, duplicate, deliver now and delay. */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
 import { TextField } from '../../components/forms/TextField';
-import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
-import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
-import { getAvailableActions } from '../../state/actions/clusterActions';
-import { findInFlightMessage } from '../../state/actions/messageActions';
+import type { MenuAction, MenuActionChoice } from '../../state/actions/menuActionTypes';
+import { MESSAGE_ACTIONS, findInFlightMessage } from '../../state/actions/messageActions';
+import { NO_PALETTE_QUERY_NUMBERS } from '../../state/actions/menuActionTypes';
 import { parseDelayMs } from './linkSettingsForm';
 import { useActionLabels } from './useActionLabels';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './actions.css';
 
-export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
+interface MessageActionsProps {
+  readonly sent: number;
+  /** Also offers to change a message that is not in flight, by going to the moment of its sending. */
+  readonly canRewind?: boolean;
+  readonly onAct: () => void;
+}
+
+/** A message that has only just been sent is not delivered at once. */
+const ACTIONS_AFTER_REWIND = ['drop', 'copy', 'delayOne'];
+
+export function MessageActions({ sent, canRewind, onAct }: MessageActionsProps): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
   const { session, controls, stores } = useApp();
   const labels = useActionLabels();
   useSessionTick();
   const [typed, setTyped] = useState('50');
-  const flight = findInFlightMessage(session, sent);
-  if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
-  const all = getAvailableActions(session, stores.view.getState().positions, {
-    of: 'message',
-    sent,
-  });
-  const choose = (choice: MenuActionChoice): void => {
-    if (!('command' in choice)) return;
-    selectMessage(stores.selection, null);
-    controls.act(choice.command);
+  const { sentBy, sentUs } = session.trace.sent(sent);
+  const isInFlight = findInFlightMessage(session, sent) !== undefined;
+  // A lesson's scene cannot be changed before its start.
+  const isInReach = sentBy + 1 >= (stores.lesson.getState().active?.run?.from?.event ?? 0);
+  if (!isInFlight && !(canRewind && isInReach))
+    return <p className="message-card__ended">{t('message.ended')}</p>;
+  const listChoices = (act: MenuAction<'message'>): readonly MenuActionChoice[] =>
+    act.choices(session, { of: 'message', sent }, NO_PALETTE_QUERY_NUMBERS, {});
+  const offered = MESSAGE_ACTIONS.filter((act) =>
+    isInFlight ? listChoices(act).length > 0 : ACTIONS_AFTER_REWIND.includes(act.id),
+  );
+  const choose = (act: MenuAction<'message'>, byMs?: number): void => {
+    onAct();
+    if (!isInFlight) controls.seekEvent(sentBy + 1);
+    const [choice] = listChoices(act);
+    if (choice === undefined || !('command' in choice)) return;
+    const { command } = choice;
+    controls.act(command.do === 'delay' && byMs !== undefined ? { ...command, byMs } : command);
   };
   const ms = parseDelayMs(typed);
   const problem =
     ms === null ? (getAmbiguousNumberError(t, typed) ?? t('rules.refused.delay')) : null;
-  const delay = all.find(({ act }) => act.id === 'delayOne')?.choices[0];
+  const delay = offered.find(({ id }) => id === 'delayOne');
+  const moveKey = sentBy < session.playhead.event ? 'message.rewinds' : 'message.advances';
   return (
     <div className="message-acts">
-      {all
-        .filter(({ act }) => act.id !== 'delayOne')
-        .map(({ act, choices: [choice] }) => (
-          <Button
-            key={act.id}
-            variant="outlined"
-            onPress={() => choice !== undefined && choose(choice)}
-          >
+      {!isInFlight && (
+        <p className="note message-acts__note">{t(moveKey, { time: times.instant(sentUs) })}</p>
+      )}
+      {offered
+        .filter((act) => act !== delay)
+        .map((act) => (
+          <Button key={act.id} variant="outlined" onPress={() => choose(act)}>
             {labels.action(act)}
           </Button>
         ))}
-      {delay !== undefined && 'command' in delay && delay.command.do === 'delay' && (
+      {delay !== undefined && (
         <form
           className="message-acts__delay"
           onSubmit={(event) => {
             event.preventDefault();
-            if (ms === null || delay.command.do !== 'delay') return;
-            choose({ ...delay, command: { ...delay.command, byMs: ms } });
+            if (ms !== null) choose(delay, ms);
           }}
         >
           <Button submits variant="outlined">

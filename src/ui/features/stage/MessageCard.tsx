@@ -125,7 +125,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
           </div>
         ))}
       </dl>
-      <MessageActions key={sent} sent={sent} />
+      <MessageActions key={sent} sent={sent} onAct={() => selectMessage(stores.selection, null)} />
     </section>
   );
 }

@@ -4,6 +4,7 @@ import { resetBreakpoints } from '../stores/breakpointStore';
 import type { RunStores } from '../stores/createRunStores';
 import { clearSelection, selectNode } from '../stores/selectionStore';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
+import { NO_STEP_FILTER } from '../stores/stepsStore';
 import { clearTimelineEventReferences } from '../stores/timelineStore';
 import type { Mode } from './modeTransitions';
 
@@ -12,6 +13,7 @@ export function resetRunState(stores: RunStores): void {
   const { selection, acts, tool, time, timeline, view, branch } = stores;
   branch.setState((open) => open && { start: null, undetecting: [] });
   clearSelection(selection);
+  stores.steps.setState({ filter: NO_STEP_FILTER });
   closeActionMenu(acts);
   tool.setState(tool.getInitialState());
   clearPlaybackLoop(time);
@@ -27,6 +29,7 @@ export function resetRunState(stores: RunStores): void {
 export function resetModeState(stores: RunStores, keepsLayout: boolean): void {
   const { stops, time, timeline, view } = stores;
   resetBreakpoints(stops);
+  if (!keepsLayout) stores.steps.setState({ everyEvent: null });
   time.setState({ sheet: null });
   const { hidden, preset } = timeline.getInitialState();
   timeline.setState({ hidden, ...(!keepsLayout && { preset }) });

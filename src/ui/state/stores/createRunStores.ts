@@ -12,6 +12,7 @@ import { createViewStore } from './runViewSettingsStore';
 import { createLessonStore } from './lessonStore';
 import { INITIAL_LEADER_BAR_SPAN_US } from '../../../drawing/leader-bar/leaderBarLayout';
 import { createTimeNavigationStore } from './timeNavigationStore';
+import { createStepsStore } from './stepsStore';
 import { createTimelineStore } from './timelineStore';
 import { createBranchStore } from './branchStore';
 
@@ -32,6 +33,7 @@ export function createRunStores() {
      */
     span: createStore(() => ({ opened: -1, us: INITIAL_LEADER_BAR_SPAN_US })),
     timeline: createTimelineStore(),
+    steps: createStepsStore(),
     lesson: createLessonStore(),
     branch: createBranchStore(),
   };

@@ -10,6 +10,7 @@ import type { Session } from '../../../session/types';
 
 export type PanelId =
   | 'overview'
+  | 'steps'
   | 'why'
   | 'node'
   | 'events'

@@ -1,5 +1,5 @@
 /**
- * The inspector beside the stage: five tabs, each with its own error boundary. On narrow screens it
+ * The inspector beside the stage: four tabs, each with its own error boundary. On narrow screens it
  * is a bottom sheet with three heights.
  */
 import { ChevronDown, ChevronUp, X } from 'lucide-react';
@@ -8,6 +8,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PanelId } from '../../../state/stores/runViewSettingsStore';
 import { useApp } from '../../../state/context/appContext';
+import { LazyBoundary } from '../../../components/LazyBoundary';
 import { ErrorBoundary } from '../../../components/ErrorBoundary';
 import { Button } from '../../../components/Button';
 import { TabList, TabPanel, Tabs } from '../../../components/Tabs';
@@ -15,22 +16,19 @@ import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { detailsPanelTexts } from '../../../../i18n/en/detailsPanel';
 import { pendingEventTexts } from '../../../../i18n/en/pendingEvents';
 import { PropertyChecksPanel } from './PropertyChecksPanel';
-import { EventsPanel } from '../events/EventsPanel';
 import { NodeDetailsPanel } from '../node/NodeDetailsPanel';
 import { OverviewPanel } from '../overview/OverviewPanel';
 import { CommandHistoryPanel } from '../action-history/CommandHistoryPanel';
 import { ManualSchedulingPanel } from './ManualSchedulingPanel';
-import { RuleExplanationPanel } from '../why/RuleExplanationPanel';
 import './panels.css';
 
 registerUiTranslations(detailsPanelTexts);
 registerUiTranslations(pendingEventTexts);
 
-const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
+const TABS: readonly { readonly id: PanelId; readonly Content?: () => ReactNode }[] = [
   { id: 'overview', Content: OverviewPanel },
-  { id: 'why', Content: RuleExplanationPanel },
+  { id: 'steps' },
   { id: 'node', Content: NodeDetailsPanel },
-  { id: 'events', Content: EventsPanel },
   { id: 'checks', Content: PropertyChecksPanel },
 ];
 
@@ -42,8 +40,8 @@ interface ModePanel {
 }
 
 const MODES: { readonly [id: string]: ModePanel } = {
-  choosing: { titleKey: 'choosing.title', back: 'why', Content: ManualSchedulingPanel },
-  done: { titleKey: 'done.title', back: 'why', Content: CommandHistoryPanel },
+  choosing: { titleKey: 'choosing.title', back: 'steps', Content: ManualSchedulingPanel },
+  done: { titleKey: 'done.title', back: 'steps', Content: CommandHistoryPanel },
 };
 
 /** Heights of the bottom sheet on narrow screens. One button cycles through them. */
@@ -52,10 +50,11 @@ const HEIGHTS = ['peek', 'half', 'full'] as const;
 export function InspectorPanels(props: {
   readonly open: PanelId;
   readonly onClose: () => void;
+  readonly Steps: ComponentType;
   /** The content of the panel that explains a violation. */
   readonly Violation: ComponentType;
 }): ReactNode {
-  const { open, onClose, Violation } = props;
+  const { open, onClose, Steps, Violation } = props;
   const { t } = useTranslation();
   const { stores } = useApp();
   const [height, setHeight] = useState<number>(1);
@@ -72,7 +71,8 @@ export function InspectorPanels(props: {
     open === 'violation'
       ? { titleKey: 'checks.how', back: 'checks', Content: Violation }
       : MODES[open];
-  const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? OverviewPanel;
+  const Tab = open === 'steps' ? Steps : TABS.find(({ id }) => id === open)?.Content;
+  const Content = mode?.Content ?? Tab ?? OverviewPanel;
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
   const head = (
     <div className="panel__head">
@@ -102,7 +102,9 @@ export function InspectorPanels(props: {
         </div>
       )}
     >
-      <Content />
+      <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+        <Content />
+      </LazyBoundary>
     </ErrorBoundary>
   );
   const bodyClass = `panel__body panel__body--${open}`;

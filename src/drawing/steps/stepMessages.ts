@@ -1,0 +1,64 @@
+/** Selects the messages that a figure of steps draws, and groups those that each step sends. */
+import type { MessageStyle, SentMessageRecord } from '../../engine/protocol';
+import { groupBy } from '../../lib/collections/groupBy';
+import { formatMessageName } from '../../narration/formatMessageName';
+import { isReplyShape } from '../../narration/rounds/roundSummary';
+import type { RunView } from '../../session/types';
+import { getSentMessageAppearance } from '../messages/messageAppearance';
+
+export interface StepMessage extends SentMessageRecord {
+  readonly face: MessageStyle;
+}
+
+/** The messages of one name that a step sends. */
+export interface SentGroup {
+  readonly name: string;
+  readonly count: number;
+  readonly color: MessageStyle['color'];
+  readonly shape: MessageStyle['shape'];
+  readonly isReply: boolean;
+}
+
+/**
+ * Lists the messages that the events receive or send, in sending order. A routine message is left out
+ * unless one of the events receives it, a leader sends it, or sending it is all that its event does.
+ */
+export function listStepMessages(run: RunView, events: readonly number[]): readonly StepMessage[] {
+  const { trace } = run;
+  const received = new Set(events.map((event) => trace.messageOf(event)));
+  const indexes = new Set(received);
+  for (const event of events) {
+    const [from, to] = trace.event(event).sends;
+    for (let sent = from; sent < to; sent++) indexes.add(sent);
+  }
+  indexes.delete(-1);
+  return [...indexes]
+    .sort((a, b) => a - b)
+    .flatMap((sent) => {
+      const record = trace.sent(sent);
+      const { face, routine } = getSentMessageAppearance(run, sent);
+      const isDrawn =
+        !routine ||
+        face.shape === 'refusal' ||
+        face.color === 'lead' ||
+        received.has(sent) ||
+        !trace.isNotable(record.sentBy);
+      return isDrawn ? [{ ...record, face }] : [];
+    });
+}
+
+/** In a large cluster, messages that differ only in what they carry share a name. */
+const MAX_NAMES_OF_A_TYPE = 3;
+
+/** Groups the messages that one step sends by their name. */
+export function groupSentMessages(messages: readonly StepMessage[]): readonly SentGroup[] {
+  const byType = groupBy(messages, ({ type, face }) => `${type} ${face.shape}`);
+  return [...byType.values()].flatMap((ofType) => {
+    const named = groupBy(ofType, formatMessageName);
+    const groups = named.size > MAX_NAMES_OF_A_TYPE ? [[ofType[0]!.type, ofType] as const] : named;
+    return [...groups].map(([name, all]) => {
+      const { color, shape } = all[0]!.face;
+      return { name, count: all.length, color, shape, isReply: isReplyShape(shape) };
+    });
+  });
+}

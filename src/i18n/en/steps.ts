@@ -1,0 +1,23 @@
+/** English texts for the Steps tab. Loaded with that tab. */
+export const stepsTexts = {
+  'steps.empty': 'Play the run or step forward, and its steps appear here.',
+  'steps.noMatch': 'No step matches the filter.',
+  'steps.inFlight': 'Still in flight',
+  'steps.crowded': 'Crowded rows show only the messages of {{node, node}}.',
+  'steps.follow': 'Go to the current step',
+  'steps.searchEarlier': 'Search earlier steps',
+  'steps.searchLater': 'Search later steps',
+  'steps.unfold': 'Show these events',
+  'steps.fold': 'Hide these events',
+  'steps.sends': 'Sends',
+  'steps.backToRows': 'Back to the steps',
+  'steps.filter': 'Filter',
+  'steps.search': 'Search steps',
+  'steps.node': 'Node',
+  'steps.everyNode': 'All nodes',
+  'steps.type': 'Message type',
+  'steps.everyType': 'All messages',
+  'steps.everyEvent': 'Show every event',
+  'steps.reschedule': 'Reschedule: {{what}}, {{time}}',
+  'steps.message': 'from {{from, node}} to {{to, node}}',
+} as const;

@@ -1,0 +1,36 @@
+/** Writes the times of rows and the texts of bands, for the page, pictures and the CLI. */
+import type { Micros } from '../../engine/protocol';
+import { formatDuration } from '../../lib/textFormats';
+import type { RunView } from '../../session/types';
+import { ROUND_US, getRoundNumber, hasRounds } from '../rounds/rounds';
+import type { RunStep } from './stepList';
+import { countBandTraffic, findLastFault } from './stepRows';
+import type { Band } from './stepRows';
+
+/** Whole milliseconds, unless messages are too fast for that. */
+function formatSpan({ delayUs }: RunView, us: Micros): string {
+  const unitUs = delayUs.mean >= 3000 ? 1000 : 100;
+  return formatDuration((Math.round(us / unitUs) * unitUs) / 1000);
+}
+
+/** Returns "+140 ms" after a fault, "at 500 ms" before any and for a fault itself, or "Round 2". */
+export function formatStepTime(run: RunView, { first, us, isCommand }: RunStep): string {
+  if (hasRounds(run)) return `Round ${getRoundNumber(us)}`;
+  const fault = isCommand ? null : findLastFault(run, first);
+  return fault === null ? `at ${formatSpan(run, us)}` : `+${formatSpan(run, us - fault.us)}`;
+}
+
+export function formatWait(run: RunView, { waitUs }: Band): string {
+  if (!hasRounds(run)) return `${formatSpan(run, waitUs)} pass`;
+  const rounds = Math.max(1, Math.floor(waitUs / ROUND_US) - 1);
+  return rounds === 1 ? '1 round passes' : `${rounds} rounds pass`;
+}
+
+/** Returns "PING × 4, all lost" or "124 routine messages". Empty if the band sends nothing. */
+export function formatBandTraffic(run: RunView, band: Band): string {
+  const { count, type, lost } = countBandTraffic(run, band);
+  if (count === 0) return '';
+  if (count === 1) return lost ? `${type} lost` : `${type}`;
+  const what = type ? `${type} × ${count}` : `${count.toLocaleString('en')} routine messages`;
+  return lost ? `${what}, ${lost === count ? 'all' : lost} lost` : what;
+}

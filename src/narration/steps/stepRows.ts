@@ -1,0 +1,81 @@
+/** Turns steps into the rows of a figure: what the nodes did and sent, and a band for each wait. */
+import type { Micros } from '../../engine/protocol';
+import type { RunView } from '../../session/types';
+import { ROUND_US, hasRounds } from '../rounds/rounds';
+import type { RunStep } from './stepList';
+
+/** The events [first, until). */
+export interface EventRange {
+  readonly first: number;
+  readonly until: number;
+}
+
+/** A wait that is longer than the maximum network delay. It covers the events between two steps. */
+export interface Band extends EventRange {
+  readonly waitUs: Micros;
+}
+
+export type StepRow = RunStep | Band;
+
+export const isBand = (row: StepRow): row is Band => 'waitUs' in row;
+
+/** Returns the band between the event count `first` and `end`, or null if the wait is short. */
+export function findBand(
+  run: RunView,
+  first: number,
+  end: { readonly event: number; readonly us: Micros },
+): Band | null {
+  const waitUs = end.us - run.trace.timeUs(first - 1);
+  const longestUs = hasRounds(run) ? Math.max(run.delayUs.max, ROUND_US) : run.delayUs.max;
+  return waitUs > longestUs ? { first, until: end.event, waitUs } : null;
+}
+
+/** Puts a band before each step that was long in coming. `steps` must leave out no step. */
+export function insertBands(run: RunView, steps: readonly RunStep[]): readonly StepRow[] {
+  return steps.flatMap((step, at) => {
+    const previous = steps[at - 1];
+    const start = { event: step.first, us: run.trace.timeUs(step.first) };
+    const band = previous && findBand(run, previous.until, start);
+    return band ? [band, step] : [step];
+  });
+}
+
+/** Returns the last fault or repair before `event`, from which a row counts its time. */
+export function findLastFault(
+  { commands }: RunView,
+  event: number,
+): { readonly event: number; readonly us: Micros } | null {
+  let last = null;
+  for (const { command, outcome } of commands) {
+    if (outcome?.effect !== 'done' || ['timeout', 'request'].includes(command.do)) continue;
+    if (outcome.event < event && outcome.event > (last?.event ?? -1)) last = outcome;
+  }
+  return last;
+}
+
+export interface BandTraffic {
+  readonly count: number;
+  /** The type of all messages, or null if they differ or were too many to read. */
+  readonly type: string | null;
+  /** The number lost within the band, or null if the messages were too many to read. */
+  readonly lost: number | null;
+}
+
+const MAX_READ_MESSAGES = 5000;
+
+/** Counts the messages sent during a band, all of which are routine. */
+export function countBandTraffic({ trace }: RunView, { first, until }: EventRange): BandTraffic {
+  const [from, to] =
+    first < until ? [trace.event(first).sends[0], trace.event(until - 1).sends[1]] : [0, 0];
+  const count = to - from;
+  if (count === 0 || count > MAX_READ_MESSAGES) return { count, type: null, lost: null };
+  let type: string | null = trace.typeOf(from);
+  let lost = 0;
+  for (let sent = from; sent < to; sent++) {
+    if (trace.typeOf(sent) !== type) type = null;
+    if (trace.fateOf(sent) === 'delivered') continue;
+    const { endedBy } = trace.sent(sent);
+    if (endedBy >= 0 && endedBy < until) lost++;
+  }
+  return { count, type, lost };
+}

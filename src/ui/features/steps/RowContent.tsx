@@ -1,0 +1,100 @@
+/** The texts of a step's row and of a band. */
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { SentGroup } from '../../../drawing/steps/stepMessages';
+import { formatBandTraffic, formatStepTime, formatWait } from '../../../narration/steps/rowLabels';
+import { describeRow } from '../../../narration/steps/rowText';
+import type { RunStep } from '../../../narration/steps/stepList';
+import type { Band } from '../../../narration/steps/stepRows';
+import { MessageSample, getMessageSampleWidth } from '../../../render/steps/StepDiagram';
+import type { RunView } from '../../../session/types';
+
+const SAMPLE_FONT_PX = 13;
+
+export function SentName({ group }: { readonly group: SentGroup }): ReactNode {
+  const { name, count, color, shape } = group;
+  const width = getMessageSampleWidth(group);
+  return (
+    <span className="steps__sent" data-color={color}>
+      <svg
+        viewBox={`0 -6 ${width} 12`}
+        style={{ width: `${width / SAMPLE_FONT_PX}em` }}
+        aria-hidden
+      >
+        <MessageSample group={group} />
+      </svg>
+      <b>{name}</b>
+      {shape === 'refusal' && <span className="visually-hidden"> (refused)</span>}
+      {count > 1 && `\u00a0×\u00a0${count}`}{' '}
+    </span>
+  );
+}
+
+const emphasizeNames = (subject: string): ReactNode =>
+  subject
+    .split(/(^Nodes? |, | and )/)
+    .map((part, at) => (at % 2 === 0 ? <b key={at}>{part}</b> : part));
+
+interface StepContentProps {
+  readonly run: RunView;
+  readonly revision: number;
+  readonly step: RunStep;
+  readonly sent: readonly SentGroup[];
+}
+
+const identify = ({ revision, step, sent }: StepContentProps): string =>
+  JSON.stringify([revision, step.first, step.until, sent]);
+
+export const StepContent = memo(
+  function StepContent({ run, step, sent }: StepContentProps): ReactNode {
+    const { t } = useTranslation();
+    return (
+      <>
+        <p className="steps__text">
+          {describeRow(run, step).map(({ subject, predicate }, at) => (
+            <span key={at} className="steps__line">
+              {subject !== '' && <>{emphasizeNames(subject)} </>}
+              {predicate}{' '}
+            </span>
+          ))}
+          {sent.length > 0 && (
+            <small>
+              <span className="visually-hidden">{t('steps.sends')} </span>
+              {sent.map((group) => (
+                <SentName key={`${group.name} ${group.shape}`} group={group} />
+              ))}
+            </small>
+          )}
+        </p>
+        <time>{formatStepTime(run, step)}</time>
+      </>
+    );
+  },
+  (a, b) => a.run === b.run && identify(a) === identify(b),
+);
+
+interface BandContentProps extends Band {
+  readonly run: RunView;
+  readonly revision: number;
+  readonly isUnfolded: boolean;
+}
+
+export const BandContent = memo(function BandContent(props: BandContentProps): ReactNode {
+  const { run, isUnfolded, first, until } = props;
+  const { t } = useTranslation();
+  const Icon = isUnfolded ? ChevronUp : ChevronDown;
+  return (
+    <>
+      <b>{formatWait(run, props)} </b>
+      {(isUnfolded || first < until) && (
+        <span className="steps__fold">
+          {isUnfolded ? t('steps.fold') : formatBandTraffic(run, props)}
+          {!isUnfolded && <span className="visually-hidden">. {t('steps.unfold')}</span>}
+          <Icon size={14} aria-hidden />
+        </span>
+      )}
+    </>
+  );
+});

@@ -1,0 +1,131 @@
+/** The scrolling part of the Steps tab: the rows, and the diagram beside them. */
+import { LocateFixed } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findLastFault, isBand } from '../../../narration/steps/stepRows';
+import type { StepRow } from '../../../narration/steps/stepRows';
+import { formatStepTime } from '../../../narration/steps/rowLabels';
+import { describeRow, formatRow } from '../../../narration/steps/rowText';
+import { findStepAt } from '../../../narration/steps/stepList';
+import { Button } from '../../components/Button';
+import { useApp } from '../../state/context/appContext';
+import { FaultEditor, listOwnCommands } from './FaultEditor';
+import { RowDiagram } from './RowDiagram';
+import { getRowKey } from './rowWindow';
+import { StepRows } from './StepRows';
+import { useDiagramLayout } from './useDiagramLayout';
+import { useRowBoxes } from './useRowBoxes';
+import { useRowNavigation } from './useRowNavigation';
+import { useRowScrolling } from './useRowScrolling';
+
+interface StepFigureProps {
+  /** Rows end at this event count. */
+  readonly until: number;
+  readonly focusEvent: number | null;
+  readonly picked: number | null;
+  readonly onOpenMessage: (sent: number, anchor: Element) => void;
+}
+
+/** Keeps the fault in view from which the top row counts its time. */
+function PinnedFault({ row }: { readonly row: StepRow | undefined }): ReactNode {
+  const { session } = useApp();
+  if (row === undefined || (!isBand(row) && row.isCommand)) return null;
+  const fault = findLastFault(session, row.first);
+  const step = fault && findStepAt(session, fault.event + 1);
+  return (
+    step && (
+      <p className="steps__pinned" aria-hidden>
+        <b>{formatRow(describeRow(session, step))}</b>
+        <time>{formatStepTime(session, step)}</time>
+      </p>
+    )
+  );
+}
+
+export function StepFigure({
+  until,
+  focusEvent,
+  picked,
+  onOpenMessage,
+}: StepFigureProps): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const scroller = useRef<HTMLDivElement>(null);
+  const sheet = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLDivElement>(null);
+  const navigation = useRowNavigation(until);
+  const { shown, rows, currentKey, activeKey, isFollowing, browseFrom } = navigation;
+  const boxes = useRowBoxes(sheet, shown.rows);
+  const layout = useDiagramLayout(shown, boxes, focusEvent);
+  const { topKey, onScroll } = useRowScrolling(scroller, {
+    boxes,
+    currentKey,
+    followedKey: isFollowing ? activeKey : null,
+    onUserScroll: navigation.onUserScroll,
+  });
+  const hasFlights = shown.messages.some(({ endedBy }) => endedBy < 0 || endedBy >= until);
+  const played = boxes?.byKey.get(currentKey ?? '')?.bottom ?? 0;
+  const renderSearch = (from: number | null, label: string): ReactNode =>
+    shown.isSparse && from !== null && <Button onPress={() => browseFrom(from)}>{label}</Button>;
+  return (
+    <div className="steps__figure">
+      <div ref={scroller} className="steps__scroller" onScroll={onScroll}>
+        <div ref={sheet} className="steps__sheet">
+          <div className="steps__lanes" />
+          {renderSearch(shown.earlier, t('steps.searchEarlier'))}
+          {rows.length === 0 ? (
+            <p className="muted steps__none">{t(until === 0 ? 'steps.empty' : 'steps.noMatch')}</p>
+          ) : (
+            <StepRows ref={list} {...navigation} sent={shown.sent} />
+          )}
+          {hasFlights && (
+            <p className="steps__flights">
+              <span>{t('steps.inFlight')}</span>
+            </p>
+          )}
+          {renderSearch(shown.later, t('steps.searchLater'))}
+          {boxes && layout && (
+            <RowDiagram
+              layout={layout}
+              scale={boxes.scale}
+              fadesFrom={(rows.at(-1)?.first ?? 0) >= session.playhead.event ? played : null}
+              picked={picked}
+              onOpenMessage={onOpenMessage}
+            />
+          )}
+          {rows.map((row) => {
+            const box = boxes?.byKey.get(getRowKey(row));
+            if (!boxes || !box || isBand(row) || listOwnCommands(session, row).length === 0)
+              return null;
+            const top = ((box.top + box.bottom) / 2) * boxes.scale;
+            return (
+              <FaultEditor
+                key={row.first}
+                step={row}
+                top={top}
+                onDone={() => list.current?.focus()}
+              />
+            );
+          })}
+        </div>
+      </div>
+      {topKey !== (rows[0] && getRowKey(rows[0])) && (
+        <PinnedFault row={rows.find((row) => getRowKey(row) === topKey)} />
+      )}
+      {!isFollowing && (
+        <Button
+          className="steps__follow"
+          variant="outlined"
+          icon={LocateFixed}
+          onPress={navigation.follow}
+        >
+          {t('steps.follow')}
+        </Button>
+      )}
+      {layout?.onlyNode && (
+        <p className="steps__crowded">{t('steps.crowded', { node: layout.onlyNode })}</p>
+      )}
+    </div>
+  );
+}

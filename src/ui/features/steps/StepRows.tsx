@@ -1,0 +1,79 @@
+/** The rows as a list box. Choosing a step seeks to it, and choosing a band unfolds its events. */
+import type { KeyboardEvent, ReactNode, RefObject } from 'react';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { isBand } from '../../../narration/steps/stepRows';
+import type { StepRow } from '../../../narration/steps/stepRows';
+import { useApp } from '../../state/context/appContext';
+import { listOwnCommands } from './FaultEditor';
+import { BandContent, StepContent } from './RowContent';
+import { getRowKey } from './rowWindow';
+import type { RowWindow } from './rowWindow';
+
+interface StepRowsProps {
+  readonly ref: RefObject<HTMLDivElement | null>;
+  readonly rows: readonly StepRow[];
+  readonly sent: RowWindow['sent'];
+  readonly currentKey: string | null;
+  /** The row that Enter chooses. It differs from the current one only on a band. */
+  readonly activeKey: string | null;
+  readonly isUnfolded: (row: StepRow) => boolean;
+  readonly onVisit: (row: StepRow) => void;
+  readonly onChoose: (row: StepRow) => void;
+}
+
+const KEY_MOVES: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, Enter: 0 };
+
+export function StepRows(props: StepRowsProps): ReactNode {
+  const { ref, rows, sent, currentKey, activeKey, isUnfolded, onVisit, onChoose } = props;
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const id = useId();
+  const active = rows.findIndex((row) => getRowKey(row) === activeKey);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const by = KEY_MOVES[event.key];
+    if (by === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    const row = rows[active + by];
+    if (row !== undefined) (by === 0 ? onChoose : onVisit)(row);
+  };
+  const shared = { run: session, revision: session.revision };
+  return (
+    <div
+      ref={ref}
+      className="steps__rows"
+      role="listbox"
+      tabIndex={0}
+      aria-label={t('panel.steps')}
+      aria-activedescendant={active < 0 ? undefined : `${id}${activeKey}`}
+      data-keeps-shortcuts
+      onKeyDown={onKeyDown}
+    >
+      {rows.map((row) => {
+        const key = getRowKey(row);
+        return (
+          <div
+            key={key}
+            id={id + key}
+            className="steps__row"
+            role="option"
+            aria-selected={key === currentKey}
+            aria-setsize={-1}
+            data-row={key}
+            data-kind={isBand(row) ? 'band' : row.isCommand ? 'fault' : 'step'}
+            data-active={key === activeKey || undefined}
+            data-later={row.first >= session.playhead.event || undefined}
+            data-editable={(!isBand(row) && listOwnCommands(session, row).length > 0) || undefined}
+            onClick={() => onChoose(row)}
+          >
+            {isBand(row) ? (
+              <BandContent {...shared} {...row} isUnfolded={isUnfolded(row)} />
+            ) : (
+              <StepContent {...shared} step={row} sent={sent.get(row.first) ?? []} />
+            )}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

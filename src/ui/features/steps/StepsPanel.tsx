@@ -1,0 +1,113 @@
+/** The Steps tab: a sequence diagram with a row for each step, and a card that explains one event. */
+import { ArrowLeft, ListFilter } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useCallback, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { stepsTexts } from '../../../i18n/en/steps';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { findStepEvent } from '../../../narration/steps/stepEvents';
+import { cutStep, findStepAt } from '../../../narration/steps/stepList';
+import type { RunStep } from '../../../narration/steps/stepList';
+import { Button } from '../../components/Button';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { useIsQuizOpen } from '../../state/stores/quizStore';
+import { NO_STEP_FILTER, getStepOptions } from '../../state/stores/stepsStore';
+import { AllRules } from './card/AllRules';
+import { StepCard } from './card/StepCard';
+import { MessageMenu } from './MessageMenu';
+import type { OpenMessage } from './MessageMenu';
+import { NodeHeads } from './NodeHeads';
+import { StepFigure } from './StepFigure';
+import { StepFilterBar } from './StepFilterBar';
+import '../../../styles/stepDiagram.css';
+import './steps.css';
+
+registerUiTranslations(stepsTexts);
+
+/** Returns the event on the card and its step. During playback, the card passes over routine events. */
+function useFocus(until: number): { readonly event: number | null; readonly step: RunStep | null } {
+  const app = useApp();
+  const { session, stores } = app;
+  const { revision, playhead } = session;
+  const { everyEvent } = getStepOptions(app);
+  const skipsRoutine = useStore(stores.player, ({ playing, moving }) => playing || moving);
+  const event =
+    skipsRoutine && !everyEvent
+      ? findStepEvent(session, playhead.event - 1, -1)
+      : playhead.event - 1;
+  const whole = useMemo(() => {
+    void revision;
+    const step = findStepAt(session, event + 1, { everyEvent });
+    return step?.events.includes(event) ? step : null;
+  }, [session, revision, event, everyEvent]);
+  const end = Math.min(until, whole?.until ?? 0);
+  const step = useMemo(() => whole && cutStep(session, whole, end), [session, whole, end]);
+  return { event: event < 0 ? null : event, step };
+}
+
+export function StepsPanel(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores, controls } = useApp();
+  useSessionTick();
+  const { filter } = useStore(stores.steps);
+  const isPresented = useStore(pageStore, ({ present }) => present);
+  const hidesFuture = useIsQuizOpen() || isPresented;
+  const until = hidesFuture ? session.playhead.event : session.furthestPlayed;
+  const { event, step } = useFocus(until);
+  const [isFilterOpen, setFilterOpen] = useState(filter !== NO_STEP_FILTER);
+  const [showsRules, setShowsRules] = useState(false);
+  const [opened, setOpened] = useState<(OpenMessage & { readonly revision: number }) | null>(null);
+  const message = opened?.revision === session.revision ? opened : null;
+  const showRules = useCallback(() => setShowsRules((shows) => !shows), []);
+  const openMessage = useCallback(
+    (sent: number, anchor: Element) => {
+      controls.pause();
+      setOpened({ sent, anchor, revision: session.revision });
+    },
+    [controls, session],
+  );
+  // A filter that is out of sight would look like missing steps.
+  const toggleFilter = (): void => {
+    stores.steps.setState({ filter: NO_STEP_FILTER });
+    setFilterOpen(!isFilterOpen);
+  };
+  return (
+    <div className="steps" data-many-lanes={session.world.ids.length > 6} data-steps>
+      <div className="steps__head">
+        {!showsRules && <NodeHeads />}
+        <Button
+          className="steps__filter-button"
+          label={t('steps.filter')}
+          icon={ListFilter}
+          iconSize={18}
+          expanded={isFilterOpen}
+          onPress={toggleFilter}
+        />
+      </div>
+      {isFilterOpen && <StepFilterBar />}
+      {showsRules ? (
+        <div className="steps__rules" tabIndex={0}>
+          <Button icon={ArrowLeft} autoFocus onPress={showRules}>
+            {t('steps.backToRows')}
+          </Button>
+          <AllRules event={event} />
+        </div>
+      ) : (
+        <StepFigure
+          until={until}
+          focusEvent={event}
+          picked={message?.sent ?? null}
+          onOpenMessage={openMessage}
+        />
+      )}
+      {!isPresented && (
+        <div className="steps__card">
+          <StepCard event={event} step={step} onShowRules={showRules} onOpenMessage={openMessage} />
+        </div>
+      )}
+      {message && <MessageMenu {...message} onClose={() => setOpened(null)} />}
+    </div>
+  );
+}

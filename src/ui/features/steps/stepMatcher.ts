@@ -1,0 +1,73 @@
+/** Applies the filter of the Steps tab to steps and messages. */
+import type { Algorithm, NodeId, SentMessageRecord } from '../../../engine/protocol';
+import { describeRow, formatRow } from '../../../narration/steps/rowText';
+import type { RunStep } from '../../../narration/steps/stepList';
+import type { RunView } from '../../../session/types';
+import type { StepFilter } from '../../state/stores/stepsStore';
+
+export interface StepMatcher {
+  hasStep(step: RunStep): boolean;
+  hasMessage(message: SentMessageRecord): boolean;
+}
+
+/** Lists all message types as the trace names them. Those of inner layers have the layer's name as a prefix. */
+export function listMessageTypes({ kinds }: Algorithm): readonly string[] {
+  const types = Object.values(kinds).flatMap(({ parts, order }) =>
+    order.flatMap((part, depth) =>
+      Object.keys(parts[part]?.messages ?? {}).map((type) =>
+        depth === 0 ? type : `${part}/${type}`,
+      ),
+    ),
+  );
+  return [...new Set(types)];
+}
+
+function listNodes({ trace, commands }: RunView, { events }: RunStep): readonly NodeId[] {
+  return events.flatMap((event) => {
+    const { actor, command } = trace.event(event);
+    return actor ?? commands[command ?? -1]?.outcome?.targets ?? [];
+  });
+}
+
+function listTypes({ trace }: RunView, { events }: RunStep): readonly string[] {
+  return events.flatMap((event) => {
+    const { message, sends } = trace.event(event);
+    const sent = Array.from({ length: sends[1] - sends[0] }, (_, at) => sends[0] + at);
+    return [...(message === null ? [] : [message]), ...sent].map((index) => trace.typeOf(index));
+  });
+}
+
+/** Returns null if the filter lets everything pass. The matcher holds for one revision of the run. */
+export function createStepMatcher(
+  run: RunView,
+  { search, node, type }: StepFilter,
+): StepMatcher | null {
+  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
+  if (words.length === 0 && node === null && type === null) return null;
+  const test = (step: RunStep): boolean => {
+    if (node !== null && !listNodes(run, step).includes(node)) return false;
+    if (type !== null && !listTypes(run, step).includes(type)) return false;
+    if (words.length === 0) return true;
+    // A row counts its nodes if they are many, but the search still finds them by name.
+    const text = [
+      formatRow(describeRow(run, step)),
+      ...listNodes(run, step),
+      ...listTypes(run, step),
+    ]
+      .join(' ')
+      .toLowerCase();
+    return words.every((word) => text.includes(word));
+  };
+  const known = new Map<string, boolean>();
+  return {
+    hasStep(step) {
+      const key = `${step.first} ${step.until}`;
+      const isMatch = known.get(key) ?? test(step);
+      known.set(key, isMatch);
+      return isMatch;
+    },
+    hasMessage: (message) =>
+      (node === null || message.from === node || message.to === node) &&
+      (type === null || message.type === type),
+  };
+}

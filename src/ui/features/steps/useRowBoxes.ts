@@ -1,0 +1,55 @@
+/** Measures the rows, whose heights depend on how their texts wrap. */
+import type { RefObject } from 'react';
+import { useLayoutEffect, useState } from 'react';
+
+/** The diagram is drawn for text of this size, and scaled with the text. */
+const BASE_FONT_PX = 15;
+
+/** All lengths are in the diagram's units, of which each is `scale` CSS pixels. */
+export interface RowBoxes {
+  readonly scale: number;
+  readonly width: number;
+  readonly height: number;
+  readonly byKey: ReadonlyMap<string, { readonly top: number; readonly bottom: number }>;
+}
+
+function measure(sheet: HTMLElement): RowBoxes {
+  const scale = parseFloat(getComputedStyle(sheet).fontSize) / BASE_FONT_PX;
+  const rows = [...sheet.querySelectorAll<HTMLElement>('[data-row]')];
+  return {
+    scale,
+    width: (sheet.querySelector<HTMLElement>('.steps__lanes')?.offsetWidth ?? 0) / scale,
+    height: sheet.offsetHeight / scale,
+    byKey: new Map(
+      rows.map(({ dataset, offsetTop, offsetHeight }) => [
+        dataset['row'] ?? '',
+        { top: offsetTop / scale, bottom: (offsetTop + offsetHeight) / scale },
+      ]),
+    ),
+  };
+}
+
+const identify = (boxes: RowBoxes | null): string =>
+  JSON.stringify(boxes && { ...boxes, byKey: [...boxes.byKey] });
+
+/** Measures again when `content` changes, and when the sheet is resized. */
+export function useRowBoxes(
+  sheet: RefObject<HTMLElement | null>,
+  content: object,
+): RowBoxes | null {
+  const [boxes, setBoxes] = useState<RowBoxes | null>(null);
+  useLayoutEffect(() => {
+    void content;
+    const element = sheet.current;
+    if (element === null) return undefined;
+    const update = (): void => {
+      const next = measure(element);
+      setBoxes((old) => (identify(old) === identify(next) ? old : next));
+    };
+    update();
+    const observer = new ResizeObserver(update);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [sheet, content]);
+  return boxes;
+}

@@ -1,0 +1,94 @@
+/** Decides which rows are listed: those at the playhead, or where the user browses. */
+import { useState } from 'react';
+import { isBand } from '../../../narration/steps/stepRows';
+import type { Band, StepRow } from '../../../narration/steps/stepRows';
+import { useApp } from '../../state/context/appContext';
+import { getRowKey } from './rowWindow';
+import type { UserScroll } from './useRowScrolling';
+import { useRowWindow } from './useRowWindow';
+import type { ShownRows } from './useRowWindow';
+
+export interface RowNavigation {
+  readonly shown: ShownRows;
+  /** The listed rows and the last band. */
+  readonly rows: readonly StepRow[];
+  readonly currentKey: string | null;
+  readonly activeKey: string | null;
+  readonly isFollowing: boolean;
+  readonly follow: () => void;
+  readonly browseFrom: (event: number) => void;
+  readonly isUnfolded: (row: StepRow) => boolean;
+  readonly onVisit: (row: StepRow) => void;
+  readonly onChoose: (row: StepRow) => void;
+  readonly onUserScroll: (scroll: UserScroll) => void;
+}
+
+const NO_BANDS: readonly Band[] = [];
+
+/** State that ends by itself when `validity` changes. */
+function useStateWhile<T>(validity: string, initial: T): readonly [T, (value: T) => void] {
+  const [state, setState] = useState({ validity, value: initial });
+  if (state.validity !== validity) setState({ validity, value: initial });
+  return [
+    state.validity === validity ? state.value : initial,
+    (value) => setState({ validity, value }),
+  ];
+}
+
+export function useRowNavigation(until: number): RowNavigation {
+  const { session, stores, controls } = useApp();
+  const { revision, playhead } = session;
+  // Playback leaves the user where they have scrolled to, but a step or a seek brings them back.
+  const place = `${revision} ${stores.player.getState().playing ? 'playing' : playhead.event}`;
+  const [browsed, browseFrom] = useStateWhile<number | null>(place, null);
+  const [cursor, setCursor] = useStateWhile<string | null>(place, null);
+  const [unfolded, setUnfolded] = useStateWhile(String(revision), NO_BANDS);
+  const anchor = browsed ?? playhead.event;
+  const shown = useRowWindow(anchor, until, unfolded);
+  const rows = shown.lastBand ? [...shown.rows, shown.lastBand] : shown.rows;
+  // A band is current once its wait has begun, even if it has no events.
+  const hasBegun = (row: StepRow): boolean =>
+    row.first < playhead.event ||
+    (isBand(row) &&
+      row.first === playhead.event &&
+      playhead.us > session.trace.timeUs(row.first - 1));
+  const current = playhead.event > (shown.later ?? Infinity) ? undefined : rows.findLast(hasBegun);
+  const currentKey = current === undefined ? null : getRowKey(current);
+  const isUnfolded = (row: StepRow): boolean =>
+    row.first === row.until && unfolded.some(({ first }) => first === row.first);
+  const follow = (): void => {
+    browseFrom(null);
+    setCursor(null);
+  };
+  const onVisit = (row: StepRow): void => {
+    follow();
+    if (isBand(row)) setCursor(getRowKey(row));
+    else controls.seekEvent(row.until);
+  };
+  return {
+    shown,
+    rows,
+    currentKey,
+    activeKey: cursor ?? currentKey,
+    isFollowing: browsed === null,
+    follow,
+    browseFrom,
+    isUnfolded,
+    onVisit,
+    onChoose(row) {
+      if (!isBand(row)) return onVisit(row);
+      if (isUnfolded(row)) setUnfolded(unfolded.filter(({ first }) => first !== row.first));
+      else if (row.first < row.until) setUnfolded([...unfolded, row]);
+      else return;
+      browseFrom(row.first);
+      setCursor(getRowKey(row));
+    },
+    onUserScroll({ topKey, showsCurrent, nearEnd }) {
+      const top = rows.find((row) => getRowKey(row) === topKey);
+      const hasMore = !shown.isSparse && (nearEnd < 0 ? shown.earlier : shown.later) !== null;
+      if (nearEnd !== 0 && hasMore && top !== undefined) browseFrom(top.first);
+      else if (showsCurrent) browseFrom(null);
+      else if (browsed === null) browseFrom(anchor);
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** Keeps the rows up to date while the run plays, and builds them again only if they change. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { RunView } from '../../../session/types';
+import { findBand, isBand } from '../../../narration/steps/stepRows';
+import type { Band } from '../../../narration/steps/stepRows';
+import { findStepEvent } from '../../../narration/steps/stepEvents';
+import { useApp } from '../../state/context/appContext';
+import { getStepOptions } from '../../state/stores/stepsStore';
+import { listRowWindow } from './rowWindow';
+import type { RowWindow } from './rowWindow';
+import { createStepMatcher } from './stepMatcher';
+
+export interface ShownRows extends RowWindow {
+  /** Messages that end at this event or later are drawn in flight. */
+  readonly flightsUntil: number;
+  /** The wait since the last step, which grows as the run plays. */
+  readonly lastBand: Band | null;
+}
+
+/** Returns the event count after the last step that has begun within `events` events. */
+const findStepEnd = (run: RunView, events: number, everyEvent: boolean): number =>
+  everyEvent ? events : findStepEvent(run, events - 1, -1) + 1;
+
+/** Lists the rows near the event count `anchor`, and before `until`. */
+export function useRowWindow(anchor: number, until: number, unfolded: readonly Band[]): ShownRows {
+  const app = useApp();
+  const { session, stores } = app;
+  const { revision, trace, playhead } = session;
+  const { filter } = useStore(stores.steps);
+  const { everyEvent } = getStepOptions(app);
+  const matcher = useMemo(() => {
+    void revision;
+    return createStepMatcher(session, filter);
+  }, [session, revision, filter]);
+  // Routine events change no row, so they must not change these two.
+  const isFolded = unfolded.length === 0;
+  const stepsUntil = isFolded ? findStepEnd(session, until, everyEvent) : until;
+  const near = isFolded ? findStepEnd(session, anchor, everyEvent) : anchor;
+  const listed = useMemo(() => {
+    void revision;
+    const request = { anchor: near, until: stepsUntil, everyEvent, unfolded, matcher };
+    return listRowWindow(session, request);
+  }, [session, revision, near, stepsUntil, everyEvent, unfolded, matcher]);
+  const open = useMemo(
+    () => listed.messages.filter(({ endedBy }) => endedBy < 0 || endedBy >= stepsUntil),
+    [listed, stepsUntil],
+  );
+  const ends = open.map(({ index }) => trace.sent(index).endedBy + 1);
+  const flightsUntil = Math.max(stepsUntil, ...ends.filter((end) => end <= until));
+  const messages = useMemo(
+    () =>
+      flightsUntil === stepsUntil
+        ? listed.messages
+        : listed.messages.map((message) => ({ ...message, ...trace.sent(message.index) })),
+    [listed, trace, flightsUntil, stepsUntil],
+  );
+  const last = listed.rows.at(-1);
+  const end = {
+    event: until,
+    us: until === playhead.event ? playhead.us : trace.timeUs(until - 1),
+  };
+  const isAtEnd = last !== undefined && !isBand(last) && listed.later === null && matcher === null;
+  const lastBand = isAtEnd ? findBand(session, last.until, end) : null;
+  return { ...listed, messages, flightsUntil, lastBand };
+}

@@ -1,0 +1,35 @@
+/** What the Steps tab shows. It never affects the run. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type { NodeId } from '../../../engine/protocol';
+import type { StepOptions } from '../../../narration/steps/stepList';
+import type { RunView } from '../../../session/types';
+
+export interface StepFilter {
+  /** Every word must occur in a row. */
+  readonly search: string;
+  readonly node: NodeId | null;
+  /** A message type that the step sends or receives, as the trace names it. */
+  readonly type: string | null;
+}
+
+export interface StepsState {
+  /** Whether each event is a step. Null until the user chooses: then only in a student's program. */
+  readonly everyEvent: boolean | null;
+  readonly filter: StepFilter;
+}
+
+export const NO_STEP_FILTER: StepFilter = { search: '', node: null, type: null };
+
+export type StepsStore = StoreApi<StepsState>;
+
+export const createStepsStore = (): StepsStore =>
+  createStore<StepsState>(() => ({ everyEvent: null, filter: NO_STEP_FILTER }));
+
+export function getStepOptions(app: {
+  readonly session: RunView;
+  readonly stores: { readonly steps: StepsStore };
+}): Required<StepOptions> {
+  const { everyEvent } = app.stores.steps.getState();
+  return { everyEvent: everyEvent ?? app.session.algorithm.program !== undefined };
+}
