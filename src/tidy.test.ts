@@ -103,7 +103,7 @@ const REQUIRED_FILES = [
   'README.md',
 ];
 /** The layout in ARCHITECTURE.md. */
-const ENTRY_POINT = /^(index|scenarios|exercise|decisions|embedded|metrics)\.ts$/;
+const ENTRY_POINT = /^(index|scenarios|exercise|decisions|plainRules|embedded|metrics)\.ts$/;
 const ALLOWED_PATH =
   /^(README\.md$|lessons\/(lesson|practice).*json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
 

@@ -100,7 +100,7 @@ for (const [how, prepare] of [
       await conclave.expectCrashed(old);
       await screen.skipToNextLeader();
       expect(await conclave.leader()).not.toBe(old);
-      await screen.openTab('Why');
+      await screen.openTab('Steps');
       await expect(screen.tabContent).toBeInViewport();
       await conclave.closePanel();
       expect((await getPageOverflow(page)).x, 'horizontal scrolling').toBe(0);

@@ -308,7 +308,7 @@ test('the phone layouts have no violations', FULL, async ({ page }) => {
   for (const screen of [PHONE, SMALL_PHONE, LANDSCAPE_PHONE]) {
     await resize(page, screen);
     await expectNoAxeViolations(page, formatScreen(screen));
-    await new FirstScreen(conclave).openTab('Why');
+    await new FirstScreen(conclave).openTab('Steps');
     await expectNoAxeViolations(page, `${formatScreen(screen)}, panel`);
     await conclave.closePanel();
   }

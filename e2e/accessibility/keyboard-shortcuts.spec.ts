@@ -293,7 +293,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await conclave.expectSelected('n3');
     await press(page, 'Escape');
     await expect(getSelectedNodes(conclave)).toHaveCount(0);
-    await conclave.openPanel('Why');
+    await conclave.openPanel('Steps');
     await expect(conclave.details).toBeVisible();
     await press(page, 'Escape');
     await expect(conclave.details).toHaveCount(0);

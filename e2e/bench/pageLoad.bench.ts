@@ -216,7 +216,7 @@ test('the layout does not shift after loading', async ({ page }) => {
     );
   const before = await getNodePositions();
   expect(before).toHaveLength(5);
-  await conclave.openPanel('Why');
+  await conclave.openPanel('Node');
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
   reportLayoutShifts('layout shift/panel changes', await shifts());

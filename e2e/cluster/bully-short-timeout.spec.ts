@@ -5,7 +5,7 @@
 import { Library } from '../support/libraryPageObject';
 import { getBullyScenario, openRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
-import { ChecksPanel, WhyPanel } from '../support/panelPageObjects';
+import { ChecksPanel, StepCard } from '../support/panelPageObjects';
 import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import type { MomentPredicateInput } from '../support/runMomentShareLinks';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
@@ -41,7 +41,9 @@ test('the page explains why a short timeout gives two coordinators', FULL, async
     await expect(conclave.caption).toContainText(
       'The OK from n4 arrives 20 ms after n3 declared itself coordinator.',
     );
-    await expect((await new WhyPanel(conclave).open()).body).toContainText('it will do the same');
+    await expect((await new StepCard(conclave).open()).card).toContainText(
+      'Was it waiting for an OK? No',
+    );
   });
 
   await test.step('n4 announces itself too', async () => {

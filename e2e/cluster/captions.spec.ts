@@ -155,7 +155,7 @@ for (const [width, height, maxLines] of [
       await findFirstMatchingMoment(SPLIT_BRAIN, ({ us }) => us > 5_000_000),
     ]) {
       await openMoment(conclave, moment);
-      if (width > 640) await conclave.openPanel('Why');
+      if (width > 640) await conclave.openPanel('Steps');
       const sizes = await new Caption(conclave).measureBackward(40);
       await conclave.expectEventInUrl(moment.event - 40);
       expect(new Set(sizes.map(({ text }) => text)).size).toBeGreaterThan(20);

@@ -2,6 +2,7 @@
 import { ConclavePage } from '../support/conclavePageObject';
 import { WhatIfPage } from '../support/counterexamplePageObject';
 import { ModesPage } from '../support/modesPageObject';
+import { StepCard } from '../support/panelPageObjects';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -35,7 +36,7 @@ test(
     await conclave.openPanel('Checks');
     await expect(whatIf.firstCheck).toContainText('R1', { timeout: 60_000 });
     await expect(conclave.details).toContainText('This comes from the bug that is switched on.');
-    await conclave.openPanel('Why');
+    await (await new StepCard(conclave).open()).allRules.click();
     await expect(whatIf.removedLines.first()).toContainText('count the first reply');
     await expect(whatIf.addedLines.first()).toContainText('even from the same voter');
 

@@ -37,7 +37,7 @@ async function followAllSuggestions(
   await conclave.expectPlaying(true);
   await press(suggestions.seeWhy);
   await conclave.expectPlaying(false);
-  await screen.expectTab('Why');
+  await screen.expectTab('Steps');
   await expect(conclave.caption).toContainText(second);
   await page.keyboard.press('Escape');
   await expect(conclave.details).toHaveCount(0);

@@ -10,7 +10,7 @@ import type { ConclavePage } from '../support/conclavePageObject';
 import { getBox, getRight } from '../support/geometry';
 import { Glossary } from '../support/glossaryPageObject';
 import { findStaleLeaderMoment, openRun } from '../support/openRun';
-import { WhyPanel } from '../support/panelPageObjects';
+import { StepCard } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 
 /** Opens a run whose caption contains the word "term". */
@@ -87,8 +87,9 @@ test.describe('with a mouse', () => {
     });
 
     await test.step('terms are also linked in the details panel', async () => {
-      const why = await new WhyPanel(conclave).open();
-      await glossary.term(why.body, 'leader').first().click();
+      const steps = await new StepCard(conclave).open();
+      await steps.allRules.click();
+      await glossary.term(steps.body, 'leader').first().click();
       await expect(glossary.definition('leader')).toBeVisible();
       await page.keyboard.press('Escape');
     });

@@ -5,7 +5,7 @@ import { runToEnd } from '../../src/session/runToEnd';
 import { ClusterView } from '../support/clusterViewPageObject';
 import { getBox, getRight } from '../support/geometry';
 import { openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
-import { OverviewPanel, WhyPanel } from '../support/panelPageObjects';
+import { ChecksPanel, OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { TimelinePage } from '../support/timelinePageObject';
@@ -82,7 +82,7 @@ test(
     await conclave.node('n1').click();
     await page.keyboard.press('Escape');
     const before = await getPositions();
-    await expect((await new WhyPanel(conclave).open()).body).not.toBeEmpty();
+    await expect((await new ChecksPanel(conclave).open()).body).not.toBeEmpty();
     expect(await getPositions()).toEqual(before);
     const panel = await getBox(conclave.details);
     for (const node of await view.getNodeBoxes())

@@ -5,6 +5,7 @@
  */
 import type { Locator } from 'playwright/test';
 import ring from '../../src/algorithms/ring/lessons/lesson.json';
+import { plainRules } from '../../src/algorithms/ring/plainRules';
 import startHere from '../../src/lessons/course/1-start-here.json';
 import { ConclavePage } from '../support/conclavePageObject';
 import { countUserActions } from '../support/countUserActions';
@@ -132,7 +133,7 @@ test('the menu jumps to a scene, and reopens the rules on one slide', FULL, asyn
   await expect(lesson.title).toHaveText('A single initiator');
   await presentation.choose('Show the rules');
   const rules = lesson.panel.getByRole('listitem');
-  await expect(rules).toHaveCount(ring.scenes.flatMap((scene) => scene.rules ?? []).length);
+  await expect(rules).toHaveCount(plainRules.sets['chang-roberts']!.rules.length);
   await expect(rules.last()).toBeInViewport({ ratio: 0.99 });
   await page.getByRole('button', { name: 'Back to scene' }).click();
   await expect(lesson.title).toHaveText('A single initiator');

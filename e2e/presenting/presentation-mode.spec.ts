@@ -81,7 +81,7 @@ test(
       await expect(new ClusterView(conclave).legend).toBeHidden();
       await expect(caption).toBeVisible();
       await expect(conclave.details).toHaveCount(0);
-      await presentation.choose('Why');
+      await presentation.choose('Steps');
       await expect(conclave.details, 'the panel opens without leaving the mode').toBeVisible();
       await presentation.choose('Timeline');
       await expect(conclave.details).toHaveCount(0);

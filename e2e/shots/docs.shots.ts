@@ -67,7 +67,7 @@ test('election', async ({ page }) => {
   const candidate = conclave.stage.getByRole('button', { name: /: candidate/ });
   await page.keyboard.press('PageDown');
   await expect(candidate).toBeVisible();
-  await conclave.openPanel('Why');
+  await conclave.openPanel('Steps');
   await expect(conclave.details.getByRole('tabpanel')).toContainText('RequestVote');
   await saveAnnotated(page, 'election', [candidate, conclave.details]);
 });

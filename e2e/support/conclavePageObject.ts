@@ -125,7 +125,7 @@ export class ConclavePage {
   }
 
   /** Shows a tab of the details panel, opening the panel first if it is closed. */
-  async openPanel(name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks'): Promise<void> {
+  async openPanel(name: 'Overview' | 'Steps' | 'Node' | 'Events' | 'Checks'): Promise<void> {
     if (!(await this.details.isVisible())) await this.openDetails();
     await this.details.getByRole('tab', { name }).click();
   }

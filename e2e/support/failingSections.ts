@@ -27,7 +27,7 @@ export interface SectionCase {
 }
 
 const createPanelCase = (
-  name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks',
+  name: 'Overview' | 'Steps' | 'Node' | 'Events' | 'Checks',
   fault: InjectedRenderError,
 ): SectionCase => ({
   name: `the panel ${name}`,
@@ -96,7 +96,7 @@ export const SECTIONS: readonly SectionCase[] = [
     message: /^The playback toolbar stopped working/,
   },
   createPanelCase('Overview', { name: 'class', value: /^overview/ }),
-  createPanelCase('Why', { name: 'class', value: /^why/ }),
+  createPanelCase('Steps', { name: 'class', value: /^step-card/ }),
   createPanelCase('Node', { name: 'class', value: /^node__/ }),
   createPanelCase('Events', { name: 'class', value: /^events/ }),
   createPanelCase('Checks', { name: 'class', value: /^checks/ }),

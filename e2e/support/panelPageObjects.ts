@@ -1,5 +1,5 @@
 /** The page objects for the five tabs of the details panel. */
-import type { JSHandle, Locator } from 'playwright/test';
+import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 
@@ -71,45 +71,21 @@ export class OverviewPanel extends Panel {
   }
 }
 
-export class WhyPanel extends Panel {
-  readonly currentRule = this.body.locator('[aria-current=step]');
-  /** Shows the current event and rule, between the two buttons. */
-  readonly stepper = this.body.getByRole('group', { name: 'Step through the rules' });
-  readonly previousRule = this.stepper.getByRole('button', { name: 'Previous rule' });
-  readonly nextRule = this.stepper.getByRole('button', { name: 'Next rule' });
-  /** The link to the event that sent the message or set the timer. */
-  readonly cause = this.body.getByRole('button', { name: /^(sent|set) at / });
+export class StepCard extends Panel {
+  readonly card = this.body.getByRole('region', { name: /^What / });
+  readonly picker = this.card.getByRole('group', { name: 'Events of this step' });
+  readonly questions = this.card.locator('.step-card__question');
+  /** Goes to the event that sent the message or set the timer. */
+  readonly earlier = this.card.getByRole('button', { name: / earlier$/ });
+  readonly allRules = this.card.getByRole('button', { name: 'All rules' });
+  readonly appliedRules = this.body.locator('.all-rules [aria-current=step]');
 
   constructor(conclave: ConclavePage) {
-    super(conclave, 'Why');
+    super(conclave, 'Steps');
   }
 
   conditions(rule: string): Locator {
     return this.body.getByRole('list', { name: `Conditions for ${rule}` });
-  }
-
-  countFontSizes(): Promise<number> {
-    return this.body.evaluate((body) => {
-      const withText = [...body.querySelectorAll('*')].filter((element) =>
-        [...element.childNodes].some(
-          (node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim() !== '',
-        ),
-      );
-      return new Set(withText.map((element) => getComputedStyle(element).fontSize)).size;
-    });
-  }
-
-  /** Counts how often the current event or rule changes from now on. */
-  countUpdates(): Promise<JSHandle<{ count: number }>> {
-    return this.stepper.evaluateHandle((stepper) => {
-      const updates = { count: 0 };
-      new MutationObserver(() => (updates.count += 1)).observe(stepper, {
-        subtree: true,
-        characterData: true,
-        childList: true,
-      });
-      return updates;
-    });
   }
 }
 

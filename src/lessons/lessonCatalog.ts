@@ -4,6 +4,7 @@
  */
 import { algorithmRegistry } from '../algorithms/registry';
 import { inheritScenarios } from './lessonSchema';
+import { getPlainRuleTexts } from './plainRules';
 import { readLesson } from './readLesson';
 import type { LoadedLesson } from './readLesson';
 import type { Lesson, LessonScene } from './types';
@@ -62,8 +63,16 @@ function listSources(files: LessonFiles): readonly Source[] {
     .sort((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1));
 }
 
+/** A built-in lesson names a set of its algorithm's plain rules where other lessons list the texts. */
+function insertPlainRules(file: Lesson): Lesson {
+  const scenes = file.scenes.map((scene) =>
+    typeof scene.rules === 'string' ? { ...scene, rules: getPlainRuleTexts(scene.rules) } : scene,
+  );
+  return { ...file, scenes };
+}
+
 async function createEntry({ id, algorithm, read }: Source): Promise<LessonCatalogEntry> {
-  const document = await read();
+  const document = insertPlainRules(await read());
   const load = async (): Promise<LoadedLesson> => {
     // Use the strict `link` mode: built-in lessons must not contain unknown keys.
     const lesson = await readLesson(document, 'link');

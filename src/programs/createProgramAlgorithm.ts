@@ -30,7 +30,7 @@ export interface ProgramParts {
   readonly runStep: StepRunner;
 }
 
-/** Each handler is a rule, so the Why panel shows the code that ran. */
+/** Each handler is a rule, so All rules marks the code that ran. */
 function listRules({ source, manifest }: ProgramParts): readonly PseudocodeRule[] {
   const allLines = source.split(/\r?\n/);
   return manifest.handlers.map(({ name, lines: range }) => {

@@ -83,7 +83,7 @@ export interface PresentationOptions<S = LayerState, P = object>
   readonly texts?: Texts;
 }
 
-/** Descriptive text about the algorithm, shown in the UI's Why panel. */
+/** Descriptive text about the algorithm, shown under All rules in Steps. */
 export interface About {
   readonly assumptions?: readonly string[];
   /** How the simulation differs from its source. With `appliesTo`, the user is told in the runs that it affects. */

@@ -68,16 +68,16 @@ export class CaptionVerifier {
     );
   }
 
-  /** Returns the errors in the caption and the Why panel of a paused page. */
+  /** Returns the errors in the caption and the card of a paused page. */
   findErrors({ event, us, caption, marks }: PageSnapshot): readonly string[] {
     const events = Number(event.replaceAll(/\D/g, ''));
     if (events === 0) return [];
     this.seek(events, us);
     const text = caption.text.replace(` ${initialPageTexts['caption.start']}`, '');
-    const why = marks.why === '' ? [] : this.verify(marks.why, [this.describeStep(events - 1)]);
+    const card = marks.card === '' ? [] : this.verify(marks.card, [this.describeStep(events - 1)]);
     return [
       ...this.verify(text, [this.describePaused(events)]).map((error) => `caption: ${error}`),
-      ...why.map((error) => `why: ${error}`),
+      ...card.map((error) => `card: ${error}`),
     ];
   }
 

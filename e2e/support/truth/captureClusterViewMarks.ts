@@ -44,8 +44,8 @@ export interface StageMarksSnapshot {
   readonly linksInWords: readonly string[];
   /** The algorithm, node count and seed in the header. */
   readonly title: readonly string[];
-  /** The Why panel's description of the event, or an empty string if the panel is closed. */
-  readonly why: string;
+  /** The caption on the card in Steps, or an empty string if it shows none. */
+  readonly card: string;
 }
 
 /**
@@ -134,6 +134,6 @@ export function captureStageMarks(): StageMarksSnapshot {
     title: all('.title-row :is([data-algorithm], .title-row__setup [aria-haspopup])').map(
       (one) => one.getAttribute('data-algorithm') ?? text(one).replaceAll(/\D/g, ''),
     ),
-    why: text(document.querySelector('.why__said')),
+    card: text(document.querySelector('.step-card__caption')),
   };
 }

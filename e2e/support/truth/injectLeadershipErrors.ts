@@ -158,8 +158,8 @@ export function createSnapshotsWithWrongVotes(
       'a win that is none',
       `${refused} is elected leader for term 2 with 3 of 5 votes.`,
     ),
-    inject('why', 'another reason than the caption', {
-      why: `${refusing} rejects ${refused}'s vote request because it has already voted for ${other.id} in term 2.`,
+    inject('card', 'another reason than the caption', {
+      card: `${refusing} rejects ${refused}'s vote request because it has already voted for ${other.id} in term 2.`,
     }),
   ];
 }

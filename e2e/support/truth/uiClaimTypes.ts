@@ -16,7 +16,7 @@ export type UiArea =
   | 'panel'
   | 'overview'
   | 'caption'
-  | 'why'
+  | 'card'
   | 'legend'
   | 'title row'
   | 'text twin'

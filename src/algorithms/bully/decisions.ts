@@ -1,4 +1,4 @@
-/** The decisions of textbook Bully, for Quiz me. */
+/** The decisions of textbook Bully, for Steps and Quiz me. */
 import type { Decision, DecisionFact, DecisionTable, Situation } from '../../engine/protocol';
 import type { Params, State } from './protocol/types';
 
@@ -23,8 +23,6 @@ const listHigher = ({ all, node, rank }: Known): DecisionFact => ({
 const textbook: readonly Decision<State, Params>[] = [
   {
     on: 'ELECTION',
-    summary:
-      'Reply OK to a lower ID. Then start your own election, unless you are holding one or one has just ended. The highest ID wins at once.',
     conditions: {
       ER3: 'Had an election just ended?',
       EL1: 'Was it holding an election?',
@@ -54,8 +52,6 @@ const textbook: readonly Decision<State, Params>[] = [
   },
   {
     on: 'OK',
-    summary:
-      'The first OK shows that a higher node takes over, so wait for its announcement. A later OK changes nothing.',
     conditions: { OK1: 'Was it waiting for an OK?' },
     listFacts: (known) => [compareIds(known), describeElection(known)],
     outcomes: [
@@ -65,8 +61,6 @@ const textbook: readonly Decision<State, Params>[] = [
   },
   {
     on: 'COORDINATOR',
-    summary:
-      'Follow a higher ID. Challenge a lower ID with an election, unless you are holding one.',
     conditions: { CO2: 'Was the sender’s ID lower?', EL1: 'Was it holding an election?' },
     // A node that is waiting for this announcement has nothing to weigh.
     isSkipped: ({ state, from, node, rank }) => state.leader === null && rank(from) > rank(node),
@@ -87,8 +81,6 @@ const textbook: readonly Decision<State, Params>[] = [
       okWait: 'wait for an OK',
       coordWait: 'wait for an announcement',
     },
-    summary:
-      'Without a coordinator, ask the higher nodes. You win if none of them replies OK, or if there is none to ask.',
     conditions: {
       WN1: 'Was it still without an OK?',
       CW1: 'Was the announcement missing?',

@@ -1,4 +1,4 @@
-/** The decisions in the election of Chubby's master, for Quiz me. */
+/** The decisions in the election of Chubby's master, for Steps and Quiz me. */
 import type { Decision, DecisionFact, DecisionTable, Situation } from '../../engine/protocol';
 import { computeLeaseEnd, isBeforeDeadline } from './protocol/election';
 import type { Params, ReplicaState } from './protocol/types';
@@ -11,8 +11,6 @@ const describePromise = ({ state, nowUs }: Situation<ReplicaState, Params>): Dec
 const voting: readonly Decision<ReplicaState, Params>[] = [
   {
     on: 'VOTE_REQ',
-    summary:
-      'Vote for a higher ballot, unless a promise to another replica still holds, or a restart may have erased one.',
     conditions: {
       VR2: [
         'Was any wait after a restart over?',
@@ -36,8 +34,8 @@ const voting: readonly Decision<ReplicaState, Params>[] = [
   },
   {
     on: 'VOTE',
-    summary: 'A candidate becomes the master once a majority, including itself, has voted for it.',
     conditions: { VO3: 'Did it have a majority?' },
+    majority: { rule: 'VO3', countVoters: ({ world }) => world.candidates.length },
     isSkipped: ({ state, nowUs, params }) => nowUs >= computeLeaseEnd(state.sentUs, params),
     listFacts: ({ message, state, all }) => [
       { label: 'Ballot', message: message['ballot'], node: state.ballot },
@@ -55,8 +53,6 @@ const voting: readonly Decision<ReplicaState, Params>[] = [
   },
   {
     on: { backoff: 'backoff', promise: 'promise', lease: 'lease' },
-    summary:
-      'A master steps down when its lease ends. When a promise ends, a replica waits for a random backoff, and only then asks for votes.',
     conditions: {
       LE1: ['Was it the master?', 'Had its lease ended?'],
       PR1: [null, 'Had its promise ended?'],

@@ -1,5 +1,5 @@
-/** Raft's decisions, for Quiz me. */
-import type { Decision, DecisionFact, DecisionTable, Situation } from '../../engine/protocol';
+/** Raft's decisions, for Steps and Quiz me. */
+import type { Decision, DecisionFact, DecisionTable, Situation, Step } from '../../engine/protocol';
 import { isActive } from './protocol/checkQuorum';
 import { getLastIndex, getLastTerm, getTermAt } from './protocol/log';
 import { hasRecentLeaderContact } from './protocol/timers';
@@ -24,12 +24,15 @@ const countVoters = ({ state }: Known): DecisionFact => ({
 });
 const listVotes = ({ state, all }: Known): string[] => all.filter((id) => state.votes[id] === true);
 const isJoint = ({ state }: Known): boolean => state.members.old !== null;
+/** A joint configuration needs two majorities, which no one fraction describes. */
+function countVotersInStep({ before }: Step): number | null {
+  const { voters, old } = (before as RaftState).members;
+  return old === null ? voters.length : null;
+}
 
 const raft: readonly Decision<RaftState, RaftParams>[] = [
   {
     on: 'RequestVote',
-    summary:
-      'Adopt a higher term, and refuse a lower one. Vote once per term, and only for a log that is at least as up-to-date as your own.',
     conditions: {
       T1: 'Was the sender’s term higher?',
       RV1: 'Was the request outdated?',
@@ -49,13 +52,12 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   },
   {
     on: 'RequestVoteReply',
-    summary:
-      'Only a candidate counts replies, and only those of its term. It leads once a majority, including itself, has voted for it.',
     conditions: {
       T1: 'Was the sender’s term higher?',
       RVR1: 'Was that election over?',
       RVR3: 'Did it have a majority?',
     },
+    majority: { rule: 'RVR3', countVoters: countVotersInStep },
     isSkipped: isJoint,
     listFacts: (known) => [
       compareTerms(known),
@@ -74,8 +76,6 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   },
   {
     on: 'AppendEntries',
-    summary:
-      'Reject a leader of an older term. Follow any other, but accept its entries only if your log has the entry before them.',
     conditions: { AE1: 'Was the sender’s term lower?', AE4: 'Was the previous entry missing?' },
     // Only the first message from a leader is news, and a snapshot hides the entry to compare.
     isSkipped: ({ state, from, message }) =>
@@ -103,8 +103,6 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   },
   {
     on: 'PreVote',
-    summary:
-      'Grant a pre-vote only if you could vote for the sender in that term, and no longer hear from a leader.',
     conditions: {
       CQ3: 'Did CheckQuorum or a lease protect a leader?',
       PV2: 'Was the request outdated?',
@@ -126,8 +124,6 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   },
   {
     on: { election: 'election timer' },
-    summary:
-      'Any server but the leader starts an election in the next term. With PreVote, it first asks whether it could win.',
     conditions: { E3: 'Was it the leader?' },
     listFacts: ({ state, params }) => [
       { label: 'Term', node: state.stable.currentTerm },
@@ -142,9 +138,8 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   },
   {
     on: { quorum: 'CheckQuorum timer' },
-    summary:
-      'A leader steps down unless it has heard from a majority, including itself, since its last check.',
     conditions: { CQ1: 'Had it heard from a majority?' },
+    majority: { rule: 'CQ1', countVoters: countVotersInStep },
     isSkipped: isJoint,
     listFacts: (known) => [
       {

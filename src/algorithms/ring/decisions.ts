@@ -1,4 +1,4 @@
-/** The decisions of the ring elections, for Quiz me. */
+/** The decisions of the ring elections, for Steps and Quiz me. */
 import type { Decision, DecisionFact, DecisionTable, Situation } from '../../engine/protocol';
 import { isParticipant } from './protocol/roles';
 import type { Params, State } from './protocol/types';
@@ -33,7 +33,6 @@ const onAnnouncement = (
   listFacts: RingDecision['listFacts'],
 ): RingDecision => ({
   on,
-  summary: 'An announcement goes around the ring once, and stops at the node that sent it first.',
   conditions: { [stops]: 'Was the announcement its own?' },
   listFacts,
   outcomes: [
@@ -44,8 +43,6 @@ const onAnnouncement = (
 
 const onTimeout = (starts: string): RingDecision => ({
   on: { ackWait: 'wait for an ACK', pingWait: 'wait for the leader', restart: 'wait for a result' },
-  summary:
-    'Skip a node that sends no ACK, and lead if no other is left. Start an election if the leader or the result is missing.',
   conditions: { PA5: 'Had it tried every other node?' },
   // With several messages outstanding, the facts would not say which one timed out.
   isSkipped: ({ state }) => state.unacked.length > 1,
@@ -69,8 +66,6 @@ const DISCARDS = 'Discards the message';
 const highestId: readonly RingDecision[] = [
   {
     on: 'ELECTION',
-    summary:
-      'Pass on the better of the message’s ID and your own. When the message is back, its initiator announces the winner.',
     conditions: { HI4: 'Was it the initiator?', HI2: 'Was its own ID better?' },
     listFacts: listIdsAndInitiator,
     outcomes: [
@@ -88,8 +83,6 @@ const changRobertsShared = [onAnnouncement('ELECTED', 'CR7', 'CR8', compareIds),
 const changRoberts: readonly RingDecision[] = [
   {
     on: 'ELECTION',
-    summary:
-      'Pass on a better ID. Replace a worse one with your own, unless you already take part. You win when your own ID returns.',
     conditions: {
       CR5: 'Was the ID its own?',
       CR2: 'Was the message’s ID better?',
@@ -112,8 +105,6 @@ const changRoberts: readonly RingDecision[] = [
 const passive: readonly RingDecision[] = [
   {
     on: 'ELECTION',
-    summary:
-      'A candidate discards a worse ID, and wins when its own returns. Every other ID is passed on.',
     conditions: {
       CR5: 'Was the ID its own?',
       CR6: 'Was it only a relay?',
@@ -135,8 +126,6 @@ const passive: readonly RingDecision[] = [
 const list: readonly RingDecision[] = [
   {
     on: 'ELECTION',
-    summary:
-      'Add yourself to the list. When it is back, its initiator announces the winner. A list that missed its initiator is discarded.',
     conditions: { LI3: 'Was it the initiator?' },
     listFacts: listMembers,
     outcomes: [
@@ -152,8 +141,6 @@ const list: readonly RingDecision[] = [
 const hirschbergSinclair: readonly RingDecision[] = [
   {
     on: 'PROBE',
-    summary:
-      'Discard a worse ID. Pass on a better one, or reply on its last hop. You win when your own probe returns.',
     conditions: {
       HS7: 'Was the ID its own?',
       HS4: [null, 'Was its own ID better?'],

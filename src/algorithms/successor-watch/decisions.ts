@@ -1,4 +1,4 @@
-/** The decisions of Successor watch, for Quiz me. */
+/** The decisions of Successor watch, for Steps and Quiz me. */
 import type { Decision, DecisionFact, DecisionTable, Situation } from '../../engine/protocol';
 import type { MajorityState, Params, State, WatchState } from './protocol/types';
 
@@ -15,8 +15,6 @@ const compareEpochs = ({ message, state }: Situation<MajorityState, object>): De
 
 const onSilence = (takesOver: string): Decision<WatchState> => ({
   on: { reply: 'wait for its successor' },
-  summary:
-    'Take over if the silent successor was the leader, or if no ID is above it. Otherwise, watch the next ID up.',
   conditions: { TO1: 'Was the successor the leader?', TO2: 'Was the successor the highest ID?' },
   isSkipped: ({ state }) => state.role === 'leader',
   listFacts: ({ state: { watches, leader }, all, node, rank }) => [
@@ -37,8 +35,6 @@ const announce: readonly Decision<State, Params>[] = [
   onSilence('Announces itself as leader'),
   {
     on: 'LEADER',
-    summary:
-      'Follow a higher ID, and never a lower one. A leader answers a lower ID by announcing itself again.',
     conditions: { LD2: 'Was the sender’s ID higher?', LD4: 'Was it the leader itself?' },
     listFacts: (known) => [
       compareIds(known),
@@ -52,8 +48,6 @@ const announce: readonly Decision<State, Params>[] = [
   },
   {
     on: 'ALIVE',
-    summary:
-      'Watch the lowest ID above your own that is alive. Follow the leader that your successor names, unless another was just announced.',
     conditions: {
       AL1: 'Was the sender its successor?',
       AL2: 'Had it skipped the sender?',
@@ -79,8 +73,6 @@ const majority: readonly Decision<MajorityState>[] = [
   onSilence('Becomes a candidate'),
   {
     on: 'NEW_LEADER',
-    summary:
-      'Support only a higher ID with a newer epoch, and only if no promise to another node still holds.',
     conditions: {
       AK1: 'Was the sender’s ID lower?',
       AK2: 'Was the epoch used already?',
@@ -104,9 +96,8 @@ const majority: readonly Decision<MajorityState>[] = [
   },
   {
     on: 'ACK',
-    summary:
-      'Only a candidate counts ACKs, and only those of its epoch. It leads once a majority, including itself, supports it.',
     conditions: { CM1: 'Was it collecting ACKs for that epoch?', CM2: 'Did it have a majority?' },
+    majority: { rule: 'CM2', countVoters: ({ world }) => world.candidates.length },
     listFacts: (known) => [
       compareEpochs(known),
       {

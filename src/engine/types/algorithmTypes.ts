@@ -291,7 +291,7 @@ export interface Algorithm {
    */
   readonly electionMessages?: ElectionMessages;
   readonly rules: readonly PseudocodeRule[];
-  /** The conditions of the algorithm's rules, shown in the UI's Why panel. */
+  /** The conditions of the algorithm's rules, shown under All rules in Steps. */
   readonly guards?: RuleConditionTable;
   readonly presentation: Presentation;
   /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */

@@ -1,5 +1,6 @@
-/** The choices that a node makes, which Quiz me asks about. An algorithm lists them in `decisions.ts`. */
+/** The choices that a node makes, which Steps explains and Quiz me asks about. An algorithm lists them in `decisions.ts`. */
 import type { AnyMessage } from './messageTypes';
+import type { Step } from './runRecordTypes';
 import type { Micros, NodeId } from './valueTypes';
 
 /** What a node knows just before it decides. */
@@ -34,10 +35,10 @@ export interface DecisionOutcome {
 export interface Decision<S = object, P = object> {
   /** A message type, or the names of timers with what a question calls them. */
   readonly on: string | { readonly [timer: string]: string };
-  /** The rules in plain words, shown with the answer. */
-  readonly summary: string;
   /** By rule, its conditions as yes-or-no questions, in the order in which the handler records them. Null hides one. */
   readonly conditions: { readonly [rule: string]: string | readonly (string | null)[] };
+  /** The rule whose first condition tests for a majority, and records the count as its first value. */
+  readonly majority?: { readonly rule: string; countVoters(step: Step): number | null };
   /** Two to four, which exclude each other. A step that has none of them is not asked about. */
   readonly outcomes: readonly DecisionOutcome[];
   /** Everything that is needed to work out the answer. */

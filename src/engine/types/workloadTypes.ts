@@ -91,7 +91,7 @@ export interface Workload extends WorkloadRuntimeInfo {
   readonly resolveParams: (given: ScenarioParams, host: HostAlgorithmInfo) => object;
   /** The workload's pseudocode rules, listed after the algorithm's rules. */
   readonly rules: readonly PseudocodeRule[];
-  /** The conditions of the workload's rules, shown in the UI's Why panel. */
+  /** The conditions of the workload's rules, shown under All rules in Steps. */
   readonly guards: RuleConditionTable;
   readonly presentation: WorkloadPresentation;
   readonly presets: readonly ScenarioPreset[];

@@ -1,6 +1,6 @@
 /**
  * Defines "What if?" switches. A switch is a mutant that users can watch, so it changes the rule
- * table along with the handlers: the pseudocode, the Why panel and the captions stay true.
+ * table along with the handlers: the pseudocode, its conditions and the captions stay true.
  */
 import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
 import type {

@@ -33,7 +33,7 @@ function listCaptions(run: Session): string[] {
   });
 }
 
-/** Returns the rules whose conditions in the Why panel are blank or contradict what the step did. */
+/** Returns the rules whose displayed conditions are blank or contradict what the step did. */
 function listMisexplainedRules(run: Session): string[] {
   const guards = Object.entries(run.algorithm.guards ?? {});
   return Array.from({ length: run.trace.length }, (_, event) => run.step(event)).flatMap((step) =>

@@ -44,6 +44,8 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/code/programEditor').programEditorTexts &
   typeof import('../../../i18n/en/code/programSteps').programStepsTexts &
   typeof import('../../../i18n/en/code/pythonProgress').pythonProgressTexts &
+  typeof import('../../../i18n/en/rules').ruleTexts &
+  typeof import('../../../i18n/en/stepCard').stepCardTexts &
   typeof import('../../../i18n/en/simulate/scenarioLibrary').scenarioLibraryTexts &
   typeof import('../../../i18n/en/teach/scorm').scormTexts &
   typeof import('../../../i18n/en/screenReader').screenReaderTexts &

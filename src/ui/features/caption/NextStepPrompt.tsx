@@ -118,7 +118,7 @@ function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
       const leadership = session.leadershipPeriods.findLast((period) => period.leader === node);
       const at = won?.until ?? (leadership === undefined ? null : leadership.fromEvent + 1);
       if (at !== null) controls.seekEvent(at);
-      stores.view.setState({ panel: 'why' });
+      stores.view.setState({ panel: 'steps' });
       return;
     }
     case 'share':

@@ -9,7 +9,7 @@ import { readLogGrid } from '../../../session/logs/logGrid';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { LogGridTable } from '../inspector/overview/LogGridTable';
-import { RuleChange } from '../inspector/why/RuleChange';
+import { PseudocodeRule } from '../rules/PseudocodeRule';
 import type { RunExplanation } from './useExplanation';
 import '../inspector/overview/logGrid.css';
 import './explanation.css';
@@ -39,13 +39,7 @@ function ChangedRules({ bug }: { readonly bug: BugDescription }): ReactNode {
         {t('violation.rules', { count: bug.rules.length, rules: bug.rules.join(', ') })}
       </summary>
       {rules.map(
-        ({ id, lines, correctLines }) =>
-          correctLines !== undefined && (
-            <div key={id} className="rule">
-              <span className="rule__id">{id}</span>
-              <RuleChange correctLines={correctLines} lines={lines} />
-            </div>
-          ),
+        (rule) => rule.correctLines !== undefined && <PseudocodeRule key={rule.id} rule={rule} />,
       )}
     </details>
   );

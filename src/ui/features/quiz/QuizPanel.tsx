@@ -9,12 +9,14 @@ import { Button } from '../../components/Button';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { closeQuiz } from '../../state/stores/quizStore';
+import { AppliedRule } from '../rules/AppliedRule';
+import { explainOutcome } from '../rules/appliedRules';
+import { listConditions } from '../rules/decisions';
 import { describeAfter, describeBefore } from './describeQuestion';
 import { FactTable } from './FactTable';
 import { currentQuiz } from './openQuiz';
 import { QuestionBadge } from './QuestionBadge';
 import type { Question } from './questions';
-import { listConditions } from './questions';
 import type { Quiz } from './quiz';
 import './quiz.css';
 
@@ -146,7 +148,8 @@ function Answered({
   choice,
 }: QuestionProps & { readonly choice: number | null }): ReactNode {
   const { t } = useTranslation();
-  const { node, options, answer, decision } = question;
+  const { node, options, answer, step, outcome } = question;
+  const [rules] = useState(() => explainOutcome(quiz.app.session, step, outcome));
   const [conditions] = useState(() => listConditions(quiz.app.session, question));
   const renderVerdict = (index: number, label: string): ReactNode => (
     <p className="quiz__verdict" data-right={index === answer}>
@@ -168,7 +171,9 @@ function Answered({
         </div>
         <div>
           <h3>{t('quizMe.rule')}</h3>
-          <p>{decision.summary}</p>
+          {rules.map((rule, index) => (
+            <AppliedRule key={index} explanation={rule} />
+          ))}
         </div>
         <ul className="quiz__conditions">
           {conditions.map(({ text, value, holds }, index) => (

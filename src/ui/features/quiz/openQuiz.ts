@@ -15,7 +15,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { clearRunNotices, showNotice } from '../../state/stores/noticeStore';
 import { closeQuiz, quizStore } from '../../state/stores/quizStore';
 import { describeBefore, describeRule } from './describeQuestion';
-import { findDecisionTable, listDecisions } from './questions';
+import { findDecisionTable, listDecisions } from '../rules/decisions';
 import type { QuizView } from './quiz';
 import { Quiz } from './quiz';
 

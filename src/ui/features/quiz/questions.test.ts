@@ -6,13 +6,8 @@ import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import type { Question } from './questions';
-import {
-  findNextQuestion,
-  findTrigger,
-  listConditions,
-  listDecisions,
-  listMatchingOutcomes,
-} from './questions';
+import { findTrigger, listConditions, listDecisions } from '../rules/decisions';
+import { findNextQuestion, listMatchingOutcomes } from './questions';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 
 async function takeQuizzes(

@@ -3,25 +3,17 @@ import type {
   Decision,
   DecisionFact,
   DecisionOutcome,
-  DecisionTable,
   Micros,
   NodeId,
-  RuleCondition,
   Situation,
   Step,
 } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
-import { findModuleByFolderId } from '../../../lib/findGlobbedModule';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { fillTemplate } from '../../../lib/textFormats';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView, Session } from '../../../session/types';
-
-const files = import.meta.glob<{ readonly decisions: DecisionTable }>(
-  '../../../algorithms/*/decisions.ts',
-  { eager: true },
-);
+import { findTrigger, listDecisions } from '../rules/decisions';
 
 /** A search ends this many failure detection times after the last command. */
 const SEARCHED_DETECTIONS = 10;
@@ -41,16 +33,6 @@ export interface Question {
   readonly answer: number;
 }
 
-export const findDecisionTable = ({ scenario }: RunView): DecisionTable | undefined =>
-  findModuleByFolderId(files, scenario.algorithm)?.decisions;
-
-export function listDecisions(run: RunView): readonly Decision[] {
-  const variant = String(
-    run.scenario.params?.['variant'] ?? run.algorithm.variantNames[0] ?? 'default',
-  );
-  return findDecisionTable(run)?.[variant] ?? [];
-}
-
 export function listMatchingOutcomes(
   { outcomes }: Decision,
   { effects }: Step,
@@ -60,17 +42,6 @@ export function listMatchingOutcomes(
   return outcomes.filter(
     ({ rules, unless = [] }) => rules.some(isApplied) && !unless.some(isApplied),
   );
-}
-
-export function findTrigger(
-  { trace }: RunView,
-  { on }: Decision,
-  event: number,
-): string | undefined {
-  const kind = trace.kind(event);
-  if (typeof on === 'string')
-    return kind === 'deliver' && trace.typeOf(trace.messageOf(event)) === on ? on : undefined;
-  return kind === 'timer' ? getOwnProperty(on, trace.event(event).timer?.name ?? '') : undefined;
 }
 
 /** An outcome comes up again only once another outcome of its decision has caught up with it. */
@@ -172,23 +143,4 @@ export function findNextQuestion(
   }
   if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
   return undefined;
-}
-
-const COMPARED_NUMBERS = /^[\d(), ]+ [<=>] [\d(), ]+$/;
-
-/** Lists the conditions that the handler tested, with the numbers that it compared. */
-export function listConditions(
-  { algorithm }: RunView,
-  { decision, step }: Question,
-): readonly RuleCondition[] {
-  return Object.entries(decision.conditions).flatMap(([id, texts]) => {
-    const tested = step.reasons?.filter(({ rule, as }) => rule === id && as !== 'rule') ?? [];
-    // An else branch lists the conditions that it inherits before its own.
-    const guards = algorithm.guards?.[id]?.(step)?.slice(-tested.length);
-    return tested.flatMap(({ holds }, index) => {
-      const text = [texts].flat()[index];
-      const value = guards?.[index]?.value ?? '';
-      return text ? { text, holds, value: COMPARED_NUMBERS.test(value) ? value : '' } : [];
-    });
-  });
 }

@@ -7,10 +7,10 @@ import { useTranslation } from 'react-i18next';
 import type { NodeView } from '../../../../engine/protocol';
 import { predictTimerRules } from '../../../../session/predictTimerRules';
 import { useApp } from '../../../state/context/appContext';
-import { useMessageAndTimerNames } from '../why/useMessageAndTimerNames';
+import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';
-import { PseudocodeLines } from '../why/PseudocodeLines';
+import { PseudocodeRule } from '../../rules/PseudocodeRule';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 
 export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode {
@@ -25,14 +25,7 @@ export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode 
     <section className="node__next">
       <h3>{t('node.next')}</h3>
       <p>{text}</p>
-      {rule !== undefined && (
-        <div className="rule">
-          <span className="rule__id" data-tip={rule.source}>
-            {rule.id}
-          </span>
-          <PseudocodeLines lines={rule.lines} />
-        </div>
-      )}
+      {rule !== undefined && <PseudocodeRule rule={rule} />}
     </section>
   );
 }

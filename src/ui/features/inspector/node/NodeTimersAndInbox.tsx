@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../../engine/protocol';
 import { useApp } from '../../../state/context/appContext';
 import { formatNumber } from '../../../../i18n/formatNumber';
-import { useMessageAndTimerNames } from '../why/useMessageAndTimerNames';
+import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 
 /** The maximum number of inbox messages listed. Any more are shown only as a count. */

@@ -76,7 +76,8 @@ function buildTable(
   return { kind, badgeKey, variables: names, hasLeader, rows };
 }
 
-function chooseVariables(
+/** Chooses the variables that get a column. */
+export function chooseVariables(
   { keyVariables = [], store }: Presentation,
   all: Variables,
   isCandidate: boolean,

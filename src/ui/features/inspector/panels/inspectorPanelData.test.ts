@@ -11,10 +11,9 @@ import type { Scenario } from '../../../../scenario/types';
 import { createSession } from '../../../../session/createSession';
 import { predictTimerRules } from '../../../../session/predictTimerRules';
 import type { Session } from '../../../../session/types';
-import { findEventCause } from '../why/findEventCause';
+import { findEventCause } from '../../steps/card/findEventCause';
 import { buildPropertyResultSections } from './groupPropertyResults';
 import { predictNextEvent } from '../node/predictNextEvent';
-import { getSelectedRuleIndex, getAppliedRuleIds, findCaptionRuleIndex } from '../why/appliedRules';
 import {
   getStateBeforeStep,
   getChangedVariables,
@@ -89,24 +88,6 @@ describe('event causes', () => {
     const cause = findEventCause(run, restart, true);
     expect(cause?.by).toBe('script');
     expect(run.trace.kind(cause?.origin?.event ?? -1)).toBe('command');
-  });
-});
-
-describe('applied rules', () => {
-  it("lists an event's rules in order and selects the one behind the caption", () => {
-    const step = findStep(
-      ({ message, event }) => message?.type === 'RequestVote' && event.kind === 'deliver',
-    );
-    const rules = getAppliedRuleIds(step);
-    expect(rules).toEqual(['T1', 'RV4']);
-    expect(findCaptionRuleIndex(rules, step, run.algorithm.presentation)).toBe(1);
-    expect(getAppliedRuleIds(null)).toEqual([]);
-  });
-
-  it('keeps the selected rule until the event changes', () => {
-    expect(getSelectedRuleIndex({ event: 5, place: 0 }, 5, 1)).toBe(0);
-    expect(getSelectedRuleIndex({ event: 5, place: 0 }, 6, 1)).toBe(1);
-    expect(getSelectedRuleIndex(null, 6, 2)).toBe(2);
   });
 });
 

@@ -4,8 +4,8 @@ import { useTranslation } from 'react-i18next';
 import { formatNodeNames } from '../../../../lib/nodeNames';
 import { Chip } from '../../../components/Chip';
 import { useApp } from '../../../state/context/appContext';
-import { useCaptionEventDetails } from '../../../features/inspector/why/useEventDetails';
 import { diffVariables, getChangedVariables } from '../../../features/inspector/node/variableDiff';
+import { useCaptionEventDetails } from './useCaptionEventDetails';
 
 export function StateChanges(): ReactNode {
   const { t } = useTranslation();

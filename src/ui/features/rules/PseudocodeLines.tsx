@@ -3,6 +3,7 @@
  * in bold.
  */
 import type { CSSProperties, ReactNode } from 'react';
+import './rules.css';
 
 const LEADING_KEYWORD = /^(if|else|or|on|when|every|instead|while|for)\b/;
 

@@ -4,48 +4,30 @@
  */
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { RuleCondition, PseudocodeRule as RuleText } from '../../../../engine/protocol';
+import type { RuleCondition, PseudocodeRule as RuleText } from '../../../engine/protocol';
 import { PseudocodeLines } from './PseudocodeLines';
 import { RuleChange } from './RuleChange';
 
-export interface PseudocodeRuleProps {
+interface PseudocodeRuleProps {
   readonly rule: RuleText;
-  /**
-   * `shown`: the selected rule. `applied`: another rule applied in the same event. `passed`: not
-   * applied.
-   */
-  readonly state: 'shown' | 'applied' | 'passed';
-  /** Null if the event never reached this rule, or the conditions have not loaded. */
-  readonly conditions: readonly RuleCondition[] | null;
-  /**
-   * A key that changes with every event and selected rule. Each change scrolls the selected rule
-   * into view.
-   */
-  readonly scrollKey: string;
+  readonly isApplied?: boolean;
+  /** Null if the event never reached this rule. */
+  readonly conditions?: readonly RuleCondition[] | null | undefined;
 }
 
 export function PseudocodeRule({
   rule,
-  state,
+  isApplied = false,
   conditions,
-  scrollKey,
 }: PseudocodeRuleProps): ReactNode {
   const { t } = useTranslation();
-  const element = useRef<HTMLDivElement>(null);
-  const isShown = state === 'shown';
   // For a rule that was not applied, show only the conditions that failed.
-  const visibleConditions = conditions?.filter(({ holds }) => state !== 'passed' || !holds) ?? [];
-  const hasConditions = conditions !== null;
-  useEffect(() => {
-    if (isShown) element.current?.scrollIntoView({ block: 'nearest' });
-  }, [isShown, scrollKey, hasConditions]);
+  const visibleConditions = conditions?.filter(({ holds }) => isApplied || !holds) ?? [];
   return (
     <div
-      ref={element}
-      className={`rule rule--${state}${rule.sourceLines === undefined ? '' : ' rule--handler'}`}
-      {...(isShown && { 'aria-current': 'step' as const })}
+      className={rule.sourceLines === undefined ? 'rule' : 'rule rule--handler'}
+      aria-current={isApplied ? 'step' : undefined}
     >
       <span className="rule__id" data-tip={rule.source}>
         {rule.id}
@@ -56,13 +38,13 @@ export function PseudocodeRule({
         <RuleChange correctLines={rule.correctLines} lines={rule.lines} />
       )}
       {visibleConditions.length > 0 && (
-        <ul className="rule__guards" aria-label={t('why.guards', { rule: rule.id })}>
+        <ul className="rule__guards" aria-label={t('rules.conditions', { rule: rule.id })}>
           {visibleConditions.map((guard) => (
             <ConditionLine key={guard.text} guard={guard} />
           ))}
         </ul>
       )}
-      {isShown && <p className="note rule__source">{rule.source}</p>}
+      {isApplied && <p className="note rule__source">{rule.source}</p>}
     </div>
   );
 }
@@ -74,7 +56,7 @@ function ConditionLine({ guard }: { readonly guard: RuleCondition }): ReactNode 
   return (
     <li className={holds ? 'guard guard--holds' : 'guard guard--fails'}>
       <Icon size={16} aria-hidden />
-      <span className="visually-hidden">{t(holds ? 'why.true' : 'why.false')} </span>
+      <span className="visually-hidden">{t(holds ? 'rules.true' : 'rules.false')} </span>
       <span>
         {text}
         {value !== '' && (

@@ -1,8 +1,11 @@
 /** A pseudocode rule that a bug has changed: the correct lines struck out, and their replacement. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ruleTexts } from '../../../i18n/en/rules';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { PseudocodeLines } from './PseudocodeLines';
-import './ruleExplanationPanel.css';
+
+registerUiTranslations(ruleTexts);
 
 interface RuleChangeProps {
   readonly correctLines: readonly string[];
@@ -13,11 +16,11 @@ export function RuleChange({ correctLines, lines }: RuleChangeProps): ReactNode 
   const { t } = useTranslation();
   return (
     <div className="rule__change">
-      <p className="note error-text strong">{t('why.correctRule')}</p>
+      <p className="note error-text strong">{t('rules.correct')}</p>
       <del>
         <PseudocodeLines lines={correctLines} />
       </del>
-      <p className="note error-text strong">{t('why.buggyRule')}</p>
+      <p className="note error-text strong">{t('rules.buggy')}</p>
       <ins>
         <PseudocodeLines lines={lines} />
       </ins>

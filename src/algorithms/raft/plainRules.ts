@@ -1,0 +1,111 @@
+/** Raft’s rules in plain words. */
+import type { PlainRules } from '../../engine/protocol';
+import type { RaftParams } from './protocol/types';
+
+export const plainRules: PlainRules<RaftParams> = {
+  sets: {
+    election: {
+      rules: [
+        {
+          text: '**On any message:** reject a lower term. On a higher term, first adopt it, forget your vote and leader, and become a follower.',
+          ids: ['T1', 'RV1', 'AE1'],
+        },
+        {
+          text: '**On election timeout:** become a candidate in the next term, vote for yourself, reset your random timer, and send RequestVote to all.',
+          ids: ['E1', 'E2'],
+          isChanged: ({ preVote }) => preVote,
+        },
+        {
+          text: '**On RequestVote:** grant one vote per term, unless your log is more up-to-date (higher last term, then longer). Granting resets your timer.',
+          ids: ['RV2', 'RV3', 'RV4'],
+        },
+        {
+          text: '**On RequestVoteReply, as a candidate:** count each granted vote once. With a majority of all servers, become the leader.',
+          ids: ['RVR1', 'RVR2', 'RVR3'],
+        },
+        {
+          text: '**As the leader:** stop your timer, and send regular Heartbeats. Restart the timer when you step down.',
+          ids: ['L1', 'L3', 'E3'],
+        },
+        {
+          text: '**On Heartbeat (AppendEntries):** become the sender’s follower, and reset your timer.',
+          ids: ['AE2', 'AE3'],
+        },
+        {
+          text: '**Before sending:** save your term, vote and log to disk. Restart with them, as a follower.',
+          ids: ['RS1'],
+        },
+      ],
+    },
+    log: {
+      rules: [
+        {
+          text: '**On a client request, as the leader:** append it to your log, and send it to all in AppendEntries.',
+          ids: ['CR1'],
+        },
+        {
+          text: '**On the entries in AppendEntries:** reject them unless your log has the entry before them. Otherwise, store them in place of any that conflict.',
+          ids: ['AE4', 'AE5', 'AE6'],
+        },
+        {
+          text: '**On AppendEntriesReply, as the leader:** note how much of your log the follower has. If it rejected the entries, retry from an earlier one.',
+          ids: ['AER2', 'AER3'],
+        },
+        {
+          text: '**Once a majority stores an entry of your term:** commit it and all entries before it. Followers learn this from AppendEntries.',
+          ids: ['C1', 'C2', 'AE7'],
+        },
+      ],
+    },
+    'pre-vote': {
+      isOn: ({ preVote }) => preVote,
+      rules: [
+        {
+          text: '**On election timeout, with PreVote:** keep your term, and send PreVote to all to ask whether you could win the next one.',
+          ids: ['PV1'],
+        },
+        {
+          text: '**On PreVote:** grant it only if you could vote for the sender in that term, and no longer hear from a leader.',
+          ids: ['PV2', 'PV3', 'PV4', 'PV5', 'PV6'],
+          isChanged: ({ preVoteReading, checkQuorum }) =>
+            preVoteReading !== 'thesis' && !checkQuorum,
+        },
+        {
+          text: '**With pre-votes from a majority:** become a candidate in the next term, vote for yourself, and send RequestVote to all.',
+          ids: ['PVR2', 'PVR3'],
+          leadsTo: ['E1', 'E2'],
+        },
+      ],
+    },
+    'check-quorum': {
+      isOn: ({ checkQuorum }) => checkQuorum,
+      rules: [
+        {
+          text: '**As the leader, with CheckQuorum:** step down unless you have heard from a majority, including yourself, since your last check.',
+          ids: ['CQ1', 'CQ2'],
+        },
+        {
+          text: '**While you hear from a leader:** ignore RequestVote and PreVote with a higher term, except in a leadership transfer.',
+          ids: ['CQ3'],
+        },
+      ],
+    },
+  },
+  options: [
+    {
+      ids: ['PV1', 'PV2', 'PV3', 'PV5', 'PV6', 'PVR1', 'PVR2', 'PVR3', 'PVR4'],
+      isOn: ({ preVote }) => preVote,
+    },
+    { ids: ['PV4'], isOn: ({ preVote, preVoteReading }) => preVote && preVoteReading === 'thesis' },
+    { ids: ['PV7'], isOn: ({ preVote, ignoreStalePreVote }) => preVote && ignoreStalePreVote },
+    { ids: ['RVR4'], isOn: ({ rejectedCandidate }) => rejectedCandidate === 'follower' },
+    { ids: ['L2'], isOn: ({ noop }) => noop },
+    { ids: ['CQ1', 'CQ2'], isOn: ({ checkQuorum }) => checkQuorum },
+    { ids: ['CQ3'], isOn: ({ checkQuorum, leaderLease }) => checkQuorum || leaderLease },
+    { ids: ['LL1', 'LL2'], isOn: ({ leaderLease }) => leaderLease },
+    { ids: ['RD1'], isOn: ({ reads }) => reads === 'local' || reads === 'leader' },
+    { ids: ['RD2'], isOn: ({ reads }) => reads === 'lease' },
+    { ids: ['RD3'], isOn: ({ reads }) => reads === 'lease' || reads === 'readIndex' },
+    { ids: ['SN1', 'SN2', 'SN3'], isOn: ({ snapshotAfter }) => snapshotAfter !== null },
+  ],
+};

@@ -1,0 +1,193 @@
+/** Compares the card with the engine, and checks which rule it chooses. */
+import { describe, expect, it } from 'vitest';
+import type { NodeView, Step } from '../../../../engine/protocol';
+import { findPlainRules } from '../../../../lessons/plainRules';
+import { groupBy } from '../../../../lib/collections/groupBy';
+import { listSeeds } from '../../../../lib/testing/testDepth';
+import {
+  loadAllAlgorithmVariants,
+  openScenarioDocument,
+} from '../../../../session/testing/runScenarioDocument';
+import type { Session } from '../../../../session/types';
+import { buildNodeTables } from '../../inspector/overview/buildOverviewNodeTables';
+import { listAppliedRuleIds, listPseudocode } from '../../rules/appliedRules';
+import { listDecisions } from '../../rules/decisions';
+import type { Card } from './buildCard';
+import { buildCard } from './buildCard';
+import { getAlgorithmText, getTimerName } from './describeChanges';
+
+const variants = await loadAllAlgorithmVariants();
+const EVENTS_PER_PHASE = 30;
+
+/** Reads a node's row in the Overview and its log at the playhead, by the card's names. */
+function readRow(run: Session, id: string): Map<string, string | null> {
+  const node = run.world.node(id);
+  const table = buildNodeTables(run).find(({ kind }) => kind === node.kind)!;
+  const { cells } = table.rows.find((row) => row.node.id === id)!;
+  const { roles, logs } = run.algorithm.presentation;
+  const names = [
+    ...(table.badgeKey === null ? [] : [getAlgorithmText(run, table.badgeKey)]),
+    ...table.variables.map((name) => getAlgorithmText(run, `column.${name}`, name)),
+  ];
+  const row = new Map(names.map((name, at) => [name, cells[at] === '–' ? null : cells[at]!]));
+  row.set('role', getAlgorithmText(run, roles[node.role]?.word ?? '', node.role));
+  row.set('leader', node.belief.leader);
+  if (logs?.kind === node.kind) {
+    const { lastIndex, getEntry } = logs.read(run.world.part(id, logs.part));
+    const indexes = Array.from({ length: lastIndex }, (_, at) => at + 1);
+    row.set('logEnd', indexes.at(-1)?.toString() ?? null);
+    row.set(
+      'logCommitted',
+      indexes.findLast((at) => getEntry(at)?.isCommitted)?.toString() ?? null,
+    );
+  }
+  return row;
+}
+
+function checkMessages({ trace }: Session, event: number, { sent, received, cause }: Card): void {
+  const { message, sends } = trace.event(event);
+  const indexes = Array.from({ length: sends[1] - sends[0] }, (_, at) => sends[0] + at);
+  const listed = sent
+    .flatMap(({ name, copies }) => copies.map((copy) => ({ ...copy, type: name.split('(')[0] })))
+    .filter((copy) => copy.sent >= 0);
+  expect(listed.toSorted((a, b) => a.sent - b.sent)).toEqual(
+    indexes.map((index) => ({ sent: index, to: trace.sent(index).to, type: trace.typeOf(index) })),
+  );
+  if (message === null) return;
+  const { from, type, sentBy, sentUs } = trace.sent(message);
+  expect(received?.name.split('(')[0]).toBe(type);
+  expect(cause).toEqual({ by: 'message', from, origin: { event: sentBy, us: sentUs } });
+}
+
+function checkQuestions(run: Session, { reasons = [] }: Step, { questions }: Card): void {
+  const conditions = listDecisions(run).flatMap((one) => Object.entries(one.conditions));
+  for (const { text, holds, value } of questions) {
+    const answers = conditions.flatMap(([id, texts]) => {
+      const tested = reasons.filter(({ rule, as }) => rule === id && as !== 'rule');
+      return tested[[texts].flat().indexOf(text)]?.holds ?? [];
+    });
+    expect(answers, text).toContain(holds);
+    if (!text.includes('majority')) continue;
+    const [count, total] = value.split(' of ').map(Number);
+    expect([total, 2 * count! > total!], text).toEqual([run.world.candidates.length, holds]);
+  }
+}
+
+function checkTimers(run: Session, old: NodeView['timers'], id: string, card: Card): void {
+  const isNew = (timer: NodeView['timers'][number]): boolean =>
+    !old.some((one) => JSON.stringify(one) === JSON.stringify(timer));
+  const describeTimer = ({ name, dueUs, setUs }: NodeView['timers'][number]): string =>
+    `${getTimerName(run, name)} ${dueUs - setUs}`;
+  const { timers } = run.world.node(id);
+  const listed = card.timers.map(({ name, us }) => `${name} ${us}`);
+  expect(listed).toEqual(expect.arrayContaining(timers.filter(isNew).map(describeTimer)));
+  expect(timers.map(describeTimer)).toEqual(expect.arrayContaining(listed));
+}
+
+/** Handles the next event, and compares its card with the world before and after it. */
+function checkNextEvent(run: Session): void {
+  const { event } = run.playhead;
+  if (!run.stepForward()) return;
+  const card = buildCard(run, event, false);
+  checkMessages(run, event, card);
+  checkQuestions(run, run.step(event), card);
+  const listed = new Set(listPseudocode(run, [run.step(event).params]).map(({ id }) => id));
+  expect(listAppliedRuleIds(run.step(event)).filter((id) => !listed.has(id))).toEqual([]);
+  if (card.node === null) return;
+  const after = readRow(run, card.node);
+  const shown = card.changes.filter(({ what }) => what !== 'logOverwritten');
+  for (const change of shown) expect(change.after).toBe(after.get(change.name ?? change.what));
+  if (['start', 'restart'].includes(run.trace.kind(event))) return;
+  run.stepBack();
+  const [before, timers] = [readRow(run, card.node), [...run.world.node(card.node).timers]];
+  run.stepForward();
+  const names = [...new Set([...before.keys(), ...after.keys()])];
+  const changed = names.filter((name) => (before.get(name) ?? null) !== (after.get(name) ?? null));
+  expect(Object.fromEntries(shown.map((one) => [one.name ?? one.what, one.before]))).toEqual(
+    Object.fromEntries(changed.map((name) => [name, before.get(name) ?? null])),
+  );
+  checkTimers(run, timers, card.node, card);
+}
+
+it.each(variants)('shows the values of the engine: $name', async ({ base }) => {
+  for (const seed of listSeeds(1, 10)) {
+    const run = await openScenarioDocument({ ...base, nodes: 3 + (seed % 3), seed: String(seed) });
+    const node = run.world.candidates.at(-1)!;
+    for (const action of [null, 'crash', 'restart'] as const) {
+      if (action !== null) run.act({ do: action, node });
+      for (let count = 0; count < EVENTS_PER_PHASE; count++) checkNextEvent(run);
+    }
+    expect(run.playhead.event).toBeGreaterThan(5);
+  }
+});
+
+it('maps only rules that exist, each to one plain rule', () => {
+  for (const [id, all] of groupBy(variants, ({ algorithm }) => algorithm.id)) {
+    const { sets = {}, options = [] } = findPlainRules(id) ?? {};
+    const known = all.flatMap(({ algorithm }) => algorithm.rules.map((rule) => rule.id));
+    expect(known, id).toEqual(expect.arrayContaining(options.flatMap(({ ids }) => ids)));
+    const names = all[0]!.algorithm.variantNames;
+    expect(names).toEqual(
+      expect.arrayContaining(Object.values(sets).flatMap((set) => set.variants ?? [])),
+    );
+    for (const [at, { name, algorithm }] of all.entries()) {
+      const rules = Object.values(sets)
+        .filter((set) => set.variants?.includes(names[at]!) ?? true)
+        .flatMap((set) => set.rules);
+      const named = rules.flatMap(({ ids, leadsTo = [] }) => [...ids, ...leadsTo]);
+      expect(
+        algorithm.rules.map((rule) => rule.id),
+        name,
+      ).toEqual(expect.arrayContaining(named));
+      const own = rules.flatMap(({ ids }) => ids);
+      expect(own, name).toEqual([...new Set(own)]);
+    }
+  }
+});
+
+describe('the rule', () => {
+  async function explainFirst(rule: string, document: object): Promise<Card> {
+    const run = await openScenarioDocument({ nodes: 5, seed: '1', ...document });
+    while (run.stepForward() && run.playhead.event < 2000) {
+      const event = run.playhead.event - 1;
+      if (listAppliedRuleIds(run.step(event)).includes(rule)) return buildCard(run, event);
+    }
+    throw new Error(`${rule} never applies`);
+  }
+  const nameRule = ({ rule }: Card): number | string | undefined =>
+    rule && 'plain' in rule ? rule.plain.number : rule?.pseudocode.map(({ id }) => id).join(' ');
+
+  it('has the lesson’s number, and a majority as a fraction', async () => {
+    const card = await explainFirst('RVR3', { algorithm: 'raft' });
+    expect(nameRule(card)).toBe(4);
+    expect(card.questions.at(-1)).toEqual({
+      text: 'Did it have a majority?',
+      value: '3 of 5',
+      holds: true,
+    });
+  });
+
+  it.each<[string, string, number | string, object]>([
+    ['follows the trigger of shared pseudocode', 'ST2', 1, { algorithm: 'bully' }],
+    ['is an option’s own', 'PVR3', 14, { algorithm: 'raft', params: { preVote: true } }],
+    [
+      'is pseudocode if an option changes it',
+      'CR2',
+      'CR2',
+      { algorithm: 'ring', params: { winner: 'min' } },
+    ],
+    [
+      'is pseudocode if a bug changes it',
+      'RVR2',
+      'RVR2 RVR3',
+      { algorithm: 'raft', bug: 'duplicate-vote-counted' },
+    ],
+  ])('%s', async (_, rule, expected, document) => {
+    expect(nameRule(await explainFirst(rule, document))).toBe(expected);
+  });
+
+  it.each([false, true])('is listed only while its option is on: %s', async (preVote) => {
+    const run = await openScenarioDocument({ algorithm: 'raft', nodes: 3, params: { preVote } });
+    expect(listPseudocode(run, [run.params]).some(({ id }) => id === 'PV1')).toBe(preVote);
+  });
+});

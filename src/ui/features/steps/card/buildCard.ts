@@ -1,0 +1,115 @@
+/** Collects everything that the card says about one event. */
+import { getMessageAppearance } from '../../../../drawing/messages/messageAppearance';
+import type {
+  AnyMessage,
+  MessageStyle,
+  Micros,
+  NodeId,
+  RuleCondition,
+  Step,
+  TranslatablePhrase,
+} from '../../../../engine/protocol';
+import { groupBy } from '../../../../lib/collections/groupBy';
+import { describeEvent } from '../../../../narration/captions/stepCaptions';
+import { formatMessageName } from '../../../../narration/formatMessageName';
+import { getProgramOutput } from '../../../../session/programEventDetails';
+import type { RunView } from '../../../../session/types';
+import type { RuleExplanation } from '../../rules/appliedRules';
+import { explainRule } from '../../rules/appliedRules';
+import { findTrigger, listConditions, listDecisions } from '../../rules/decisions';
+import type { TimerChange, ValueChange } from './describeChanges';
+import { getAlgorithmText, listTimerChanges, listValueChanges } from './describeChanges';
+import type { EventCauseInfo } from './findEventCause';
+import { findEventCause } from './findEventCause';
+
+export interface CardMessage {
+  readonly name: string;
+  readonly face: MessageStyle;
+  /** One for each receiver. `sent` is the message's index, or -1 for a message that a node sends itself. */
+  readonly copies: readonly { readonly sent: number; readonly to: NodeId }[];
+}
+
+export interface Card {
+  readonly us: Micros;
+  /** The node whose handler ran. Null for a command, and for a message that was lost or queued. */
+  readonly node: NodeId | null;
+  readonly cause: EventCauseInfo | null;
+  readonly isTimedByHand: boolean;
+  readonly received: CardMessage | null;
+  /** The received message's value for the node's badge, such as "term 2". */
+  readonly receivedDetail: string | null;
+  readonly changes: readonly ValueChange[];
+  readonly timers: readonly TimerChange[];
+  /** The duration of the disk write that the event started, or 0. */
+  readonly writeUs: Micros;
+  readonly sent: readonly CardMessage[];
+  readonly rule: RuleExplanation | null;
+  readonly questions: readonly RuleCondition[];
+  /** Null for a built-in algorithm. */
+  readonly output: readonly string[] | null;
+  /** Set if no rule explains the event. */
+  readonly caption: TranslatablePhrase | null;
+}
+
+function nameMessage(run: RunView, message: AnyMessage): Omit<CardMessage, 'copies'> {
+  const appearance = getMessageAppearance(run, message);
+  return { name: formatMessageName(appearance), face: appearance.face };
+}
+
+function listSentMessages(run: RunView, { effects }: Step): readonly CardMessage[] {
+  const sends = effects.flatMap((effect) =>
+    // The network makes a duplicate, not the node.
+    effect.do === 'send' && (effect.sent < 0 || !run.trace.isCopy(effect.sent))
+      ? { ...effect, ...nameMessage(run, effect.message) }
+      : [],
+  );
+  return [...groupBy(sends, ({ name, face }) => `${name} ${face.shape}`).values()].map((alike) => ({
+    name: alike[0]!.name,
+    face: alike[0]!.face,
+    copies: alike.map(({ sent, to }) => ({ sent, to })),
+  }));
+}
+
+function describeReceived(run: RunView, { node, after, message }: Step): string | null {
+  if (node === null || after === null || message === null) return null;
+  const { presentation } = run.algorithm;
+  const { badge = presentation.badge } = presentation.kinds?.[run.world.node(node).kind] ?? {};
+  const word = getAlgorithmText(run, badge(after)?.word ?? '');
+  const value = message[word];
+  return typeof value === 'number' ? `${word} ${value}` : null;
+}
+
+function listQuestions(run: RunView, step: Step): readonly RuleCondition[] {
+  const decision = listDecisions(run).find(
+    (one) => findTrigger(run, one, step.event.number) !== undefined,
+  );
+  return decision === undefined ? [] : listConditions(run, { decision, step });
+}
+
+/** `findsOrigin` enables the search for the event that set a timer, which replays earlier events. */
+export function buildCard(run: RunView, event: number, findsOrigin = true): Card {
+  const step = run.step(event);
+  const { kind, us, message: index } = step.event;
+  const node = ['command', 'drop', 'arrive'].includes(kind) ? null : step.node;
+  const rule = node === null ? null : explainRule(run, step);
+  const receiver = index === null ? node : run.trace.sent(index).to;
+  return {
+    us,
+    node,
+    cause: findEventCause(run, step, findsOrigin),
+    isTimedByHand: step.byHand,
+    received: step.message && {
+      ...nameMessage(run, step.message),
+      copies: [{ sent: index ?? -1, to: receiver ?? '' }],
+    },
+    receivedDetail: describeReceived(run, step),
+    changes: node === null ? [] : listValueChanges(run, node, step),
+    timers: listTimerChanges(run, step),
+    writeUs: step.effects.reduce((sum, one) => sum + (one.do === 'persist' ? one.writeUs : 0), 0),
+    sent: listSentMessages(run, step),
+    rule,
+    questions: node === null ? [] : listQuestions(run, step),
+    output: run.algorithm.program === undefined ? null : getProgramOutput(run, event),
+    caption: rule === null ? describeEvent(run, event) : null,
+  };
+}

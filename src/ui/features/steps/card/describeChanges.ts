@@ -1,0 +1,130 @@
+/** Lists what an event changed at its node: the Overview's columns, the log, and the timers that it set. */
+import type { LayerState, Micros, NodeId, ServerLog, Step } from '../../../../engine/protocol';
+import { groupBy } from '../../../../lib/collections/groupBy';
+import { getRunHistory } from '../../../../narration/runHistoryIndex';
+import type { RunView } from '../../../../session/types';
+import { NO_VALUE_TEXT } from '../../inspector/node/formatStateValue';
+import { diffVariables } from '../../inspector/node/variableDiff';
+import { chooseVariables } from '../../inspector/overview/buildOverviewNodeTables';
+
+export interface ValueChange {
+  readonly what:
+    | 'role'
+    | 'badge'
+    | 'variable'
+    | 'leader'
+    | 'logEnd'
+    | 'logOverwritten'
+    | 'logCommitted';
+  /** The algorithm's own name for a badge or variable. */
+  readonly name?: string;
+  /** Null for no value, and absent if there is nothing to compare with. */
+  readonly before?: string | null;
+  readonly after: string | null;
+}
+
+export interface TimerChange {
+  readonly name: string;
+  readonly us: Micros;
+  /** A timer can be set once for each of several keys. */
+  readonly count: number;
+}
+
+export function getAlgorithmText({ algorithm }: RunView, key: string, fallback = key): string {
+  return algorithm.presentation.texts.en[key] ?? fallback;
+}
+
+export const getTimerName = (run: RunView, name: string): string =>
+  getAlgorithmText(run, run.algorithm.presentation.waits[name]?.word ?? '', name);
+
+const toValue = (text: string): string | null => (text === NO_VALUE_TEXT ? null : text);
+
+function listVariableChanges(run: RunView, node: NodeId, { before, after }: Step): ValueChange[] {
+  if (before === null || after === null) return [];
+  const { presentation, program, programLanguage } = run.algorithm;
+  const { kind, candidate } = run.world.node(node);
+  const { badge = presentation.badge, variables = presentation.variables } =
+    presentation.kinds?.[kind] ?? {};
+  const columns = chooseVariables(presentation, variables(after), candidate);
+  const changes = diffVariables({ variables }, after, before, programLanguage).flatMap(
+    ({ name, was, value }): ValueChange[] => {
+      if (was === null || (program === undefined && !columns.includes(name))) return [];
+      const heading = getAlgorithmText(run, `column.${name}`, name);
+      return [{ what: 'variable', name: heading, before: toValue(was), after: toValue(value) }];
+    },
+  );
+  const [old, now] = [badge(before), badge(after)];
+  const word = (now ?? old)?.word;
+  // A program's badge is one of its variables.
+  if (word === undefined || program !== undefined) return changes;
+  const name = getAlgorithmText(run, word);
+  const values = { before: old && String(old.value), after: now && String(now.value) };
+  return [{ what: 'badge', name, ...values }, ...changes];
+}
+
+function findLastCommitted({ lastIndex, snapshotIndex = 0, getEntry }: ServerLog): number {
+  let index = lastIndex;
+  while (index > snapshotIndex && getEntry(index)?.isCommitted !== true) index--;
+  return index;
+}
+
+function listLogChanges(run: RunView, node: NodeId, { within }: Step): ValueChange[] {
+  const { presentation, kinds } = run.algorithm;
+  const { logs } = presentation;
+  if (logs?.kind !== run.world.node(node).kind) return [];
+  const layer = kinds[logs.kind]?.order.indexOf(logs.part) ?? -1;
+  const read = (states?: readonly LayerState[] | null): ServerLog | undefined =>
+    states?.[layer] && logs.read(states[layer]);
+  const [old, now] = [read(within?.before), read(within?.after)];
+  if (!old || !now) return [];
+  const compare = (what: ValueChange['what'], get: (log: ServerLog) => number): ValueChange => {
+    const [before, after] = [old, now].map((log) => (get(log) === 0 ? null : String(get(log))));
+    return { what, before: before ?? null, after: after ?? null };
+  };
+  const changes = [
+    compare('logEnd', (log) => log.lastIndex),
+    compare('logCommitted', findLastCommitted),
+  ];
+  // Committed entries stay, so the search is short.
+  const first = Math.max(findLastCommitted(old), now.snapshotIndex ?? 0) + 1;
+  for (let index = first; index <= Math.min(old.lastIndex, now.lastIndex); index++) {
+    const term = old.getEntry(index)?.term;
+    if (term !== undefined && term !== now.getEntry(index)?.term)
+      return [{ what: 'logOverwritten', after: String(index) }, ...changes];
+  }
+  return changes;
+}
+
+export function listValueChanges(run: RunView, node: NodeId, step: Step): readonly ValueChange[] {
+  const { number, kind } = step.event;
+  const { role, belief } = getRunHistory(run).node(node);
+  const nameRole = (events: number): string => {
+    const id = role.after(events);
+    return getAlgorithmText(run, run.algorithm.presentation.roles[id]?.word ?? '', id);
+  };
+  const isStart = kind === 'start' || kind === 'restart';
+  const [roleBefore, roleAfter] = [isStart ? '' : nameRole(number), nameRole(number + 1)];
+  const changes: ValueChange[] = [
+    { what: 'role', ...(roleBefore !== '' && { before: roleBefore }), after: roleAfter },
+    ...listVariableChanges(run, node, step),
+    {
+      what: 'leader',
+      before: isStart ? null : belief.after(number).leader,
+      after: belief.after(number + 1).leader,
+    },
+    ...listLogChanges(run, node, step),
+  ];
+  return changes.filter(({ before = '', after }) => before !== after);
+}
+
+/** Lists the timers that the event set and left running. */
+export function listTimerChanges(run: RunView, { effects }: Step): readonly TimerChange[] {
+  const running = new Map<string, { readonly name: string; readonly us: Micros }>();
+  for (const effect of effects) {
+    if (effect.do === 'setTimer') running.set(`${effect.name} ${effect.key}`, effect);
+    if (effect.do === 'cancelTimer') running.delete(`${effect.name} ${effect.key}`);
+  }
+  return [...groupBy([...running.values()], ({ name, us }) => `${name} ${us}`).values()].map(
+    (alike) => ({ name: getTimerName(run, alike[0]!.name), us: alike[0]!.us, count: alike.length }),
+  );
+}
