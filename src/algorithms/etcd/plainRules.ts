@@ -23,7 +23,5 @@ export const plainRules: PlainRules<Params> = {
       ],
     },
   },
-  options: [
-    { ids: ['EL5'], isOn: ({ checkKey }) => checkKey },
-  ],
+  options: [{ ids: ['EL5'], isOn: ({ checkKey }) => checkKey }],
 };

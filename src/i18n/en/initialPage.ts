@@ -168,7 +168,6 @@ export const initialPageTexts = {
 
   'panel.overview': 'Overview',
   'panel.steps': 'Steps',
-  'panel.why': 'Why',
   'panel.node': 'Node',
   'panel.events': 'Events',
   'panel.checks': 'Checks',

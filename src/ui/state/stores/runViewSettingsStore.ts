@@ -11,7 +11,6 @@ import type { Session } from '../../../session/types';
 export type PanelId =
   | 'overview'
   | 'steps'
-  | 'why'
   | 'node'
   | 'events'
   | 'checks'
