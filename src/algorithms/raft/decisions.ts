@@ -37,7 +37,7 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
       T1: 'Was the sender’s term higher?',
       RV1: 'Was the request outdated?',
       RV3: 'Had it voted for another in that term?',
-      RV2: 'Was the candidate’s log behind?',
+      RV2: 'Was the sender’s log behind?',
     },
     listFacts: (known) => [
       compareTerms(known),
