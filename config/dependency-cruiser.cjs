@@ -137,6 +137,7 @@ const ALLOWED_IMPORTS = {
     internal: [
       DISPLAY_UNIT,
       '^src/scenario/(findRandomSetting|validation/initialTermsValidation|exercise/definitions)\\.ts$',
+      '^src/scenario/library/algorithmEntries\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'drawing', 'render', 'i18n', 'styles', 'lib'),
       ...modulePaths('lessons', 'measure'),

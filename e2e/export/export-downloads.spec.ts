@@ -23,7 +23,7 @@ import { chooseOption } from '../support/select';
 
 test.use(PAUSED);
 
-const CONTENTS = ['stage', 'strip', 'timeline'] as const;
+const CONTENTS = ['stage', 'strip', 'timeline', 'steps'] as const;
 const PNG_SIZE = { width: 2560, height: 1440 };
 const GIF_SIZE = { width: 960, height: 540 };
 const SLIDE_SIZE = { width: 1280, height: 720 };
@@ -64,6 +64,32 @@ async function loopLastEvents(conclave: ConclavePage): Promise<void> {
   for (const key of [']', ',', ',', '[']) await conclave.page.keyboard.press(key);
   await expect(new LeaderBar(conclave).loopHandles).toHaveCount(2);
 }
+
+test(
+  'exports the steps of the election or the loop, and names their limit',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'election');
+    const dialog = new ExportPage(conclave);
+    const saveSteps = async (): Promise<string> => {
+      await dialog.openFromShareDialog();
+      await dialog.chooseContent('steps');
+      return (await dialog.save('svg')).text;
+    };
+    expect(await saveSteps()).toMatch(/ crashes<.*>RequestVote</s);
+    await expect(dialog.stepsNote).not.toContainText('left out');
+    await conclave.closeDialog();
+
+    await page.getByRole('tab', { name: 'Steps' }).click();
+    await conclave.button('Filter').click();
+    await page.getByLabel('Show every event').check();
+    await clearFocus(page);
+    for (const key of [']', 'Home', '[']) await page.keyboard.press(key);
+    const limit = 'Earlier steps are left out, because a slide holds at most 20.';
+    expect(await saveSteps()).toContain(limit);
+    await expect(dialog.stepsNote).toContainText(limit);
+  },
+);
 
 test('exports the loop range as a GIF and a video', FULL, async ({ page, context }) => {
   const conclave = await openRaftRun(page, 'election');

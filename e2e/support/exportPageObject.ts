@@ -27,6 +27,8 @@ export class ExportPage {
   readonly forSlides: Locator;
   /** The note that the range to export is the playback loop. */
   readonly loopNote: Locator;
+  /** The note that says which steps the image shows. */
+  readonly stepsNote: Locator;
   readonly progress: Locator;
   readonly cancel: Locator;
   readonly error: Locator;
@@ -41,6 +43,7 @@ export class ExportPage {
     this.preview = dialog.getByRole('img', { name: 'Image preview' });
     this.forSlides = dialog.getByLabel('For slides (16:9, larger text)');
     this.loopNote = dialog.getByText(/^Current loop: /);
+    this.stepsNote = dialog.getByText(/^Steps from /);
     this.progress = dialog.getByRole('progressbar');
     this.cancel = conclave.button('Cancel');
     this.error = dialog.getByRole('alert');

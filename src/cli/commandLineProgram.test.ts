@@ -111,6 +111,26 @@ describe('picture and events', () => {
     );
   });
 
+  it('prints one line per step, or per event with --all', async () => {
+    const steps = ['events', 'raft.json', '--from', '1000', '--to', '1400', '--format'];
+    const { out } = await runInMemory([...steps, 'steps'], FILES);
+    expect(out).toMatch(/^at 1,000\sms {2}n\d crashes\n +\+\d+\sms {2}n\d .*\[RequestVote × 4]\n/);
+    const countLines = async (...rest: string[]): Promise<number> =>
+      (await runInMemory([...steps, ...rest], FILES)).out.split('\n').length;
+    expect(await countLines('steps', '--all')).toBe(await countLines('ndjson'));
+  });
+
+  it('draws the steps of a range, and says if they are too many', async () => {
+    const steps = ['picture', 'raft.json', '--what', 'steps'];
+    const start = await runInMemory([...steps, '--from', '0', '--to', '900'], FILES);
+    expect(start).toMatchObject({ code: 0, said: '' });
+    expect(start.out).toContain('is the leader');
+    expect(start.out).not.toContain('crashes');
+    const all = await runInMemory([...steps, '--all'], FILES);
+    expect(all.code).toBe(0);
+    expect(all.said).toMatch(/left out, because a picture holds at most 100\. Use --from and --to/);
+  });
+
   it.each([
     [
       ['picture', 'raft.json', '--out', 'a.png'],
@@ -119,12 +139,13 @@ describe('picture and events', () => {
     [['picture', 'raft.json', '--at', '9000'], /--at 9000 is after the end .*3000 ms/],
     [
       ['picture', 'raft.json', '--what', 'all'],
-      /--what must be stage, strip or timeline, not 'all'/,
+      /--what must be stage, strip, timeline or steps, not 'all'/,
     ],
+    [['picture', 'raft.json', '--all'], /--all .* needs --what steps/],
     [['events', 'raft.json', '--from', '900', '--to', '800'], /--from \(900 ms\) must be earlier/],
     [
       ['events', 'raft.json', '--format', 'pdf'],
-      /--format must be mermaid, shiviz, ndjson or text/,
+      /--format must be mermaid, shiviz, ndjson, text or steps/,
     ],
     [['picture', 'raft.json', '--out', '/nowhere/a.svg'], /^Cannot write .*: no such folder/],
   ])('reports a usage error for %j', async (argv, pattern) => {

@@ -67,7 +67,7 @@ function checkSvg(svg: string): void {
   expect(svg.replace(/base64,[^)]*/g, '')).not.toMatch(BROKEN_TEXT);
 }
 
-// Simulate each scenario once and share the result among seven CLI calls. This makes the file a
+// Simulate each scenario once and share the result among its CLI calls. This makes the file a
 // third faster.
 beforeAll(() => {
   const { runToEnd } = headless;
@@ -137,6 +137,12 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
 
   it.each(EXPORTABLE_VIEWS)('picture --what %s', async (subject) => {
     checkSvg((await runOnScenario('picture', '--what', subject)).stdout);
+  });
+
+  it('events --format steps', async () => {
+    const { stdout } = await runOnScenario('events', '--format', 'steps');
+    expect(stdout).toMatch(/\S/);
+    expect(stdout).not.toMatch(BROKEN_TEXT);
   });
 
   it('run', async () => {

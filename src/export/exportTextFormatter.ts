@@ -7,6 +7,8 @@ import { NARRATION_NAMESPACE, applyLeaderWord, formatPhrase } from '../narration
 import type { StageViewOptions } from '../drawing/types';
 import { legendTexts } from '../i18n/en/legend';
 import { initialPageTexts } from '../i18n/en/initialPage';
+import { stepsTexts } from '../i18n/en/steps';
+import { stepsImageTexts } from '../i18n/en/stepsImage';
 import { timeNavigationTexts } from '../i18n/en/timeNavigation';
 import { timelineTexts } from '../i18n/en/timeline';
 import type { RunView } from '../session/types';
@@ -18,7 +20,14 @@ import { getTimeFormatter } from '../i18n/timeFormatter';
 /** English is the only language so far. */
 const LANGUAGE = 'en';
 
-const UI_TEXTS = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
+const UI_TEXTS = {
+  ...initialPageTexts,
+  ...legendTexts,
+  ...timeNavigationTexts,
+  ...timelineTexts,
+  ...stepsTexts,
+  ...stepsImageTexts,
+};
 
 export interface ExportTextFormatter extends TimeFormatter {
   /** Translates a UI text key. */

@@ -15,6 +15,7 @@ import nodesCss from '../styles/nodes.css?raw';
 import ringsCss from '../styles/nodeRings.css?raw';
 import recordsCss from '../styles/records.css?raw';
 import stageCss from '../styles/stage.css?raw';
+import stepsCss from '../styles/stepDiagram.css?raw';
 import stripCss from '../styles/leaderBar.css?raw';
 import themeCss from '../styles/theme.css?raw';
 import { getChildElements } from './svgTree';
@@ -38,6 +39,7 @@ interface CssRule {
  * matter only in the app.
  */
 const ATTRIBUTES: ReadonlySet<string> = new Set([
+  'color',
   'fill',
   'fill-opacity',
   'opacity',
@@ -48,6 +50,7 @@ const ATTRIBUTES: ReadonlySet<string> = new Set([
   'stroke-dasharray',
   'stroke-linecap',
   'stroke-linejoin',
+  'stroke-opacity',
   'font-size',
   'font-weight',
   'text-anchor',
@@ -58,7 +61,16 @@ const ATTRIBUTES: ReadonlySet<string> = new Set([
  * The style sheets must be listed in the order that the app loads them, because the CSS cascade
  * depends on it.
  */
-const STYLE_SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, recordsCss, stripCss, batchCss];
+const STYLE_SHEETS = [
+  stageCss,
+  messagesCss,
+  nodesCss,
+  ringsCss,
+  recordsCss,
+  stripCss,
+  batchCss,
+  stepsCss,
+];
 
 const isRule = ({ type }: Styled): boolean => type === 'rule';
 
@@ -153,7 +165,8 @@ const isTransparent = (paint: string | undefined): boolean =>
 function isInvisible({ name, attribs, children }: Element): boolean {
   if (name === 'g' && children.length === 0) return true;
   if (attribs['display'] === 'none' || attribs['d'] === '') return true;
-  const hasStroke = attribs['stroke'] !== undefined && !isTransparent(attribs['stroke']);
+  const hasStroke =
+    !isTransparent(attribs['stroke'] ?? 'none') && attribs['stroke-opacity'] !== '0';
   return /^(path|circle|rect|line)$/.test(name) && isTransparent(attribs['fill']) && !hasStroke;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Exports the cluster view, leader bar or timeline of a run at its playhead as SVG. The same run
+ * Exports the cluster view, leader bar, timeline or steps of a run at its playhead as SVG. The same run
  * always gives identical bytes.
  */
 import { getPresetTimeWindow } from '../drawing/timeline/timeWindow';
@@ -20,9 +20,12 @@ import {
   createStaticSceneOptions,
 } from './clusterViewImage';
 import { drawLeaderBarWithLegend } from './leaderBarImage';
+import { selectSteps } from './steps/selectSteps';
+import type { StepsRequest } from './steps/selectSteps';
+import { drawSteps } from './steps/stepsImage';
 import { drawTimeline } from './timelineImage';
 
-export const EXPORTABLE_VIEWS = ['stage', 'strip', 'timeline'] as const;
+export const EXPORTABLE_VIEWS = ['stage', 'strip', 'timeline', 'steps'] as const;
 export type ExportableView = (typeof EXPORTABLE_VIEWS)[number];
 
 export interface ImageExportOptions extends ImageExportStyle {
@@ -37,6 +40,7 @@ export interface ImageExportOptions extends ImageExportStyle {
   readonly stage?: StageExportOptions;
   /** The time range of the timeline. Defaults to the election at the playhead. */
   readonly window?: TimeWindow;
+  readonly steps?: StepsRequest;
 }
 
 /**
@@ -83,6 +87,8 @@ function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
       const window = options.window ?? getPresetTimeWindow('election', run, run.frontier.us);
       return drawTimeline(run, formatter, look, wide ? SLIDE_VIEWBOX_SIZE : size, window);
     }
+    case 'steps':
+      return drawSteps(run, formatter, selectSteps(run, options.steps ?? {}, wide), wide);
   }
 }
 

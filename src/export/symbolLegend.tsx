@@ -20,6 +20,8 @@ interface Entry {
   readonly name: string;
   readonly drawn: ReactNode;
   readonly text: string;
+  /** The room for the symbol, if it needs another width than an event symbol. */
+  readonly symbolPx?: number;
 }
 
 /** Draws a legend for the event symbols in `seen`. Any `extraEntries` are listed first. */
@@ -35,19 +37,20 @@ export function drawSymbolLegend(
     drawn: <KeyEventIcon look={EVENT_SYMBOL_STYLES[name]} x={6} />,
   }));
   let [x, line] = [0, 0];
-  const placed = [...extraEntries, ...symbols].map((entry) => {
-    const entryPx = SYMBOL_PX + estimateTextWidth(entry.text, TEXT_PX);
+  const placed = [...extraEntries, ...symbols].map((entry: Entry) => {
+    const { symbolPx = SYMBOL_PX } = entry;
+    const entryPx = symbolPx + estimateTextWidth(entry.text, TEXT_PX);
     if (x > 0 && x + entryPx > width) [x, line] = [0, line + 1];
-    const place = { ...entry, x, y: (line + 0.5) * LINE_PX };
+    const place = { ...entry, symbolPx, x, y: (line + 0.5) * LINE_PX };
     x += entryPx + ENTRY_GAP_PX;
     return place;
   });
   return {
     height: placed.length === 0 ? 0 : (line + 1) * LINE_PX,
-    drawn: placed.map(({ name, drawn, text, ...at }) => (
+    drawn: placed.map(({ name, drawn, text, symbolPx, ...at }) => (
       <g key={name} transform={`translate(${at.x} ${at.y})`}>
         {drawn}
-        <text x={SYMBOL_PX} y={5} fontSize={TEXT_PX} fill="var(--muted)">
+        <text x={symbolPx} y={5} fontSize={TEXT_PX} fill="var(--muted)">
           {text}
         </text>
       </g>

@@ -8,12 +8,17 @@ import {
   formatEventLog,
   getDefaultExportTimeRange,
 } from '../../export/eventLogExport';
+import { createExportTextFormatter } from '../../export/exportTextFormatter';
 import { formatNarratedLog } from '../../export/narratedLog';
 import { stripControlCharacters } from '../output/terminalFormatting';
 import { EXPORTABLE_VIEWS, renderRunSvg } from '../../export/renderRunSvg';
 import { renderBareFigureSvg } from '../../export/solution/bareFigure';
 import { renderSolutionHtml } from '../../export/solution/solutionDocument';
 import { solveExercise } from '../../export/solution/workedSolution';
+import { selectSteps } from '../../export/steps/selectSteps';
+import type { StepsRequest } from '../../export/steps/selectSteps';
+import { formatStepLog } from '../../export/steps/stepLog';
+import { formatLimitNote } from '../../export/steps/stepsImage';
 import { MERMAID_MAX_CHARACTERS } from '../../export/mermaidSequenceDiagram';
 import { formatProgramWarning } from '../../lib/programs/programWarnings';
 import { enableScenarioHighlights } from '../../narration/key-events/scenarioHighlight';
@@ -132,6 +137,8 @@ function parseTimeRange(
   );
 }
 
+const toTimeWindow = ({ fromUs, toUs }: ExportTimeRange) => ({ fromUs, spanUs: toUs - fromUs });
+
 /** Rejects output formats other than SVG, and explains how to convert the file. */
 function rejectRasterFormat(out: string): void {
   if (!/\.(png|jpe?g|gif|webp|webm|mp4|pdf)$/i.test(out)) return;
@@ -144,7 +151,7 @@ function rejectRasterFormat(out: string): void {
 /** `picture FILE-or-LINK --bare`: the initial state alone, for setting a question. */
 async function runBareFigureCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options, flags } = args;
-  const conflict = ['what', 'at', 'from', 'to', 'theme', 'wide'].find(
+  const conflict = ['what', 'at', 'from', 'to', 'theme', 'wide', 'all'].find(
     (name) => options[name] !== undefined || flags.has(name),
   );
   if (conflict !== undefined) {
@@ -158,6 +165,24 @@ async function runBareFigureCommand(args: CliArgs, io: CliIo): Promise<ExitCode>
   return code;
 }
 
+/**
+ * Reads which steps to draw, and says if they are too many. The playhead moves to the end of a given
+ * range, so that the picture can tell the outcome.
+ */
+function requestSteps(session: Session, { options, flags }: CliArgs, io: CliIo): StepsRequest {
+  const toUs = parseTimeOption('to', options, session);
+  if (toUs !== null) session.seekUs(toUs);
+  const upToPlayhead = { fromUs: 0, toUs: session.playhead.us };
+  const range =
+    options['from'] === undefined ? null : parseTimeRange(session, options, upToPlayhead);
+  if (range !== null) session.seekUs(range.toUs);
+  const request = { everyEvent: flags.has('all'), ...(range !== null && { range }) };
+  const selection = selectSteps(session, request, flags.has('wide'));
+  const note = formatLimitNote(selection, createExportTextFormatter(session));
+  if (note !== '') io.log(`Note: ${note} Use --from and --to to select a shorter time range.`);
+  return request;
+}
+
 /** `picture FILE-or-LINK`: writes a standalone SVG to `--out` or stdout. */
 export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options, flags } = args;
@@ -166,8 +191,9 @@ export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<Exi
   const look = parseChoiceOption('theme', options['theme'] ?? 'paper', ['paper', 'night']);
   if (out !== undefined) rejectRasterFormat(out);
   if (flags.has('bare')) return runBareFigureCommand(args, io);
+  if (flags.has('all') && subject !== 'steps')
+    throw createUsageError('--all makes each event a step, so it needs --what steps.');
   const { session, code } = await openRun(args, io);
-  const { fromUs, toUs } = parseTimeRange(session, options);
   const { view } = session.scenario;
   const svg = renderRunSvg(session, {
     subject,
@@ -175,7 +201,9 @@ export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<Exi
     transparent: flags.has('transparent'),
     wide: flags.has('wide'),
     stage: { messages: view?.messages ?? 'focus', positions: view?.seats ?? {} },
-    window: { fromUs, spanUs: toUs - fromUs },
+    ...(subject === 'steps'
+      ? { steps: requestSteps(session, args, io) }
+      : { window: toTimeWindow(parseTimeRange(session, options)) }),
   });
   await writeDocument(svg, out, io);
   return code;
@@ -197,24 +225,33 @@ export async function runSolutionCommand(
 }
 
 /** Uses `--format`, or else infers the format from the extension of `--out`. */
-function parseEventFormat(options: Options): EventLogFormat | 'text' {
+function parseEventFormat(options: Options): EventLogFormat | 'text' | 'steps' {
   const all = Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[];
   const named = all.find((format) =>
     options['out']?.endsWith(`.${EVENT_FORMAT_EXTENSIONS[format]}`),
   );
-  return parseChoiceOption('format', options['format'] ?? named ?? 'mermaid', [...all, 'text']);
+  return parseChoiceOption('format', options['format'] ?? named ?? 'mermaid', [
+    ...all,
+    'text',
+    'steps',
+  ]);
 }
 
 /**
- * Returns the run's captions as lines of text, for the entire run unless the options select a time
+ * Returns the run's captions or steps as lines of text, for the entire run unless the options select a time
  * range.
  */
-function narrate(session: Session, { options, flags }: CliArgs): readonly string[] {
+function narrate(
+  session: Session,
+  format: 'text' | 'steps',
+  { options, flags }: CliArgs,
+): readonly string[] {
   const entireRun = { fromUs: 0, toUs: session.frontier.us };
   const isEntireRun = ['at', 'from', 'to'].every((name) => options[name] === undefined);
   const fallback = options['at'] === undefined ? entireRun : getDefaultExportTimeRange(session);
   const range = isEntireRun ? entireRun : parseTimeRange(session, options, fallback);
-  return formatNarratedLog(session, range, flags.has('all')).map(stripControlCharacters);
+  const formatLog = format === 'text' ? formatNarratedLog : formatStepLog;
+  return formatLog(session, range, flags.has('all')).map(stripControlCharacters);
 }
 
 /** `events FILE-or-LINK`: writes the events of a time range as text to `--out` or stdout. */
@@ -223,8 +260,8 @@ export async function runEventLogExportCommand(args: CliArgs, io: CliIo): Promis
   const format = parseEventFormat(options);
   const { session, code } = await openRun(args, io);
   const lines =
-    format === 'text'
-      ? narrate(session, args)
+    format === 'text' || format === 'steps'
+      ? narrate(session, format, args)
       : formatEventLog(session, {
           format,
           range: parseTimeRange(session, options),

@@ -108,25 +108,26 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     group: SINGLE_RUNS,
     summary: 'export a run as a narrated log, a sequence diagram or a trace',
     description:
-      'Export the events of a run. By default, the text format covers the entire run, and the other formats cover one election.',
+      'Export the events of a run. By default, the text and steps formats cover the entire run, and the other formats cover one election.',
     arguments: [SCENARIO],
     options: [
       NODES,
       TOPOLOGY,
       [
         '--format <format>',
-        'text (narrated log), mermaid (sequence diagram), shiviz (log with vector clocks) or ndjson (default: inferred from --out, or mermaid)',
+        'text (narrated log), steps (one line per step), mermaid (sequence diagram), shiviz (log with vector clocks) or ndjson (default: inferred from --out, or mermaid)',
       ],
       OUT,
       ['--from <ms>', 'start at this simulated time'],
       ['--to <ms>', 'end at this simulated time'],
       ['--at <ms>', 'export the election at this simulated time'],
-      ['--all', 'include routine traffic, such as heartbeats, in text and mermaid output'],
+      ['--all', 'include routine traffic, such as heartbeats, in text, steps and mermaid output'],
       SEED,
       UNTIL,
     ],
     examples: [
       'events raft/split-vote --format text',
+      'events bully/leader-crashes --format steps',
       'events examples/leader-crash.json --out election.mmd',
       'events examples/bully.json --format ndjson --from 0 --to 500',
     ],
@@ -135,21 +136,25 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   {
     name: 'picture',
     group: SINGLE_RUNS,
-    summary: 'export the cluster view, leader bar or timeline as SVG',
+    summary: 'export the cluster view, leader bar, timeline or steps as SVG',
     description:
-      'Export the cluster view, the leader bar or the timeline as a standalone SVG image.',
+      'Export the cluster view, the leader bar, the timeline or the steps as a standalone SVG image.',
     arguments: [SCENARIO],
     options: [
       NODES,
       TOPOLOGY,
       OUT,
-      ['--what <view>', 'stage (cluster view), strip (leader bar) or timeline (default: stage)'],
+      [
+        '--what <view>',
+        'stage (cluster view), strip (leader bar), timeline or steps (default: stage)',
+      ],
       [
         '--at <ms>',
         "the simulated time to show (default: the position saved in the share link, the scenario's highlight, or the end of the run)",
       ],
-      ['--from <ms>', 'start the timeline at this simulated time'],
-      ['--to <ms>', 'end the timeline at this simulated time'],
+      ['--from <ms>', 'start the timeline or the steps at this simulated time'],
+      ['--to <ms>', 'end the timeline or the steps at this simulated time'],
+      ['--all', 'make each event a step, including routine traffic such as heartbeats'],
       ['--theme <theme>', 'paper (light) or night (dark) (default: paper)'],
       ['--wide', 'use a 16:9 layout with larger text, for slides'],
       ['--transparent', 'use a transparent background'],
@@ -160,6 +165,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     examples: [
       'picture raft/split-vote --wide --out split-vote.svg',
       'picture examples/leader-crash.json --what timeline --out timeline.svg',
+      'picture raft/leader-crashes --what steps --out steps.svg',
     ],
     load: async () => (await import('./exportSubcommands')).runSvgExportCommand,
   },

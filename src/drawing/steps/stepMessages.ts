@@ -3,6 +3,7 @@ import type { MessageStyle, SentMessageRecord } from '../../engine/protocol';
 import { groupBy } from '../../lib/collections/groupBy';
 import { formatMessageName } from '../../narration/formatMessageName';
 import { isReplyShape } from '../../narration/rounds/roundSummary';
+import type { RunStep } from '../../narration/steps/stepList';
 import type { RunView } from '../../session/types';
 import { getSentMessageAppearance } from '../messages/messageAppearance';
 
@@ -51,7 +52,7 @@ export function listStepMessages(run: RunView, events: readonly number[]): reado
 const MAX_NAMES_OF_A_TYPE = 3;
 
 /** Groups the messages that one step sends by their name. */
-export function groupSentMessages(messages: readonly StepMessage[]): readonly SentGroup[] {
+function groupSentMessages(messages: readonly StepMessage[]): readonly SentGroup[] {
   const byType = groupBy(messages, ({ type, face }) => `${type} ${face.shape}`);
   return [...byType.values()].flatMap((ofType) => {
     const named = groupBy(ofType, formatMessageName);
@@ -61,4 +62,16 @@ export function groupSentMessages(messages: readonly StepMessage[]): readonly Se
       return { name, count: all.length, color, shape, isReply: isReplyShape(shape) };
     });
   });
+}
+
+/** Returns what each step sends, by its first event. */
+export function groupSentByStep(
+  steps: readonly Pick<RunStep, 'first' | 'events'>[],
+  messages: readonly StepMessage[],
+): ReadonlyMap<number, readonly SentGroup[]> {
+  const bySender = groupBy(messages, ({ sentBy }) => sentBy);
+  const listSent = (event: number): readonly StepMessage[] => bySender.get(event) ?? [];
+  return new Map(
+    steps.map(({ first, events }) => [first, groupSentMessages(events.flatMap(listSent))]),
+  );
 }

@@ -6,6 +6,10 @@ export const exportTexts = {
   'export.stage': 'Cluster view and caption',
   'export.strip': 'Leader bar',
   'export.timeline': 'Timeline',
+  'export.steps': 'Steps',
+  'export.stepsRange': 'Steps from {{from}} to {{to}}.',
+  'export.stepsShorter':
+    'To select a shorter range, Shift-drag on the leader bar or press [ and ].',
   'export.comparison': 'All clusters side by side',
   'export.look': 'Theme',
   'export.paper': 'Light',

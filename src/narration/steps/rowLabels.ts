@@ -34,3 +34,9 @@ export function formatBandTraffic(run: RunView, band: Band): string {
   const what = type ? `${type} × ${count}` : `${count.toLocaleString('en')} routine messages`;
   return lost ? `${what}, ${lost === count ? 'all' : lost} lost` : what;
 }
+
+/** Splits a row's subject into the names, which are bold, and the words between them. */
+export const splitSubject = (
+  subject: string,
+): readonly { readonly text: string; readonly isName: boolean }[] =>
+  subject.split(/(^Nodes? |, | and )/).map((text, at) => ({ text, isName: at % 2 === 0 }));

@@ -144,7 +144,11 @@ export function LaneHeads({ heads }: { readonly heads: readonly LaneHead[] }): R
       transform={translate({ x, y: LANE_HEADS_HEIGHT / 2 })}
     >
       {disc && <rect {...disc} x={-disc.width / 2} y={-disc.height / 2} rx={disc.height / 2} />}
-      <text y={4.5} transform={isTurned ? 'rotate(-90)' : undefined}>
+      <text
+        className={disc ? 'seq__on-disc' : undefined}
+        y={4.5}
+        transform={isTurned ? 'rotate(-90)' : undefined}
+      >
         {text}
       </text>
     </g>

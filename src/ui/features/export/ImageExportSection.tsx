@@ -15,6 +15,8 @@ import { Select } from '../../components/forms/Select';
 import { ExportButton } from '../notices/ExportButton';
 import { svgToPng } from './rasterizeSvg';
 import { getStageViewSettings } from './getStageViewSettings';
+import { StepsRangeNote } from './StepsRangeNote';
+import { withStepsRequest } from './withStepsRequest';
 
 interface Props {
   readonly look: ExportTheme;
@@ -36,6 +38,10 @@ function renderSvg(
     }));
     return renderComparisonSvg({ runs, title: getTitle(), summary: summarize() }, style);
   }
+  if (subject === 'steps')
+    return withStepsRequest(app, (steps) =>
+      renderRunSvg(app.session, { ...style, subject, steps }),
+    );
   const { timelineWindow } = app.stores.time.getState();
   const size = app.gestures.port?.size();
   return renderRunSvg(app.session, {
@@ -91,6 +97,7 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
         <Checkbox label={t('export.transparent')} checked={transparent} onChange={setTransparent} />
       </div>
       <Preview svg={svg} />
+      {subject === 'steps' && <StepsRangeNote isSlide={wide} />}
       <div className="row">
         <ExportButton
           tip={t('export.svgTip')}

@@ -4,7 +4,12 @@ import type { ReactNode } from 'react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SentGroup } from '../../../drawing/steps/stepMessages';
-import { formatBandTraffic, formatStepTime, formatWait } from '../../../narration/steps/rowLabels';
+import {
+  formatBandTraffic,
+  formatStepTime,
+  formatWait,
+  splitSubject,
+} from '../../../narration/steps/rowLabels';
 import { describeRow } from '../../../narration/steps/rowText';
 import type { RunStep } from '../../../narration/steps/stepList';
 import type { Band } from '../../../narration/steps/stepRows';
@@ -33,9 +38,7 @@ export function SentName({ group }: { readonly group: SentGroup }): ReactNode {
 }
 
 const emphasizeNames = (subject: string): ReactNode =>
-  subject
-    .split(/(^Nodes? |, | and )/)
-    .map((part, at) => (at % 2 === 0 ? <b key={at}>{part}</b> : part));
+  splitSubject(subject).map(({ text, isName }, at) => (isName ? <b key={at}>{text}</b> : text));
 
 interface StepContentProps {
   readonly run: RunView;

@@ -1,7 +1,6 @@
 /** Lists the rows around one place of a run. Each row needs a replay, so the others are never built. */
-import { groupSentMessages, listStepMessages } from '../../../drawing/steps/stepMessages';
+import { groupSentByStep, listStepMessages } from '../../../drawing/steps/stepMessages';
 import type { SentGroup, StepMessage } from '../../../drawing/steps/stepMessages';
-import { groupBy } from '../../../lib/collections/groupBy';
 import { cutStep, iterateStepsAfter, iterateStepsBefore } from '../../../narration/steps/stepList';
 import type { RunStep } from '../../../narration/steps/stepList';
 import { insertBands, isBand } from '../../../narration/steps/stepRows';
@@ -107,13 +106,10 @@ export function listRowWindow(run: RunView, request: RowRequest): RowWindow {
   const messages = listStepMessages(run, events).filter(
     (message) => request.matcher?.hasMessage(message) ?? true,
   );
-  const bySender = groupBy(messages, ({ sentBy }) => sentBy);
-  const listSent = (step: RunStep): readonly SentGroup[] =>
-    groupSentMessages(step.events.flatMap((event) => bySender.get(event) ?? []));
   return {
     rows: addBands(run, steps, request),
     messages,
-    sent: new Map(steps.map((step) => [step.first, listSent(step)])),
+    sent: groupSentByStep(steps, messages),
     earlier: before.stop,
     later: after.stop,
     isSparse: [before, after].some(

@@ -1,0 +1,193 @@
+/** Exports steps as a figure that needs no page around it: a title, the rows, their outcome and a legend. */
+import type { ReactNode } from 'react';
+import { MIN_FONT_PX } from '../../drawing/fontMetrics';
+import { LANE_HEADS_HEIGHT, layoutLaneHeads } from '../../drawing/steps/layoutLaneHeads';
+import { layoutStepDiagram } from '../../drawing/steps/layoutStepDiagram';
+import { groupSentByStep, listStepMessages } from '../../drawing/steps/stepMessages';
+import type { StepMessage } from '../../drawing/steps/stepMessages';
+import { explainLeadershipStatus } from '../../narration/cluster-status/explainLeadershipStatus';
+import { describeRow, formatRow } from '../../narration/steps/rowText';
+import { findBand, insertBands } from '../../narration/steps/stepRows';
+import { LaneHeads, StepDiagram } from '../../render/steps/StepDiagram';
+import { getEntryOf } from '../../scenario/library/algorithmEntries';
+import type { RunView } from '../../session/types';
+import type { ExportTextFormatter } from '../exportTextFormatter';
+import { renderReactToSvgTree } from '../reactToSvg';
+import { centerSvgDrawing } from '../svgDocument';
+import type { SvgDrawing } from '../svgDocument';
+import { SvgNode } from '../svgTree';
+import { drawRows } from './drawRows';
+import { drawStepLegend } from './drawStepLegend';
+import { MAX_STEPS } from './selectSteps';
+import type { StepSelection } from './selectSteps';
+import { wrapStyledText } from './wrapStyledText';
+
+const MARGIN = 20;
+const GAP = 12;
+const FLIGHTS_HEIGHT = 28;
+const TEXTS_WIDTH = 440;
+const LANES_WIDTH = { each: 56, least: 288, most: 720 };
+/** A slide is drawn at the smallest size at which its rows fit, and then scaled. */
+const SLIDE_WIDTH = { least: 864, compact: 1024, growth: 1.05 };
+
+const TITLE = { fontSize: 17, fontWeight: 700, fill: 'var(--ink)' };
+const OUTCOME = { fontSize: 16, fontWeight: 400, fill: 'var(--ink)' };
+const NOTE = { fontSize: MIN_FONT_PX, fontWeight: 400, fill: 'var(--muted)' };
+
+/** A part of the picture. It is drawn from y = 0 downward. */
+interface Block {
+  readonly height: number;
+  readonly drawn: ReactNode;
+}
+
+interface Figure extends StepSelection {
+  readonly run: RunView;
+  readonly formatter: ExportTextFormatter;
+  readonly messages: readonly StepMessage[];
+  readonly title: string;
+  readonly outcome: string;
+}
+
+/** Says that earlier steps are left out. Empty if none are. */
+export function formatLimitNote(
+  { exceeded }: StepSelection,
+  { t }: Pick<ExportTextFormatter, 't'>,
+): string {
+  return exceeded === null ? '' : t(`stepsImage.cut.${exceeded}`, { most: MAX_STEPS[exceeded] });
+}
+
+function drawParagraph(text: string, style: typeof NOTE, width: number): Block {
+  const parts = [{ text, isBold: style === TITLE }];
+  const lines = text === '' ? [] : wrapStyledText(parts, style.fontSize, width - 2 * MARGIN);
+  const lineHeight = Math.round(1.4 * style.fontSize);
+  return {
+    height: lines.length * lineHeight,
+    drawn: lines.map(([line], at) => (
+      <text key={at} x={MARGIN} y={at * lineHeight + style.fontSize} {...style}>
+        {line?.text}
+      </text>
+    )),
+  };
+}
+
+const drawDivider = (width: number, space: number): Block => ({
+  height: space,
+  drawn: <path d={`M0 0H${width}`} stroke="var(--line)" />,
+});
+
+function stackBlocks(blocks: readonly Block[]): Block {
+  let height = 0;
+  const drawn = blocks.map((block, at) => {
+    const transform = `translate(0 ${height})`;
+    height += block.height;
+    return (
+      <g key={at} transform={transform}>
+        {block.drawn}
+      </g>
+    );
+  });
+  return { height, drawn };
+}
+
+function getLanesWidth({ world }: RunView): number {
+  const { each, least, most } = LANES_WIDTH;
+  return Math.min(most, Math.max(least, each * world.ids.length));
+}
+
+function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly Block[] {
+  const { run, formatter, steps, end, messages, outcome } = figure;
+  const lanesWidth = Math.min(getLanesWidth(run), width - TEXTS_WIDTH);
+  const frame = { left: lanesWidth + GAP, right: width - MARGIN, width, isCompact };
+  const lastBand = findBand(run, steps.at(-1)!.until, end);
+  const rows = [...insertBands(run, steps), ...(lastBand ? [lastBand] : [])];
+  const { placed, drawn } = drawRows(run, rows, groupSentByStep(steps, messages), frame);
+  const { bottom } = placed.at(-1)!;
+  const hasFlights = messages.some(({ endedBy }) => endedBy < 0 || endedBy >= end.event);
+  const height = bottom + (hasFlights ? FLIGHTS_HEIGHT : GAP);
+  const options = { width: lanesWidth, height, until: end.event };
+  const layout = layoutStepDiagram(run, placed, messages, options);
+  const legend = drawStepLegend(layout, formatter, width - 2 * MARGIN);
+  const crowded = layout.onlyNode ? formatter.t('steps.crowded', { node: layout.onlyNode }) : '';
+  const body = (
+    <>
+      {drawn}
+      {hasFlights && (
+        <text x={frame.left} y={bottom + 18} {...NOTE}>
+          {formatter.t('steps.inFlight')}
+        </text>
+      )}
+      <StepDiagram layout={layout} />
+    </>
+  );
+  return [
+    {
+      height: LANE_HEADS_HEIGHT,
+      drawn: <LaneHeads heads={layoutLaneHeads(run, lanesWidth, steps[0]!.first)} />,
+    },
+    drawDivider(width, 0),
+    { height, drawn: body },
+    drawDivider(width, GAP),
+    drawParagraph(outcome, OUTCOME, width),
+    { height: 4, drawn: null },
+    { ...legend, drawn: <g transform={`translate(${MARGIN} 0)`}>{legend.drawn}</g> },
+    drawParagraph(crowded, NOTE, width),
+  ];
+}
+
+function drawPicture(figure: Figure, width: number, isCompact: boolean): Block {
+  const { formatter, steps, title } = figure;
+  const margin = { height: GAP, drawn: null };
+  return stackBlocks([
+    margin,
+    drawParagraph(title, TITLE, width),
+    drawParagraph(formatLimitNote(figure, formatter), NOTE, width),
+    ...(steps.length === 0
+      ? [drawParagraph(formatter.t('stepsImage.empty'), OUTCOME, width)]
+      : drawFigure(figure, width, isCompact)),
+    margin,
+  ]);
+}
+
+function drawSlide(figure: Figure): Block & { readonly width: number } {
+  const { least, compact, growth } = SLIDE_WIDTH;
+  for (let width: number = least; ; width = 16 * Math.ceil((width * growth) / 16)) {
+    const picture = drawPicture(figure, width, width >= compact);
+    if (picture.height <= (width * 9) / 16) return { ...picture, width };
+  }
+}
+
+export function drawSteps(
+  run: RunView,
+  formatter: ExportTextFormatter,
+  selection: StepSelection,
+  isSlide: boolean,
+): SvgDrawing {
+  const { steps, end } = selection;
+  const { name = '', program } = run.scenario;
+  const algorithmName = program === undefined ? getEntryOf(run.scenario).name : '';
+  const events = steps.flatMap((step) => step.events);
+  // The status can be explained only at the playhead.
+  const hasOutcome = steps.length > 0 && end.event === run.playhead.event;
+  const figure = {
+    ...selection,
+    run,
+    formatter,
+    messages: listStepMessages(run, events),
+    title: [algorithmName, name].filter(Boolean).join(': '),
+    outcome: hasOutcome ? formatter.say(explainLeadershipStatus(run)) : '',
+  };
+  const pictureWidth = getLanesWidth(run) + TEXTS_WIDTH;
+  const { width, height, drawn } = isSlide
+    ? drawSlide(figure)
+    : { ...drawPicture(figure, pictureWidth, false), width: pictureWidth };
+  const shape = new SvgNode('g');
+  renderReactToSvgTree(shape, drawn);
+  const text = [
+    formatter.t('stepsImage.description'),
+    formatLimitNote(selection, formatter),
+    ...steps.map((step) => `${formatRow(describeRow(run, step))}.`),
+    figure.outcome,
+  ];
+  const drawing = { shape, width, height, title: name, text: text.filter(Boolean).join(' ') };
+  return isSlide ? centerSvgDrawing(drawing, width, (width * 9) / 16) : drawing;
+}
