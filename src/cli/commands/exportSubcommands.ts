@@ -15,7 +15,7 @@ import { EXPORTABLE_VIEWS, renderRunSvg } from '../../export/renderRunSvg';
 import { renderBareFigureSvg } from '../../export/solution/bareFigure';
 import { renderSolutionHtml } from '../../export/solution/solutionDocument';
 import { solveExercise } from '../../export/solution/workedSolution';
-import { selectSteps } from '../../export/steps/selectSteps';
+import { findElectionEnd, selectSteps } from '../../export/steps/selectSteps';
 import type { StepsRequest } from '../../export/steps/selectSteps';
 import { formatStepLog } from '../../export/steps/stepLog';
 import { formatLimitNote } from '../../export/steps/stepsImage';
@@ -80,8 +80,13 @@ function positionPlayhead(
   const us = parseTimeOption('at', options, session);
   if (us !== null) return session.seekUs(us);
   const highlight = findHighlightEvent(session);
-  const event = at?.event ?? scenario.view?.at ?? (highlight < 0 ? undefined : highlight + 1);
-  if (event !== undefined) session.seekEvent(Math.min(event, session.trace.length));
+  const saved = at?.event ?? scenario.view?.at;
+  const event = saved ?? (highlight < 0 ? undefined : highlight + 1);
+  if (event === undefined) return;
+  session.seekEvent(Math.min(event, session.trace.length));
+  // Steps that ended at a highlight within an election would not show who wins.
+  if (saved === undefined && options['what'] === 'steps')
+    session.seekEvent(findElectionEnd(session));
 }
 
 interface OpenedRun {

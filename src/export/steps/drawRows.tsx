@@ -24,7 +24,7 @@ const PADDING = 6;
 const GAP = 12;
 const MIN_HEIGHT = { step: 48, fault: 40, band: 28, compact: 32, compactBand: 22 };
 /** The share of a compact row that its text takes. The names of its messages take the rest. */
-const TEXT_SHARE = 0.6;
+const TEXT_SHARE = 0.57;
 
 const SENT_COLORS: Record<SentGroup['color'], string> = {
   ask: 'var(--blue-text)',

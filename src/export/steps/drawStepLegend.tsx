@@ -24,7 +24,7 @@ const NOTHING: StepDiagramLayout = {
 
 const MARK_KINDS = ['timer', 'crown', 'crash', 'repair', 'fault'] as const;
 const LANE_STATUSES = ['leads', 'claims', 'stands', 'down', 'paused'] as const;
-const SPAN = { y1: -9, y2: 9 };
+const SPAN = { y1: -9, y2: 9.5 };
 
 const PLAIN_ARROW: StepArrow = {
   sent: 0,

@@ -1,8 +1,8 @@
 /** Chooses the steps that a picture shows. */
 import type { Micros } from '../../engine/protocol';
-import { cutStep, iterateStepsBefore } from '../../narration/steps/stepList';
+import { cutStep, iterateStepsAfter, iterateStepsBefore } from '../../narration/steps/stepList';
 import type { RunStep, StepOptions } from '../../narration/steps/stepList';
-import { findLastFault } from '../../narration/steps/stepRows';
+import { findBand, findLastFault } from '../../narration/steps/stepRows';
 import type { RunView } from '../../session/types';
 import type { ExportTimeRange } from '../eventLogExport';
 
@@ -31,6 +31,23 @@ function findElectionCause(run: RunView): number {
   if (start === undefined) return findLastFault(run, run.playhead.event)?.event ?? 0;
   const fault = findLastFault(run, start + 1);
   return fault !== null && fault.us >= (run.elections[at - 1]?.endUs ?? 0) ? fault.event : start;
+}
+
+/**
+ * Returns the event count at which the election at the playhead is won and the news has spread, which
+ * takes at most one step for each node. Returns the playhead's if the election is over or never ends.
+ */
+export function findElectionEnd(run: RunView): number {
+  const { event } = run.playhead;
+  const endEvent = run.elections.findLast(({ startEvent }) => startEvent < event)?.endEvent ?? -1;
+  if (endEvent + 1 < event) return event;
+  let [end, left] = [endEvent + 1, run.world.candidates.length];
+  for (const { first, until, isCommand } of iterateStepsAfter(run, end)) {
+    const waits = findBand(run, end, { event: first, us: run.trace.timeUs(first) }) !== null;
+    if (isCommand || waits || left-- === 0) break;
+    end = until;
+  }
+  return end;
 }
 
 /** Reads backward and stops at the limit, so the cost does not grow with the run. */

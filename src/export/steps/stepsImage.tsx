@@ -28,7 +28,7 @@ const FLIGHTS_HEIGHT = 28;
 const TEXTS_WIDTH = 440;
 const LANES_WIDTH = { each: 56, least: 288, most: 720 };
 /** A slide is drawn at the smallest size at which its rows fit, and then scaled. */
-const SLIDE_WIDTH = { least: 864, compact: 1024, growth: 1.05 };
+const SLIDE_WIDTH = { least: 864, growth: 1.05 };
 
 const TITLE = { fontSize: 17, fontWeight: 700, fill: 'var(--ink)' };
 const OUTCOME = { fontSize: 16, fontWeight: 400, fill: 'var(--ink)' };
@@ -96,7 +96,7 @@ function getLanesWidth({ world }: RunView): number {
 
 function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly Block[] {
   const { run, formatter, steps, end, messages, outcome } = figure;
-  const lanesWidth = Math.min(getLanesWidth(run), width - TEXTS_WIDTH);
+  const lanesWidth = Math.min(Math.max(getLanesWidth(run), width / 3), width - TEXTS_WIDTH);
   const frame = { left: lanesWidth + GAP, right: width - MARGIN, width, isCompact };
   const lastBand = findBand(run, steps.at(-1)!.until, end);
   const rows = [...insertBands(run, steps), ...(lastBand ? [lastBand] : [])];
@@ -149,10 +149,12 @@ function drawPicture(figure: Figure, width: number, isCompact: boolean): Block {
 }
 
 function drawSlide(figure: Figure): Block & { readonly width: number } {
-  const { least, compact, growth } = SLIDE_WIDTH;
+  const { least, growth } = SLIDE_WIDTH;
   for (let width: number = least; ; width = 16 * Math.ceil((width * growth) / 16)) {
-    const picture = drawPicture(figure, width, width >= compact);
-    if (picture.height <= (width * 9) / 16) return { ...picture, width };
+    for (const isCompact of [false, true]) {
+      const picture = drawPicture(figure, width, isCompact);
+      if (picture.height <= (width * 9) / 16) return { ...picture, width };
+    }
   }
 }
 
