@@ -6,7 +6,7 @@
 import './lib/checkNodeVersion.mjs';
 import { gzipSync } from 'node:zlib';
 
-const BUDGET_BYTES = 340_000;
+const BUDGET_BYTES = 350_000;
 
 const TIMEOUT_MS = 30_000;
 

@@ -2,7 +2,6 @@
  * Measures the frames of the first election and the heartbeats after it, for Raft, the services and the workloads.
  * If BENCH_BASELINE is the `dist` folder of another build, the two builds take turns to draw the same moments.
  */
-import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
@@ -17,6 +16,7 @@ import {
   openBaseline,
   openForPlayback,
   playFrames,
+  readDrawnUs,
   WARM_UP_FRAMES,
 } from './frameTiming';
 import { measureReferenceFrameMs } from './references';
@@ -46,9 +46,6 @@ const CASES: readonly Case[] = [
 ];
 
 test.use({ serviceWorkers: 'block' });
-
-const readDrawnUs = async (page: Page): Promise<number> =>
-  Number(await page.locator('svg[data-us]').getAttribute('data-us'));
 
 const average = (costs: readonly FrameCost[], part: keyof FrameCost): number =>
   costs.reduce((sum, cost) => sum + cost[part], 0) / costs.length;

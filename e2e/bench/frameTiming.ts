@@ -46,16 +46,25 @@ export async function openBaseline(page: Page, link: string): Promise<Page> {
   return page;
 }
 
-/** Returns the cost per frame of `draw`, which must draw `MEASURED_FRAMES` frames. */
-export async function measureFrames(page: Page, draw: () => Promise<void>): Promise<FrameCost> {
+export const readDrawnUs = async (page: Page): Promise<number> =>
+  Number(await page.locator('svg[data-us]').getAttribute('data-us'));
+
+/** Returns the cost of all tasks that the main thread runs during `work`. */
+export async function measureMainThread(page: Page, work: () => Promise<void>): Promise<FrameCost> {
   const client = await page.context().newCDPSession(page);
   await client.send('Performance.enable', { timeDomain: 'threadTicks' });
-  await draw();
+  await work();
   const { metrics } = await client.send('Performance.getMetrics');
   await client.detach();
   const readMs = (metric: string): number =>
-    (1000 * (metrics.find(({ name }) => name === metric)?.value ?? NaN)) / MEASURED_FRAMES;
+    1000 * (metrics.find(({ name }) => name === metric)?.value ?? NaN);
   return { totalMs: readMs('TaskDuration'), styleMs: readMs('RecalcStyleDuration') };
+}
+
+/** Returns the cost per frame of `draw`, which must draw `MEASURED_FRAMES` frames. */
+export async function measureFrames(page: Page, draw: () => Promise<void>): Promise<FrameCost> {
+  const { totalMs, styleMs } = await measureMainThread(page, draw);
+  return { totalMs: totalMs / MEASURED_FRAMES, styleMs: styleMs / MEASURED_FRAMES };
 }
 
 /** Plays a paused run and pauses it again. Throws if playback stops by itself. */

@@ -1,6 +1,5 @@
 /** Helpers for tests and benchmarks of a one-hour run. */
 import type { Page } from 'playwright/test';
-import type { Scenario } from '../../src/scenario/types';
 import type { ConclavePage } from './conclavePageObject';
 import { createShareLink } from './runMomentShareLinks';
 import { expect } from './playwrightFixtures';
@@ -8,31 +7,29 @@ import { expect } from './playwrightFixtures';
 export const HOUR_MS = 3_600_000;
 
 /** A crash and a restart every 30 s fill the leader bar with elections and markers. */
-const ONE_HOUR_SCENARIO: Scenario = {
-  v: 2,
-  algorithm: 'raft',
-  nodes: 5,
-  seed: '1',
-  untilMs: HOUR_MS,
-  commands: Array.from({ length: 119 }, (_, k) => [
-    { atMs: 30_000 * (k + 1), do: 'crash', node: 'leader' } as const,
-    { atMs: 30_000 * (k + 1) + 10_000, do: 'restart', node: 'crashed' } as const,
-  ]).flat(),
-};
+const COMMANDS = Array.from({ length: 119 }, (_, k) => [
+  { atMs: 30_000 * (k + 1), do: 'crash', node: 'leader' } as const,
+  { atMs: 30_000 * (k + 1) + 10_000, do: 'restart', node: 'crashed' } as const,
+]).flat();
 
-export function createOneHourRunLink(): Promise<string> {
-  return createShareLink(ONE_HOUR_SCENARIO);
+/** `untilMs` ends the run after fewer whole minutes. */
+export function createOneHourRunLink(untilMs = HOUR_MS): Promise<string> {
+  const commands = COMMANDS.filter(({ atMs }) => atMs < untilMs);
+  return createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '1', untilMs, commands });
 }
 
 /**
  * Seeks to the end of the one-hour run. This takes two presses of End, because the first goes only
  * as far as the run has been simulated.
  */
-export async function seekToEndOfHour({ page, leaderBar, clock }: ConclavePage): Promise<void> {
+export async function seekToEndOfHour(
+  { page, leaderBar, clock }: ConclavePage,
+  untilMs = HOUR_MS,
+): Promise<void> {
   await leaderBar.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('End');
-  await expect(clock).toContainText('60:00.0000', { timeout: 180_000 });
+  await expect(clock).toContainText(`${untilMs / 60_000}:00.0000`, { timeout: 180_000 });
 }
 
 /**
