@@ -30,6 +30,7 @@ test('steps through a counterexample, with the bug and with the correct rule', a
   await expect(position).toHaveText(`Step ${total} of ${total}`);
   await expect(explanation.markers).toHaveCount(total - 1);
   await expect(explanation.arrows).toHaveCount(4);
+  await expect(explanation.steps.getByRole('listitem').first()).toContainText(/1\. .*RequestVote/);
   expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(360);
 
   // The last step and the violation are the same event.

@@ -98,8 +98,8 @@ export class ExplanationPanel {
     this.currentStep = this.steps.locator('li:has([aria-current="step"])');
     const controls = page.locator('.step-controls');
     this.position = controls.getByRole('paragraph');
-    this.markers = page.locator('.sequence .sequence__marker');
-    this.arrows = page.locator('.sequence .sequence__arrow');
+    this.markers = page.locator('.story-steps .seq__mark');
+    this.arrows = page.locator('.story-steps .seq__arrow');
     this.replay = controls.getByRole('button', { name: 'Replay' });
     this.back = controls.getByRole('button', { name: 'Back' });
     this.next = controls.getByRole('button', { name: 'Next' });

@@ -30,6 +30,8 @@ export const MIN_PITCH_FOR_SYMBOLS = 20;
 const SYMBOL_RADIUS = 8;
 const FLIGHT_END_MARGIN = 10;
 
+export const getDotRadius = (pitch: number): number => Math.min(5, pitch / 2.6);
+
 const COMMAND_MARKS: { readonly [fact in Fact['fact']]?: StepMark['kind'] } = {
   crashed: 'crash',
   up: 'repair',
@@ -81,7 +83,7 @@ function layoutMarks(
       !isLeading(readLaneStatus(run, node, event));
     const isPlain = cause === 'timer' && pitch <= MIN_PITCH_FOR_SYMBOLS;
     const kind = isCrowned ? 'crown' : isPlain ? 'dot' : cause;
-    const radius = kind === 'dot' ? Math.min(5, pitch / 2.6) : SYMBOL_RADIUS;
+    const radius = kind === 'dot' ? getDotRadius(pitch) : SYMBOL_RADIUS;
     const isFocused = own.some((one) => one.event === focusEvent);
     return [{ node, x, y, radius, kind, status, isFocused }];
   });

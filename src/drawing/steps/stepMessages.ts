@@ -52,8 +52,11 @@ export function listStepMessages(run: RunView, events: readonly number[]): reado
 const MAX_NAMES_OF_A_TYPE = 3;
 
 /** Groups the messages that one step sends by their name. */
-function groupSentMessages(messages: readonly StepMessage[]): readonly SentGroup[] {
-  const byType = groupBy(messages, ({ type, face }) => `${type} ${face.shape}`);
+export function groupSentMessages(messages: readonly StepMessage[]): readonly SentGroup[] {
+  const byType = groupBy(
+    messages,
+    ({ type, face }) => `${type} ${isReplyShape(face.shape) && face.shape}`,
+  );
   return [...byType.values()].flatMap((ofType) => {
     const named = groupBy(ofType, formatMessageName);
     const groups = named.size > MAX_NAMES_OF_A_TYPE ? [[ofType[0]!.type, ofType] as const] : named;

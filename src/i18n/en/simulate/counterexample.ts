@@ -76,6 +76,7 @@ export const counterexampleTexts = {
   'story.next': 'Next',
   'story.atFirst': 'This is the first step.',
   'story.atLast': 'This is the last step.',
+  'story.from': 'from {{node, node}}',
   'story.position': 'Step {{number}} of {{total}}',
   'story.beforeFirst': 'Before step 1',
   'story.explore': 'Explore run',

@@ -3,37 +3,52 @@ import { Bug, Eye, Zap } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { LANE_HEADS_HEIGHT, layoutLaneHeads } from '../../../drawing/steps/layoutLaneHeads';
+import type { MessageName } from '../../../drawing/steps/storyDiagram';
 import { counterexampleTexts } from '../../../i18n/en/simulate/counterexample';
+import { stepsTexts } from '../../../i18n/en/steps';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
+import { LaneHeads, StepDiagram } from '../../../render/steps/StepDiagram';
 import { Chip } from '../../components/Chip';
-import { MessageLegend, SequenceDiagram } from './SequenceDiagram';
+import { SentName } from '../steps/SentName';
 import type { StoryStep } from './story';
 import { getMoment } from './story';
-import { useDiagramGrid } from './useDiagramGrid';
+import { useStoryLayout } from './useStoryLayout';
 import type { StoryPosition } from './useStoryPosition';
+import '../../../styles/stepDiagram.css';
 import './stepList.css';
 
-registerUiTranslations(counterexampleTexts);
-
-/** The width of a character of a lane's name. */
-const CHARACTER_PX = 8.5;
+registerUiTranslations({ ...counterexampleTexts, ...stepsTexts });
 
 const ICONS = { bug: Bug, observation: Eye, fault: Zap } as const;
 
-function StepText({ text, node, kind }: StoryStep): ReactNode {
+interface StepTextProps extends StoryStep {
+  readonly number: number;
+  readonly names: readonly MessageName[];
+}
+
+function StepText({ text, node, kind, number, names }: StepTextProps): ReactNode {
   const { t } = useTranslation();
   const name = node === null ? '' : capitalizeNodeName(formatNodeNames(node));
   const subject = text.startsWith(`${name} `) ? name : '';
   return (
     <span>
-      <b>{subject}</b>
+      <span className="story-steps__number">{number}.</span> <b>{subject}</b>
       {text.slice(subject.length)}{' '}
       {kind !== 'protocol' && (
         <Chip tone={kind === 'bug' ? 'bad' : 'plain'} icon={ICONS[kind]}>
           {t(`story.${kind}`)}
         </Chip>
       )}
+      {/* The names label the arrows, and like them only repeat the text. */}
+      <small aria-hidden>
+        {names.map((group, at) => (
+          <SentName key={at} group={group}>
+            {group.from !== undefined && t('story.from', { node: group.from })}
+          </SentName>
+        ))}
+      </small>
     </span>
   );
 }
@@ -47,15 +62,13 @@ export function StepList({ story, current, goTo, children }: StepListProps): Rea
   const { t } = useTranslation();
   const times = useTimeFormatter();
   const { steps, outcome, diagram } = story;
-  const { lanes } = diagram;
+  const { run, nodes, names } = diagram;
+  const sheet = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLOListElement>(null);
-  const grid = useDiagramGrid(list, lanes.length, steps.length + 1, current);
+  const drawn = useStoryLayout(sheet, diagram, current);
   useEffect(() => {
     list.current?.children[Math.max(0, current)]?.scrollIntoView({ block: 'nearest' });
   }, [current, story]);
-  const isCrowded = lanes.some(
-    ({ node }) => node.length * CHARACTER_PX > (grid?.laneWidth ?? Infinity),
-  );
   const renderRow = (step: StoryStep | null, index: number): ReactNode => (
     <li
       key={index}
@@ -63,14 +76,14 @@ export function StepList({ story, current, goTo, children }: StepListProps): Rea
       data-later={index > current}
     >
       <button type="button" aria-current={index === current && 'step'} onClick={() => goTo(index)}>
-        <span className="story-steps__place">
-          {step ? (
-            <span className="visually-hidden">{index + 1}.</span>
-          ) : (
-            t(outcome.isViolation ? 'story.violation' : 'story.noViolation')
-          )}
+        <span className="story-steps__place" data-row={index}>
+          {!step && t(outcome.isViolation ? 'story.violation' : 'story.noViolation')}
         </span>{' '}
-        {step ? <StepText {...step} /> : <span>{outcome.text}</span>}{' '}
+        {step ? (
+          <StepText {...step} number={index + 1} names={names[index] ?? []} />
+        ) : (
+          <span>{outcome.text}</span>
+        )}{' '}
         <time>{times.instant(getMoment(story, index).us)}</time>
       </button>
       <div className="story-steps__details">
@@ -85,23 +98,31 @@ export function StepList({ story, current, goTo, children }: StepListProps): Rea
     </li>
   );
   return (
-    <div className="story-steps" style={{ '--lanes': lanes.length } as CSSProperties}>
+    <div className="story-steps" style={{ '--lanes': nodes.length } as CSSProperties}>
       <div className="story-steps__head" aria-hidden>
-        <div data-crowded={isCrowded}>
-          {lanes.map(({ node }) => (
-            <b key={node}>{node}</b>
-          ))}
-        </div>
-        <div>
-          <MessageLegend diagram={diagram} />
-        </div>
+        {drawn && (
+          <svg viewBox={`0 0 ${drawn.layout.width} ${LANE_HEADS_HEIGHT}`}>
+            <LaneHeads
+              heads={layoutLaneHeads(run, drawn.layout.width, run.playhead.event, nodes)}
+            />
+          </svg>
+        )}
       </div>
-      <div className="story-steps__body">
+      <div ref={sheet} className="story-steps__body">
         <ol ref={list} aria-label={t('story.steps')}>
           {[...steps, null].map(renderRow)}
         </ol>
-        {grid && <SequenceDiagram {...{ diagram, steps, current, grid }} />}
+        {drawn && (
+          <svg className="story-steps__diagram" aria-hidden>
+            <g transform={`scale(${drawn.scale})`}>
+              <StepDiagram layout={drawn.layout} />
+            </g>
+          </svg>
+        )}
       </div>
+      {drawn?.layout.onlyNode && (
+        <p className="violation__aside">{t('steps.crowded', { node: drawn.layout.onlyNode })}</p>
+      )}
     </div>
   );
 }

@@ -3,8 +3,8 @@ import type { Micros, NodeId } from '../../../engine/protocol';
 import { listStepDetails } from '../../../diagnosis/formatDetails';
 import type { Explanation } from '../../../diagnosis/types';
 import type { FoundViolation } from '../../../fuzz/search/types';
-import type { StepDiagram } from '../../../drawing/steps/buildStepDiagram';
-import { buildStepDiagram } from '../../../drawing/steps/buildStepDiagram';
+import type { StoryDiagram } from '../../../drawing/steps/storyDiagram';
+import { buildStoryDiagram } from '../../../drawing/steps/storyDiagram';
 import type { Playhead, RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 
@@ -35,7 +35,7 @@ export interface StoryOutcome extends Moment {
 export interface Story {
   readonly steps: readonly StoryStep[];
   readonly outcome: StoryOutcome;
-  readonly diagram: StepDiagram;
+  readonly diagram: StoryDiagram;
 }
 
 export type StoryViolation = Pick<FoundViolation, 'event' | 'atMs' | 'explanation'> &
@@ -44,7 +44,7 @@ export type StoryViolation = Pick<FoundViolation, 'event' | 'atMs' | 'explanatio
 export const toMicros = (ms: number): Micros => Math.round(ms * 1000);
 
 export function createStory(run: RunView, steps: Story['steps'], outcome: StoryOutcome): Story {
-  return { steps, outcome, diagram: buildStepDiagram(run, steps, outcome.nodes) };
+  return { steps, outcome, diagram: buildStoryDiagram(run, steps, outcome.nodes) };
 }
 
 export function getViolatingOutcome(violation: StoryViolation): StoryOutcome {

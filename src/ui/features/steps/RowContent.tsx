@@ -13,29 +13,8 @@ import {
 import { describeRow } from '../../../narration/steps/rowText';
 import type { RunStep } from '../../../narration/steps/stepList';
 import type { Band } from '../../../narration/steps/stepRows';
-import { MessageSample, getMessageSampleWidth } from '../../../render/steps/StepDiagram';
 import type { RunView } from '../../../session/types';
-
-const SAMPLE_FONT_PX = 13;
-
-export function SentName({ group }: { readonly group: SentGroup }): ReactNode {
-  const { name, count, color, shape } = group;
-  const width = getMessageSampleWidth(group);
-  return (
-    <span className="steps__sent" data-color={color}>
-      <svg
-        viewBox={`0 -6 ${width} 12`}
-        style={{ width: `${width / SAMPLE_FONT_PX}em` }}
-        aria-hidden
-      >
-        <MessageSample group={group} />
-      </svg>
-      <b>{name}</b>
-      {shape === 'refusal' && <span className="visually-hidden"> (refused)</span>}
-      {count > 1 && `\u00a0×\u00a0${count}`}{' '}
-    </span>
-  );
-}
+import { SentName } from './SentName';
 
 const emphasizeNames = (subject: string): ReactNode =>
   splitSubject(subject).map(({ text, isName }, at) => (isName ? <b key={at}>{text}</b> : text));

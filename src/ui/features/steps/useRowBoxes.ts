@@ -13,12 +13,12 @@ export interface RowBoxes {
   readonly byKey: ReadonlyMap<string, { readonly top: number; readonly bottom: number }>;
 }
 
-function measure(sheet: HTMLElement): RowBoxes {
+function measure(sheet: HTMLElement, lanes: string): RowBoxes {
   const scale = parseFloat(getComputedStyle(sheet).fontSize) / BASE_FONT_PX;
   const rows = [...sheet.querySelectorAll<HTMLElement>('[data-row]')];
   return {
     scale,
-    width: (sheet.querySelector<HTMLElement>('.steps__lanes')?.offsetWidth ?? 0) / scale,
+    width: (sheet.querySelector<HTMLElement>(lanes)?.offsetWidth ?? 0) / scale,
     height: sheet.offsetHeight / scale,
     byKey: new Map(
       rows.map(({ dataset, offsetTop, offsetHeight }) => [
@@ -32,10 +32,11 @@ function measure(sheet: HTMLElement): RowBoxes {
 const identify = (boxes: RowBoxes | null): string =>
   JSON.stringify(boxes && { ...boxes, byKey: [...boxes.byKey] });
 
-/** Measures again when `content` changes, and when the sheet is resized. */
+/** Measures again when `content` changes, and when the sheet is resized. `lanes` selects an element as wide as the diagram. */
 export function useRowBoxes(
   sheet: RefObject<HTMLElement | null>,
   content: object,
+  lanes = '.steps__lanes',
 ): RowBoxes | null {
   const [boxes, setBoxes] = useState<RowBoxes | null>(null);
   useLayoutEffect(() => {
@@ -43,13 +44,13 @@ export function useRowBoxes(
     const element = sheet.current;
     if (element === null) return undefined;
     const update = (): void => {
-      const next = measure(element);
+      const next = measure(element, lanes);
       setBoxes((old) => (identify(old) === identify(next) ? old : next));
     };
     update();
     const observer = new ResizeObserver(update);
     observer.observe(element);
     return () => observer.disconnect();
-  }, [sheet, content]);
+  }, [sheet, content, lanes]);
   return boxes;
 }

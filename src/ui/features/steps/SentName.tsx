@@ -1,0 +1,32 @@
+/** The name of a row's messages, after a sample of their arrows. */
+import type { ReactNode } from 'react';
+import type { SentGroup } from '../../../drawing/steps/stepMessages';
+import { MessageSample, getMessageSampleWidth } from '../../../render/steps/StepDiagram';
+import './sentName.css';
+
+const SAMPLE_FONT_PX = 13;
+
+export function SentName({
+  group,
+  children,
+}: {
+  readonly group: SentGroup;
+  readonly children?: ReactNode;
+}): ReactNode {
+  const { name, count, color, shape } = group;
+  const width = getMessageSampleWidth(group);
+  return (
+    <span className="steps__sent" data-color={color}>
+      <svg
+        viewBox={`0 -6 ${width} 12`}
+        style={{ width: `${width / SAMPLE_FONT_PX}em` }}
+        aria-hidden
+      >
+        <MessageSample group={group} />
+      </svg>
+      <b>{name}</b>
+      {shape === 'refusal' && <span className="visually-hidden"> (refused)</span>}
+      {count > 1 && `\u00a0×\u00a0${count}`} {children}
+    </span>
+  );
+}
