@@ -1,5 +1,5 @@
 /** Lays out the arrows of a diagram of steps. */
-import type { NodeId } from '../../engine/protocol';
+import type { Micros, NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/collections/groupBy';
 import { countSortedValuesAtMost } from '../../lib/collections/countSortedValuesAtMost';
 import { isReplyShape } from '../../narration/rounds/roundSummary';
@@ -8,8 +8,8 @@ import type { Point } from '../types';
 import type { PlacedRow, StepArrow, StepMark } from './diagramTypes';
 import type { StepMessage } from './stepMessages';
 
-/** Where more arrows cross a row, it shows only single broadcasts and one node's messages. */
-export const MAX_CROSSING_ARROWS = 20;
+/** Where more arrows cross a row, it shows only single broadcasts, their replies and one node's messages. */
+const MAX_CROSSING_ARROWS = 20;
 /** Even a message that ends within its row points downward. */
 const MIN_DROP = 8;
 const MIN_PITCH = { toBend: 30, forWeights: 20 };
@@ -26,6 +26,7 @@ export interface ArrowSurroundings {
   readonly endY: number;
   readonly boldEvents: ReadonlySet<number>;
   readonly preferredNode: NodeId | null;
+  readonly getUs: (event: number) => Micros;
 }
 
 interface Flight {
@@ -36,10 +37,22 @@ interface Flight {
 }
 
 /** An event without a row is drawn between its neighbors, or in its band. */
-function createEventLocator({ rows, endY }: ArrowSurroundings): (event: number) => number {
+function createEventLocator({
+  rows,
+  endY,
+  getUs,
+}: ArrowSurroundings): (event: number, isEnd: boolean) => number {
   const ends = rows.map(({ until }) => until);
-  return (event) => {
-    const row = rows[countSortedValuesAtMost(ends, event)];
+  return (event, isEnd) => {
+    const at = countSortedValuesAtMost(ends, event);
+    const row = rows[at];
+    if (row !== undefined && row.events.length > 0 && event >= row.first) return row.y;
+    // A message that is lost or ignored at the very time of a step, as in a round, ends in its row.
+    const simultaneous = [row, rows[at - 1]].find(
+      (one) =>
+        isEnd && one !== undefined && one.events.length > 0 && getUs(one.first) === getUs(event),
+    );
+    if (simultaneous !== undefined) return simultaneous.y;
     if (row === undefined) return endY;
     return event >= row.first ? row.y : row.top;
   };
@@ -52,8 +65,8 @@ function listFlights(messages: readonly StepMessage[], around: ArrowSurroundings
     const [x1, x2] = [around.xs.get(message.from), around.xs.get(message.to)];
     if (x1 === undefined || x2 === undefined) return [];
     const isFlying = endedBy < 0 || endedBy >= around.until;
-    const y1 = locate(sentBy);
-    const y2 = Math.max(isFlying ? around.endY : locate(endedBy), y1 + MIN_DROP);
+    const y1 = locate(sentBy, false);
+    const y2 = Math.max(isFlying ? around.endY : locate(endedBy, true), y1 + MIN_DROP);
     const end = isFlying ? 'flying' : fate === 'delivered' ? 'delivered' : 'lost';
     return [{ message, end, from: { x: x1, y: y1 }, to: { x: x2, y: y2 } }];
   });
@@ -102,14 +115,19 @@ function routeArrow(
   };
 }
 
+/** Arrows that all leave one node, or all reach one, do not cross each other. */
+const isFan = (flights: readonly Flight[]): boolean =>
+  (['from', 'to'] as const).some((end) => new Set(flights.map((one) => one[end].x)).size === 1);
+
 /** Returns the flights that are left out because their row is crowded. */
 function findCrowdedFlights(flights: readonly Flight[], node: NodeId | null): ReadonlySet<Flight> {
   return new Set(
     [...groupBy(flights, ({ from }) => from.y)].flatMap(([y, own]) => {
-      const isBroadcast = own.every(({ from }) => from.x === own[0]!.from.x);
       const crossing = flights.filter(({ from, to }) => from.y <= y && to.y > y).length;
-      if (isBroadcast || crossing <= MAX_CROSSING_ARROWS) return [];
-      return own.filter(({ message }) => message.from !== node && message.to !== node);
+      if (crossing <= MAX_CROSSING_ARROWS) return [];
+      return [...groupBy(own, ({ message }) => message.type).values()]
+        .flatMap((ofType) => (isFan(ofType) ? [] : ofType))
+        .filter(({ message }) => message.from !== node && message.to !== node);
     }),
   );
 }
@@ -124,7 +142,10 @@ export function layoutArrows(
   const { rows, marks, pitch, boldEvents } = around;
   const all = listFlights(messages, around);
   const crowded = findCrowdedFlights(all, around.preferredNode);
-  const marked = new Set(rows.flatMap(({ events }) => events));
+  const acting = new Set([
+    ...rows.flatMap(({ events }) => events),
+    ...messages.map(({ sentBy }) => sentBy),
+  ]);
   const markAt = new Map(marks.map((mark) => [formatPoint(mark), mark]));
   const bySender = groupBy(all, ({ from }) => formatPoint(from));
   const values: NonNullable<StepArrow['value']>[] = [];
@@ -147,7 +168,7 @@ export function layoutArrows(
       const { message, end, from, to } = flight;
       const isAlone = bySender.get(formatPoint(from))?.length === 1;
       const isBold = boldEvents.has(message.sentBy) || boldEvents.has(message.endedBy);
-      const isUsed = end === 'flying' || marked.has(message.endedBy) || (end === 'lost' && isAlone);
+      const isUsed = end === 'flying' || acting.has(message.endedBy) || (end === 'lost' && isAlone);
       const rank = isBold && pitch > MIN_PITCH.forWeights ? 2 : Number(isUsed || isBold);
       const obstacles = pitch > MIN_PITCH.toBend ? marks : [];
       const { middle, ...route } = routeArrow(flight, markAt.get(formatPoint(to)), obstacles);

@@ -115,6 +115,8 @@ export function layoutStepDiagram(
     endY: Math.max(rows.at(-1)?.bottom ?? 0, height - FLIGHT_END_MARGIN),
     boldEvents: new Set(focusedRow?.events),
     preferredNode,
+    // The event in which a program failed is not in the trace.
+    getUs: (event) => (event < run.trace.length ? run.trace.timeUs(event) : -1),
   });
   const partitions = layoutPartitions(run, lanes, rows, height);
   const onlyNode = isThinned ? preferredNode : null;

@@ -22,7 +22,7 @@ export interface SentGroup {
 
 /**
  * Lists the messages that the events receive or send, in sending order. A routine message is left out
- * unless one of the events receives it, a leader sends it, or sending it is all that its event does.
+ * unless it causes one of the events, a leader sends it, or sending it is all that its event does.
  */
 export function listStepMessages(run: RunView, events: readonly number[]): readonly StepMessage[] {
   const { trace } = run;
@@ -33,6 +33,10 @@ export function listStepMessages(run: RunView, events: readonly number[]): reado
     for (let sent = from; sent < to; sent++) indexes.add(sent);
   }
   indexes.delete(-1);
+  // A routine request also causes the event that receives its reply.
+  const relays = new Set(
+    [...received].flatMap((sent) => (sent < 0 ? [] : trace.sent(sent).sentBy)),
+  );
   return [...indexes]
     .sort((a, b) => a - b)
     .flatMap((sent) => {
@@ -43,6 +47,7 @@ export function listStepMessages(run: RunView, events: readonly number[]): reado
         face.shape === 'refusal' ||
         face.color === 'lead' ||
         received.has(sent) ||
+        relays.has(record.endedBy) ||
         !trace.isNotable(record.sentBy);
       return isDrawn ? [{ ...record, face }] : [];
     });

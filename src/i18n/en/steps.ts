@@ -7,6 +7,8 @@ export const stepsTexts = {
   'steps.follow': 'Go to the current step',
   'steps.searchEarlier': 'Search earlier steps',
   'steps.searchLater': 'Search later steps',
+  'steps.minorEvents_one': '1 minor event',
+  'steps.minorEvents_other': '{{count}} minor events',
   'steps.unfold': 'Show these events',
   'steps.fold': 'Hide these events',
   'steps.sends': 'Sends',

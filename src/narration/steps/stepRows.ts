@@ -1,6 +1,6 @@
 /** Turns steps into the rows of a figure: what the nodes did and sent, and a band for each wait. */
 import type { Micros } from '../../engine/protocol';
-import type { RunView } from '../../session/types';
+import type { Playhead, RunView } from '../../session/types';
 import { ROUND_US, hasRounds } from '../rounds/rounds';
 import type { RunStep } from './stepList';
 
@@ -20,11 +20,7 @@ export type StepRow = RunStep | Band;
 export const isBand = (row: StepRow): row is Band => 'waitUs' in row;
 
 /** Returns the band between the event count `first` and `end`, or null if the wait is short. */
-export function findBand(
-  run: RunView,
-  first: number,
-  end: { readonly event: number; readonly us: Micros },
-): Band | null {
+export function findBand(run: RunView, first: number, end: Playhead): Band | null {
   const waitUs = end.us - run.trace.timeUs(first - 1);
   const longestUs = hasRounds(run) ? Math.max(run.delayUs.max, ROUND_US) : run.delayUs.max;
   return waitUs > longestUs ? { first, until: end.event, waitUs } : null;
@@ -41,11 +37,10 @@ export function insertBands(run: RunView, steps: readonly RunStep[]): readonly S
 }
 
 /** Returns the last fault or repair before `event`, from which a row counts its time. */
-export function findLastFault(
-  { commands }: RunView,
-  event: number,
-): { readonly event: number; readonly us: Micros } | null {
-  let last = null;
+export function findLastFault({ commands, facts }: RunView, event: number): Playhead | null {
+  // The end of a timed pause has no command of its own.
+  let last: Playhead | null =
+    facts.findLast((one) => one.fact === 'resumed' && one.event < event) ?? null;
   for (const { command, outcome } of commands) {
     if (outcome?.effect !== 'done' || ['timeout', 'request'].includes(command.do)) continue;
     if (outcome.event < event && outcome.event > (last?.event ?? -1)) last = outcome;

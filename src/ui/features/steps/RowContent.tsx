@@ -72,7 +72,9 @@ export const BandContent = memo(function BandContent(props: BandContentProps): R
       <b>{formatWait(run, props)} </b>
       {(isUnfolded || first < until) && (
         <span className="steps__fold">
-          {isUnfolded ? t('steps.fold') : formatBandTraffic(run, props)}
+          {isUnfolded
+            ? t('steps.fold')
+            : formatBandTraffic(run, props) || t('steps.minorEvents', { count: until - first })}
           {!isUnfolded && <span className="visually-hidden">. {t('steps.unfold')}</span>}
           <Icon size={14} aria-hidden />
         </span>
