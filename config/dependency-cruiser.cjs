@@ -27,7 +27,6 @@ const APP_PACKAGES = [
   'react',
   'react-dom',
   'react-aria-components',
-  '@tanstack/react-virtual',
   'lucide-react',
   'i18next',
   'react-i18next',

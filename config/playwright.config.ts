@@ -68,7 +68,7 @@ const MODES: Record<string, Config> = {
     projects: [
       {
         name: 'matrix',
-        testMatch: ['matrix', 'timeline', 'variants', 'workloads'].map(
+        testMatch: ['matrix', 'steps', 'variants', 'workloads'].map(
           (name) => `**/${name}.shots.ts`,
         ),
       },

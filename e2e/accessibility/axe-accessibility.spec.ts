@@ -50,7 +50,7 @@ import {
 import { RunSetup, SettingsDialog } from '../support/settingsPageObject';
 import { SharePage } from '../support/sharePageObject';
 import { ShortcutsDialog } from '../support/shortcutsPageObject';
-import { TimelinePage } from '../support/timelinePageObject';
+import { StepsPage } from '../support/stepsPageObject';
 
 // With reduced motion, runs open paused and hold still while they are scanned.
 test.use({ reducedMotion: 'reduce' });
@@ -99,10 +99,12 @@ test('the panels, toolbars and menus have no violations', FULL, async ({ page })
   await presentation.enter();
   await expectNoAxeViolations(page, 'presentation mode');
   await presentation.leave();
-  const timeline = new TimelinePage(conclave);
-  await timeline.open();
-  await expectNoAxeViolations(page, 'timeline');
-  await timeline.closeButton.click();
+  const steps = await new StepsPage(conclave).open();
+  await steps.filterButton.click();
+  await page.keyboard.press('ArrowLeft');
+  await expect(steps.laterRows.first()).toBeVisible();
+  await expectNoAxeViolations(page, 'Steps with its filter and faded rows');
+  await conclave.closePanel();
 
   await openNodeMenuByKeyboard(conclave, 'n2');
   await expectNoAxeViolations(page, 'node menu');

@@ -1,12 +1,11 @@
 /**
  * Tests that every shortcut does what the Shortcuts dialog says. Adding a shortcut without a check
- * here fails the first test. Timeline shortcuts apply only while the timeline has focus.
+ * here fails the first test.
  */
 import type { Page } from 'playwright/test';
 import { pageActionList } from '../../src/ui/state/actions/pageActions';
 import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { formatShortcut } from '../../src/ui/lib/keyboardShortcuts';
-import { TIMELINE_KEYS } from '../../src/ui/features/timeline/timelineKeyboardInput';
 import { ClusterAppearance } from '../support/clusterAppearance';
 import { ClusterView, PartitionControls } from '../support/clusterViewPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
@@ -22,6 +21,7 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { SettingsDialog } from '../support/settingsPageObject';
 import { ShortcutsDialog } from '../support/shortcutsPageObject';
+import { StepsPage } from '../support/stepsPageObject';
 import { TextAlternativePage } from '../support/textAlternativePageObject';
 
 type ShortcutCheck = (conclave: ConclavePage, page: Page) => Promise<void>;
@@ -259,6 +259,14 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
       await conclave.expectCrashed(old, false);
     }
   },
+  steps: async (conclave, page) => {
+    const { list } = new StepsPage(conclave);
+    await press(page, 'Shift+S');
+    await expect(list).toBeFocused();
+    await press(page, 'Shift+S');
+    await expect(list).toHaveCount(0);
+    await clearFocus(page);
+  },
   done: async (conclave, page) => {
     const title = new FirstScreen(conclave).panelHeading('Your actions');
     await press(page, 'd');
@@ -378,7 +386,7 @@ test(
       await press(page, 'Escape');
     });
 
-    await test.step('the dialog lists all page and timeline shortcuts, and the gestures', async () => {
+    await test.step('the dialog lists all shortcuts, and the gestures', async () => {
       await shortcuts.open();
       for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General'])
         await expect(getDialogHeading(conclave, name)).toBeVisible();
@@ -387,7 +395,7 @@ test(
         const { shown: key, alternative } = formatShortcut(action);
         return [key, alternative].filter((one) => one !== '');
       });
-      const expected = [...pageShortcuts, ...TIMELINE_KEYS.map(({ shown: key }) => key), '1 … 9'];
+      const expected = [...pageShortcuts, '1 … 9'];
       expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
       await expect(conclave.dialog).toContainText('Right-click or long-press');
       // A missing translation would show its key, which contains a dot.

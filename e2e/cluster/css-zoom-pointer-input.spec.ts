@@ -5,14 +5,12 @@
 import type { Locator } from 'playwright/test';
 import { Caption } from '../support/captionPageObject';
 import { getBottom, getBox } from '../support/geometry';
-import { dragElement } from '../support/gestures';
 import { Glossary } from '../support/glossaryPageObject';
 import { LeaderBar } from '../support/leaderBarPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
-import { TimelinePage } from '../support/timelinePageObject';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 
@@ -76,15 +74,6 @@ for (const engine of ['standard', 'WebKit']) {
       await expect.poll(() => bar.getPlayheadMs()).toBe(1000);
       await bar.clickAt(400);
       await expect.poll(async () => Math.abs((await bar.getPlayheadMs()) - 400)).toBeLessThan(5);
-    });
-
-    await test.step("the timeline's divider stays under the pointer", async () => {
-      const { divider } = new TimelinePage(conclave);
-      await presentation.choose('Timeline');
-      await divider.hover();
-      const { y } = await getBox(divider);
-      await dragElement(divider, 0, -60);
-      await expect.poll(async () => Math.abs((await getBox(divider)).y - (y - 60))).toBeLessThan(3);
     });
   });
 }

@@ -13,8 +13,7 @@ import { pressRepeatedly } from '../support/gestures';
 import { setUrlFragment } from '../support/openRunInPlace';
 import { OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
-import { TimelinePage } from '../support/timelinePageObject';
-import { recordCanvasCalls } from '../support/truth/canvasRecorder';
+import { StepsPage } from '../support/stepsPageObject';
 import type { InjectedSnapshotError } from '../support/truth/injectSnapshotErrors';
 import { injectGeneralSnapshotErrors } from '../support/truth/injectSnapshotErrors';
 import {
@@ -74,18 +73,19 @@ test.use({
   reducedMotion: 'reduce',
 });
 
-/** Opens the page with the timeline and the Node panel visible. */
+/** Opens the page with the Node panel visible. */
 async function openAll(page: Page): Promise<ConclavePage> {
   await page.clock.install();
-  await recordCanvasCalls(page);
   const conclave = new ConclavePage(page);
   await conclave.open();
-  const timeline = new TimelinePage(conclave);
-  await timeline.open();
-  // Lanes are read at the playhead, which the default Election range may not include.
-  await timeline.range('Detail').click();
   await conclave.openPanel('Node');
   return conclave;
+}
+
+async function captureWithSteps(conclave: ConclavePage): Promise<PageSnapshot> {
+  await new StepsPage(conclave).open();
+  await conclave.page.clock.runFor(UI_SETTLE_MS);
+  return capturePageSnapshot(conclave.page);
 }
 
 /** Returns the mismatches that remain after the page has had time to update. */
@@ -134,7 +134,7 @@ function addContext(
   ];
 }
 
-/** Checks a run at several times, with the Node panel and with the Overview. */
+/** Checks a run at several times, with the Node panel, Steps and the Overview. */
 async function findMismatchesInRun(conclave: ConclavePage, seed: number) {
   const { page } = conclave;
   const overview = new OverviewPanel(conclave);
@@ -147,6 +147,9 @@ async function findMismatchesInRun(conclave: ConclavePage, seed: number) {
     mismatches.push(...(await findPausedMismatches(page, randomRun, snapshot)));
     // Each sample starts with the panel that the previous one ended with.
     const isOverview = await overview.leader.isVisible();
+    mismatches.push(
+      ...(await findPausedMismatches(page, randomRun, await captureWithSteps(conclave))),
+    );
     await conclave.openPanel(isOverview ? 'Node' : 'Overview');
     await expect(overview.leader).toBeVisible({ visible: !isOverview });
     mismatches.push(
@@ -220,7 +223,7 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
 };
 
 test('detects an error injected into any one part of the page', FULL, async ({ page }) => {
-  await openAll(page);
+  const conclave = await openAll(page);
   for (const [name, { scenario, when, inject }] of Object.entries(INJECTION_CASES)) {
     await test.step(name, async () => {
       const moment = await findFirstMatchingMoment(scenario, when);
@@ -231,10 +234,12 @@ test('detects an error injected into any one part of the page', FULL, async ({ p
           return (await capturePageSnapshot(page)).us;
         })
         .toBe(moment.us);
-      // Step ahead and back, so that the timeline knows each message's outcome.
+      // Step ahead and back, so that Steps knows each message's outcome.
       for (const key of ['.', ',']) await pressRepeatedly(page, key, 20);
+      const { steps } = await captureWithSteps(conclave);
+      await conclave.openPanel('Node');
       await page.clock.runFor(UI_SETTLE_MS);
-      const snapshot = await capturePageSnapshot(page);
+      const snapshot = { ...(await capturePageSnapshot(page)), steps };
       const expectedStates = (await ReferenceSimulation.of(scenario)).at(snapshot.us);
       const verifier = await CaptionVerifier.of(scenario);
       expect(findUiMismatches(snapshot, expectedStates).map(({ said }) => said)).toEqual([]);

@@ -34,7 +34,6 @@ import {
   WORKLOAD_ALGORITHM_PAIRS,
 } from '../support/serviceTestSettings';
 import { ShortcutsDialog } from '../support/shortcutsPageObject';
-import { TimelinePage } from '../support/timelinePageObject';
 
 /** Only five nodes fit on these screens. */
 const SMALLEST_SCREENS = [SMALL_PHONE, LANDSCAPE_PHONE];
@@ -175,7 +174,7 @@ for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
           await (isPhoneScreen(screen) ? conclave.closePanel() : conclave.openPanel('Overview'));
         });
 
-        await test.step('a dialog, a menu and the timeline', async () => {
+        await test.step('a dialog and a menu', async () => {
           await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
           await new ShortcutsDialog(conclave).open();
           await expectNoOverlayProblems('shortcuts');
@@ -185,8 +184,6 @@ for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
           expect.soft(getGap(menu, await conclave.getNodeCenter('n2')), 'menu').toBeGreaterThan(0);
           await page.keyboard.press('Escape');
           await page.keyboard.press('Escape');
-          await new TimelinePage(conclave).open();
-          await expectNoOverlayProblems('timeline');
         });
       },
     );

@@ -86,29 +86,29 @@ test(
   },
 );
 
-test('shows the steps beside a link’s timeline, and on a phone', FULL, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  const explanation = new ExplanationPanel(conclave);
-  const { timeline } = new ModesPage(conclave);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await conclave.open(
-    await createShareLink({ ...VOTES_TWICE, view: { explain: 'R1', windowMs: [0, 20] } }),
-  );
-  await expect(timeline).toBeVisible();
-  await expect(conclave.details).toContainText('were both elected leader');
-  await explanation.next.click();
-  await expect(explanation.position).toHaveText(/^Step 1 of/);
+test(
+  'shows its steps even if the link has a time range, and on a phone',
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const explanation = new ExplanationPanel(conclave);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await conclave.open(
+      await createShareLink({ ...VOTES_TWICE, view: { explain: 'R1', windowMs: [0, 20] } }),
+    );
+    await expect(explanation.story).toBeVisible();
+    await explanation.next.click();
+    await expect(explanation.position).toHaveText(/^Step 1 of/);
 
-  await explanation.backToSteps.click();
-  await expect(timeline).toHaveCount(0);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await explanation.next.click();
-  await expect(explanation.position).toHaveText(/^Step 2 of/);
-  await expect(explanation.currentStep).toBeInViewport();
-  expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(300);
-  await explanation.replay.click();
-  await expect(explanation.position).toHaveText(/^Step 1 of/);
-});
+    await page.setViewportSize({ width: 390, height: 844 });
+    await explanation.next.click();
+    await expect(explanation.position).toHaveText(/^Step 2 of/);
+    await expect(explanation.currentStep).toBeInViewport();
+    expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(300);
+    await explanation.replay.click();
+    await expect(explanation.position).toHaveText(/^Step 1 of/);
+  },
+);
 
 test(
   'explains the counterexample of a switch after a reload, and leaves none of it in the editor',
@@ -149,7 +149,7 @@ test(
     await editor.open();
     await editor.code.press('ControlOrMeta+Enter');
     await expect.poll(() => conclave.getLinkInUrl()?.document['algorithm']).toBe('custom');
-    for (const gone of [conclave.details, explanation.steps, whatIf.banner, modes.timeline])
+    for (const gone of [conclave.details, explanation.steps, whatIf.banner])
       await expect(gone).toHaveCount(0);
     await modes.testsTab.click();
     expect(await modes.readTimeAxis()).toMatch(/\d m?s/);

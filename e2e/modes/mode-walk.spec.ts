@@ -115,11 +115,11 @@ async function expectOnlyOpenRun(tab: Tab): Promise<void> {
   }).toPass({ timeout: 20_000 });
 }
 
-async function expectNoLeftovers({ modes, conclave }: Tab, keepsTimeline: boolean): Promise<void> {
+async function expectNoLeftovers({ modes, conclave }: Tab, keepsSteps: boolean): Promise<void> {
   // Notifications time out, so waiting for this one to go would prove nothing.
   expect((await conclave.notices.allTextContents()).join()).not.toContain(LEFTOVER_NOTICE);
   await expect(modes.loopMarkers).toHaveCount(0);
-  if (!keepsTimeline) await expect(modes.timeline).toHaveCount(0);
+  if (!keepsSteps) await expect(modes.steps.body).toHaveCount(0);
 }
 
 async function expectStoredWork({ modes, work }: Tab): Promise<void> {
@@ -170,7 +170,7 @@ class Walk {
   async takeStep(tab: Tab, planned: string): Promise<void> {
     const [name, step] = await this.chooseStep(tab, planned);
     const from = tab.mode;
-    // A story has no timeline. Every other one is left directly, and the rest are explored first.
+    // A story has no Steps tab. Every other one is left directly, and the rest are explored first.
     const { story, explore } = new ExplanationPanel(tab.conclave);
     const isStory = await story.isVisible();
     const staysInStory = isStory && this.log.length % 2 === 0;

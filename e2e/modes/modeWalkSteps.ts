@@ -85,7 +85,7 @@ export interface Step {
   readonly isPossible?: (tab: Tab) => boolean | Promise<boolean>;
   /** True if the step may store another run as the last one. */
   readonly changesRun?: true;
-  /** True if the step brings back a view that the URL describes, such as an open timeline. */
+  /** True if the step brings back a view that the URL describes, such as an open Steps tab. */
   readonly restoresView?: true;
 }
 

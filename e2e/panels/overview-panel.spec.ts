@@ -8,7 +8,6 @@ import { openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
 import { ChecksPanel, OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
-import { TimelinePage } from '../support/timelinePageObject';
 
 test.use(PAUSED);
 
@@ -50,11 +49,8 @@ test(
     const conclave = await openRun(page);
     const overview = new OverviewPanel(conclave);
     await expect(overview.body).toBeVisible();
-    const box = await getBox(conclave.details);
-    await new TimelinePage(conclave).open();
-    expect(await getBox(conclave.details), 'the timeline takes none of its height').toEqual(box);
-    // These keys toggle presentation mode and the list of the user's actions.
-    for (const key of ['f', 'd']) {
+    // These keys toggle presentation mode, the list of the user's actions and Steps.
+    for (const key of ['f', 'd', 'Shift+S']) {
       await page.keyboard.press(key);
       await expect(overview.body).toHaveCount(0);
       await page.keyboard.press(key);

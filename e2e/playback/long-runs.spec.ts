@@ -9,10 +9,10 @@ import {
   timeLeaderBarSeeks,
 } from '../support/oneHourRunHelpers';
 import { openRun } from '../support/openRun';
-import { EventsPanel } from '../support/panelPageObjects';
 import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { StepsPage } from '../support/stepsPageObject';
 
 test('another control cancels a long seek', FULL, async ({ page }) => {
   const conclave = await openRun(page, await createOneHourRunLink());
@@ -31,7 +31,7 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
   test.slow();
   const conclave = await openRun(page, await createOneHourRunLink());
   const bar = new LeaderBar(conclave);
-  const events = new EventsPanel(conclave);
+  const steps = new StepsPage(conclave);
   await conclave.pause();
 
   await test.step('simulating shows its progress', async () => {
@@ -48,9 +48,10 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
     expect((await measureHeapMb(page)).all).toBeLessThanOrEqual(200);
   });
 
-  await test.step('searching the events keeps the page responsive', async () => {
-    await events.open();
-    await expect(events.count).toHaveText(/^[\d,]{7,} events$/);
+  await test.step('searching the steps keeps the page responsive', async () => {
+    await steps.open();
+    await expect(steps.currentRow).toBeInViewport();
+    await steps.filterButton.click();
     const longTasksMs = await page.evaluateHandle(() => {
       const durations: number[] = [];
       new PerformanceObserver((tasks) => {
@@ -58,29 +59,21 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
       }).observe({ type: 'longtask' });
       return durations;
     });
-    const fromMs = Date.now();
-    await events.search.fill('crash n4');
-    await expect(events.body).toContainText(/\d+ found so far \([\d,]+ of [\d,]+ searched\)/);
-    await expect(events.count).toHaveText(/^\d+ of [\d,]+ events$/, { timeout: 60_000 });
-    const searchedMs = Date.now() - fromMs;
-    const found = await events.rows.count();
-    expect(found).toBeGreaterThan(0);
-    await expect(events.rowsWith('n4 crashes')).toHaveCount(found);
-    // The search yields after every 8 ms of work, but a task takes longer on a loaded machine.
-    const longestMs = Math.max(0, ...(await longTasksMs.jsonValue()));
-    expect(longestMs).toBeLessThan(Math.max(50, searchedMs / 4));
+    await steps.search.fill('crashes');
+    await expect(steps.rows.filter({ hasNotText: /crashes/ })).toHaveCount(0);
+    await expect(steps.rows.first()).toBeVisible();
+    // One search reads a bounded number of steps, however long the run is.
+    expect(Math.max(0, ...(await longTasksMs.jsonValue()))).toBeLessThan(2000);
   });
 
-  await test.step('the first and the last event can be selected', async () => {
-    await events.search.fill('');
-    await events.list.press('Home');
-    await events.expectCursorAt(1);
-    await page.keyboard.press('Enter');
-    await conclave.expectEventInUrl(1);
+  await test.step('the rows follow a seek to the start and to the end', async () => {
+    await steps.search.fill('');
+    await steps.list.press('Home');
+    await steps.rows.first().click();
+    expect(await conclave.ms()).toBeLessThan(1000);
     await page.keyboard.press('End');
-    await page.keyboard.press('Enter');
-    await expect(conclave.clock).toContainText('59:59.');
-    await expect(events.currentRow).toBeInViewport();
+    await expect(conclave.clock).toContainText(/59:59\.|60:00\.|1:00:00/);
+    await expect(steps.currentRow).toBeInViewport();
   });
 });
 

@@ -8,7 +8,6 @@ import { parseFirstDisplayedTimeMs } from '../support/parseDisplayedTime';
 import { BreakpointsDialog, GoToDialog, PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { RunSetup } from '../support/settingsPageObject';
-import { TimelinePage } from '../support/timelinePageObject';
 
 const countLaps = (times: readonly number[]): number =>
   times.filter((ms, index) => ms < (times[index - 1] ?? 0)).length;
@@ -86,13 +85,9 @@ test('sets, moves and clears the loop by mouse', FULL, async ({ page }) => {
     await conclave.closeDialog();
   });
 
-  await test.step('the timeline shows the loop, and a new run clears it', async () => {
-    const timeline = new TimelinePage(conclave);
-    await timeline.open();
-    await timeline.range('Run').click();
-    await expect.poll(() => timeline.loop()).toBe('AB');
+  await test.step('a new run clears the loop', async () => {
+    await expect(bar.loopHandles).toHaveCount(2);
     await new RunSetup(conclave).restartWithNewSeed();
-    await expect.poll(() => timeline.loop()).toBe('');
     await expect(bar.loopHandles).toHaveCount(0);
   });
 });

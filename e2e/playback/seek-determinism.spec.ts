@@ -1,6 +1,6 @@
 /**
  * Tests that rendering depends only on the run and the time. In random runs, the cluster view,
- * leader bar and timeline must be identical whether an event is reached by stepping forward,
+ * leader bar and Steps must be identical whether an event is reached by stepping forward,
  * stepping back or jumping.
  */
 import type { Page } from 'playwright/test';
@@ -9,8 +9,7 @@ import { pressRepeatedly } from '../support/gestures';
 import { openRun } from '../support/openRun';
 import { GoToDialog } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
-import { TimelinePage } from '../support/timelinePageObject';
-import { recordCanvasCalls } from '../support/truth/canvasRecorder';
+import { StepsPage } from '../support/stepsPageObject';
 import { captureRenderedFrame } from '../support/truth/captureRenderedFrame';
 import {
   UI_SETTLE_MS,
@@ -42,18 +41,14 @@ test(
   async ({ page }) => {
     test.slow();
     await page.clock.install();
-    await recordCanvasCalls(page);
     const conclave = await openRun(page);
-    const timeline = new TimelinePage(conclave);
-    await timeline.open();
     let changedRuns = 0;
     for (const seed of SEEDS) {
       const randomRun = await generateRandomRun(seed, STEPS);
       await openRandomRun(conclave, randomRun);
       await page.keyboard.press('Escape');
-      // Zoom out to the whole run and simulate ahead first. The timeline then shows the same future
-      // events however the target event is reached.
-      await timeline.range('Run').click();
+      await new StepsPage(conclave).open();
+      // After playing ahead, Steps shows the same later rows however the target event is reached.
       await press(page, '.', STEPS);
       await press(page, ',', STEPS);
       const event = await conclave.event();
@@ -65,7 +60,7 @@ test(
       await new GoToDialog(conclave).goToEvent(event);
       await page.clock.runFor(UI_SETTLE_MS);
       const direct = await captureRenderedFrame(page);
-      for (const area of ['stage', 'strip', 'timeline'] as const) {
+      for (const area of ['stage', 'strip', 'steps'] as const) {
         expect(forward[area], `${randomRun.name}: ${area}, forward`).toEqual(backward[area]);
         expect(direct[area], `${randomRun.name}: ${area}, by jumping`).toEqual(backward[area]);
       }

@@ -83,7 +83,7 @@ test(
       await expect(conclave.details).toHaveCount(0);
       await presentation.choose('Steps');
       await expect(conclave.details, 'the panel opens without leaving the mode').toBeVisible();
-      await presentation.choose('Timeline');
+      await presentation.choose('Hide Steps');
       await expect(conclave.details).toHaveCount(0);
       await expect(algorithm).toBeHidden();
       await page.keyboard.press('Escape');

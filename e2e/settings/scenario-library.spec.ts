@@ -134,7 +134,7 @@ test('a scenario shows its description and its notes for key events', FULL, asyn
   await expect(conclave.about).toContainText('Look who asks first.');
   await conclave.about.getByRole('button', { name: 'Less' }).click();
   await expect(conclave.about).not.toContainText('Look who asks first.');
-  await conclave.openPanel('Events');
+  await conclave.openPanel('Steps');
   await library.openDescription('Lesson four');
   await expect(conclave.about).toContainText('Look who asks first.');
   await library.goToKeyEvent(2);

@@ -15,7 +15,7 @@ import {
 } from '../support/runMomentShareLinks';
 import { RunSetup } from '../support/settingsPageObject';
 import { SharePage } from '../support/sharePageObject';
-import { TimelinePage } from '../support/timelinePageObject';
+import { StepsPage } from '../support/stepsPageObject';
 
 test('a copied link and a reload open at the same event with the same hash', async ({
   page,
@@ -210,7 +210,6 @@ test('a link restores the view settings and passes them on', FULL, async ({ page
       view: { ...view, at: 120 },
     }),
   );
-  const timeline = new TimelinePage(conclave);
   await conclave.expectPlaying(false);
   await expect(conclave.events).toHaveText('event 120');
   await new PlaybackControls(conclave).expectSpeed('5× slower');
@@ -218,8 +217,7 @@ test('a link restores the view settings and passes them on', FULL, async ({ page
   await expect(allMessages).toBeChecked();
   await allMessages.click();
   await conclave.expectSelected('n3');
-  await expect(timeline.region).toBeVisible();
-  await expect.poll(() => timeline.window()).toEqual({ fromMs: 100, toMs: 400 });
+  await expect(new StepsPage(conclave).list).toBeVisible();
   const stage = await getBox(conclave.stage);
   expect(((await conclave.getNodeCenter('n2')).x - stage.x) / stage.width).toBeLessThan(0.3);
 
@@ -227,7 +225,7 @@ test('a link restores the view settings and passes them on', FULL, async ({ page
   const getView = (): unknown => conclave.getLinkInUrl()?.document['view'];
   await expect.poll(getView).toEqual(view);
   await conclave.expectEventInUrl(121);
-  await timeline.closeButton.click();
+  await conclave.closePanel();
   await conclave.chooseFromMenu('De-emphasize heartbeats');
   await page.keyboard.press('.');
   await expect.poll(getView).toEqual({ pace: 200, select: 'n3', seats });

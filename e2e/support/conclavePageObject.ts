@@ -125,7 +125,7 @@ export class ConclavePage {
   }
 
   /** Shows a tab of the details panel, opening the panel first if it is closed. */
-  async openPanel(name: 'Overview' | 'Steps' | 'Node' | 'Events' | 'Checks'): Promise<void> {
+  async openPanel(name: 'Overview' | 'Steps' | 'Node' | 'Checks'): Promise<void> {
     if (!(await this.details.isVisible())) await this.openDetails();
     await this.details.getByRole('tab', { name }).click();
   }
@@ -180,12 +180,6 @@ export class ConclavePage {
 
   async expectPage(name: PageName): Promise<void> {
     await expect(this.pageLink(name)).toHaveAttribute('aria-current', 'page');
-  }
-
-  /** Opens the timeline with its button, or from More options on a phone. */
-  async openTimeline(): Promise<void> {
-    await expect(this.leaderBar).toBeVisible();
-    await this.chooseFromMenu('Timeline');
   }
 
   /** Opens the settings and returns the Seed field. */

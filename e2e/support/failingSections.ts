@@ -27,7 +27,7 @@ export interface SectionCase {
 }
 
 const createPanelCase = (
-  name: 'Overview' | 'Steps' | 'Node' | 'Events' | 'Checks',
+  name: 'Overview' | 'Steps' | 'Node' | 'Checks',
   fault: InjectedRenderError,
 ): SectionCase => ({
   name: `the panel ${name}`,
@@ -98,7 +98,6 @@ export const SECTIONS: readonly SectionCase[] = [
   createPanelCase('Overview', { name: 'class', value: /^overview/ }),
   createPanelCase('Steps', { name: 'class', value: /^step-card/ }),
   createPanelCase('Node', { name: 'class', value: /^node__/ }),
-  createPanelCase('Events', { name: 'class', value: /^events/ }),
   createPanelCase('Checks', { name: 'class', value: /^checks/ }),
   {
     name: 'the tabs of the details panel',
@@ -106,13 +105,6 @@ export const SECTIONS: readonly SectionCase[] = [
     open: async (conclave) => conclave.button('Details').click(),
     content: ({ page }) => page.getByRole('tablist', { name: 'Details' }),
     message: /^The panel stopped working/,
-  },
-  {
-    name: 'the timeline',
-    fault: failOnClass('timeline__plot'),
-    open: async (conclave) => conclave.openTimeline(),
-    content: ({ page }) => page.locator('canvas'),
-    message: /^The timeline stopped working/,
   },
   createDialogCase('Shortcuts', failOnClass('keys'), '?'),
   createDialogCase('Search', failOnClass('palette'), 'ControlOrMeta+k'),

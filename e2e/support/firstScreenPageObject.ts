@@ -3,7 +3,7 @@ import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 
-export const PANEL_NAMES = ['Overview', 'Steps', 'Node', 'Events', 'Checks'] as const;
+export const PANEL_NAMES = ['Overview', 'Steps', 'Node', 'Checks'] as const;
 export type PanelName = (typeof PANEL_NAMES)[number];
 
 const CONTROLS =

@@ -8,7 +8,7 @@ import { clearFocus } from './keyboardFocus';
 import { LessonPage } from './lessonPageObject';
 import { expect } from './playwrightFixtures';
 import { ProgramEditorPage } from './programEditorPageObject';
-import { TimelinePage } from './timelinePageObject';
+import { StepsPage } from './stepsPageObject';
 
 /** The parts of the page that belong to one mode each. */
 export type ModePart = 'comparison' | 'explanation' | 'editor' | 'lesson' | 'list' | 'error';
@@ -26,7 +26,7 @@ export class ModesPage {
   readonly overviewTab: Locator;
   readonly testsTab: Locator;
   readonly loopMarkers: Locator;
-  readonly timeline: Locator;
+  readonly steps: StepsPage;
   readonly whatIf: WhatIfPage;
   /** Leaves a lesson, practice, or homework at any of its screens. */
   readonly exitLesson: Locator;
@@ -43,7 +43,7 @@ export class ModesPage {
     const editor = new ProgramEditorPage(page).panel;
     this.testsTab = editor.getByRole('tab', { name: 'Tests' });
     this.loopMarkers = page.locator('[data-loop]');
-    this.timeline = new TimelinePage(conclave).region;
+    this.steps = new StepsPage(conclave);
     this.whatIf = new WhatIfPage(conclave);
     const lesson = new LessonPage(conclave);
     this.exitLesson = lesson.exit.or(lesson.panel.getByRole('button', { name: 'Cancel' })).first();
@@ -79,10 +79,9 @@ export class ModesPage {
     await new ComparisonPage(this.conclave).start(null);
   }
 
-  /** Opens the timeline, sets a loop marker and causes a notification. */
+  /** Opens Steps, sets a loop marker and causes a notification. */
   async addLeftovers(): Promise<void> {
-    if (!(await this.timeline.isVisible())) await this.conclave.openTimeline();
-    await expect(this.timeline).toBeVisible();
+    await this.steps.open();
     await this.press('[');
     await this.press('h');
     await expect(this.loopMarkers.first()).toBeAttached();

@@ -117,40 +117,6 @@ export class NodePanel extends Panel {
   }
 }
 
-export class EventsPanel extends Panel {
-  readonly list = this.body.getByRole('listbox', { name: 'Events' });
-  readonly rows = this.list.getByRole('option');
-  readonly currentRow = this.list.locator('[aria-current=true]');
-  /** Such as "120 events" or "3 of 120 events". */
-  readonly count = this.body.getByText(/^(\d+ of )?[\d,]+ events$/);
-  readonly type = this.conclave.details.getByRole('combobox', { name: 'Type' });
-  readonly node = this.conclave.details.getByRole('combobox', { name: 'Node', exact: true });
-  readonly search = this.conclave.details.getByRole('searchbox', { name: 'Search events' });
-  readonly jumpToCurrent = this.conclave.button('Jump to current event');
-
-  constructor(conclave: ConclavePage) {
-    super(conclave, 'Events');
-  }
-
-  rowsWith(text: string | RegExp): Locator {
-    return this.rows.filter({ hasText: text });
-  }
-
-  /** Waits until the keyboard cursor is on the row with this position in the list, from 1. */
-  async expectCursorAt(position: number): Promise<void> {
-    const row = this.list.getByRole('option', { selected: true });
-    await expect(row).toHaveAttribute('aria-posinset', String(position));
-    await expect(this.list).toHaveAttribute(
-      'aria-activedescendant',
-      String(await row.getAttribute('id')),
-    );
-  }
-
-  getScrollTop(): Promise<number> {
-    return this.list.evaluate((list) => list.scrollTop);
-  }
-}
-
 export class ChecksPanel extends Panel {
   readonly headings = this.body.getByRole('heading');
   /** The IDs of the simulator's checks on itself. */

@@ -6,7 +6,7 @@ import { ConclavePage } from './conclavePageObject';
 import { clearFocus } from './keyboardFocus';
 
 type Language = 'JavaScript' | 'Python';
-type TabName = 'Task' | 'Tests' | 'API' | 'Tutorial' | 'Run' | 'State' | 'Events' | 'Console';
+type TabName = 'Task' | 'Tests' | 'API' | 'Tutorial' | 'Run' | 'State' | 'Steps' | 'Console';
 
 export class ProgramEditorPage {
   readonly panel: Locator;

@@ -2,7 +2,7 @@
  * Exports the cluster view, leader bar, timeline or steps of a run at its playhead as SVG. The same run
  * always gives identical bytes.
  */
-import { getPresetTimeWindow } from '../drawing/timeline/timeWindow';
+import { getElectionWindow } from '../drawing/timeline/timeWindow';
 import type { TimeWindow } from '../drawing/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { addBugLabel } from './bugLabel';
@@ -84,7 +84,7 @@ function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
         : drawing;
     }
     case 'timeline': {
-      const window = options.window ?? getPresetTimeWindow('election', run, run.frontier.us);
+      const window = options.window ?? getElectionWindow(run);
       return drawTimeline(run, formatter, look, wide ? SLIDE_VIEWBOX_SIZE : size, window);
     }
     case 'steps':

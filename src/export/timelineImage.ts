@@ -1,5 +1,5 @@
 /**
- * Exports the timeline as an image by running the app's canvas painter on a context that produces
+ * Exports the timeline as an image by running its canvas painter on a context that produces
  * SVG.
  */
 import { getCaptionTermLabelKey } from '../narration/rounds/electionRoundLabels';
@@ -31,12 +31,12 @@ const ID = 'timeline';
  * the second runs after a replay has classified them.
  */
 function buildResolvedTimeline(run: RunView, view: TimelineViewOptions): TimelineScene {
-  const index = new TimelineMessageIndex(run, run.revision);
-  index.extend(Infinity);
+  const index = new TimelineMessageIndex(run);
+  index.extend();
   const kinds = new TimelineMessageClassifier(run);
   const spans = new NodeStatusHistory(run);
   spans.extend();
-  const sources = { run, index, kinds, spans, bins: new MessageHistogram(index), cone: null };
+  const sources = { run, index, kinds, spans, bins: new MessageHistogram(index) };
   const first = buildTimelineScene(sources, view);
   if (first.unknown.length === 0) return first;
   for (const sent of first.unknown) kinds.resolve(sent);
@@ -70,17 +70,11 @@ export function drawTimeline(
     window,
     width,
     height: plotHeight,
-    message: null,
-    cursor: null,
-    selectedNode: null,
-    hiddenKey: '',
     axis: formatter.fineAxis,
     attempt: (attempt) => {
       const badge = getCaptionTermLabelKey(run);
       return badge === null ? '' : t('timeline.attempt', { word: words(badge), attempt });
     },
-    initials: false,
-    loop: { fromUs: null, toUs: null },
   });
   const colors = getThemeCssVariables(theme);
   const token = (name: string): string => colors[`--${name}`] ?? '';

@@ -116,7 +116,7 @@ export interface SavedViewSettings {
   readonly explain?: string;
   /** The ID of a bug. The explanation presents the run as the correction of that bug. */
   readonly withoutBug?: string;
-  /** The timeline's visible time range. If absent, the timeline is closed. */
+  /** Opens Steps, and is the time range of the timeline that the page exports. */
   readonly windowMs?: readonly [number, number];
   readonly seats?: { readonly [node: NodeId]: readonly [number, number] };
 }

@@ -1,11 +1,12 @@
 /**
- * Captures the text, classes and geometry of the page and the timeline canvas in a single call, so
+ * Captures the text, classes and geometry of the page in a single call, so
  * that all of it comes from the same frame.
  */
 import type { Page } from 'playwright/test';
-import type { CanvasCall } from './canvasRecorder';
 import type { StageMarksSnapshot } from './captureClusterViewMarks';
 import { captureStageMarks } from './captureClusterViewMarks';
+import type { StepsSnapshot } from './captureSteps';
+import { captureSteps } from './captureSteps';
 
 export interface HorizontalPixelRange {
   readonly x: number;
@@ -81,8 +82,8 @@ export interface PageSnapshot {
     /** The lines that mark stale leaders. A short one has no label. */
     readonly stale: readonly { readonly toX: number; readonly label: string }[];
   };
-  /** The timeline's canvas drawing calls, or null while the timeline is closed. */
-  readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
+  /** Null while Steps is closed. */
+  readonly steps: StepsSnapshot | null;
   /** The Overview's leader line and the notes below it. Null while the Overview is closed. */
   readonly overview: { readonly leader: string; readonly notes: readonly string[] } | null;
   /** The contents of the Node panel, or null while the panel is closed. */
@@ -102,17 +103,13 @@ export interface PageSnapshot {
  * stopped.
  */
 export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
-  // Playwright transfers the timeline's thousands of coordinates far more slowly than one string.
-  const { timeline, ...rest } = await page.evaluate<
-    Omit<PageSnapshot, 'timeline'> & { timeline: string }
-  >(
-    `(({ timeline, ...rest }) => ({ ...rest, timeline: JSON.stringify(timeline), marks: (${captureStageMarks})() }))((${capturePage})())`,
+  return page.evaluate<PageSnapshot>(
+    `({ ...(${capturePage})(), marks: (${captureStageMarks})(), steps: (${captureSteps})() })`,
   );
-  return { ...rest, timeline: JSON.parse(timeline) as PageSnapshot['timeline'] };
 }
 
 /** Runs in the page and reads only what is rendered. */
-function capturePage(): Omit<PageSnapshot, 'marks'> {
+function capturePage(): Omit<PageSnapshot, 'marks' | 'steps'> {
   const all = (selector: string, within: ParentNode = document): Element[] => [
     ...within.querySelectorAll(selector),
   ];
@@ -153,7 +150,6 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     probe.fillStyle = color.trim();
     return String(probe.fillStyle);
   };
-  const lead = normalizeColor(root.getPropertyValue('--lead'));
 
   const stage = document.querySelector('svg[data-us]');
   const labelText = (id: string | null, part: string): string =>
@@ -219,10 +215,6 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     },
   );
 
-  const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
-  const { drawnOn } = window as unknown as {
-    drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
-  };
   const select = document.querySelector('.panel__body [role=combobox]');
   const table = document.querySelector('.panel__body table.variables');
   const overview = document.querySelector('.overview__leader');
@@ -272,7 +264,6 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       shownWidth: span(strip?.querySelector('clipPath rect') ?? null).width,
       crowds: all('.strip__crowd', strip ?? document).map(span),
     },
-    timeline: canvas === null ? null : { drawn: drawnOn?.(canvas) ?? [], lead },
     overview: overview && {
       leader: text(overview.querySelector('h3')),
       notes: all('p', overview).map(text),

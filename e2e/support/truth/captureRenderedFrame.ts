@@ -1,14 +1,13 @@
 /**
- * Serializes a rendered frame for exact comparison: every attribute in the cluster view and the
- * leader bar, and every canvas call of the timeline.
+ * Serializes a rendered frame for exact comparison: every attribute in the cluster view, the
+ * leader bar and the diagram of Steps.
  */
 import type { Page } from 'playwright/test';
-import type { CanvasCall } from './canvasRecorder';
 
 export interface SerializedRenderedFrame {
   readonly stage: readonly string[];
   readonly strip: readonly string[];
-  readonly timeline: readonly string[];
+  readonly steps: readonly string[];
 }
 
 export async function captureRenderedFrame(page: Page): Promise<SerializedRenderedFrame> {
@@ -33,14 +32,13 @@ function serializeFrame(): SerializedRenderedFrame {
   };
   const stage = document.querySelector('svg[data-us]');
   const strip = document.querySelector('.strip svg');
-  const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
-  const { drawnOn } = window as unknown as {
-    drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
-  };
-  if (stage === null || strip === null || canvas === null) throw new Error('not all is open');
+  const steps = document.querySelector('.steps');
+  if (stage === null || strip === null || steps === null) throw new Error('not all is open');
   return {
     stage: serialize(stage, 0, []),
     strip: serialize(strip, 0, []),
-    timeline: (drawnOn?.(canvas) ?? []).map((drawn) => JSON.stringify(drawn)),
+    steps: [
+      ...steps.querySelectorAll('.steps__heads svg, .steps__diagram, .steps__row > *'),
+    ].flatMap((part) => serialize(part, 0, [])),
   };
 }

@@ -11,7 +11,7 @@ import {
   readCutLinkTextClaims,
   readPageHeaderClaims,
 } from './readLeadershipClaims';
-import { readTimelineClaims } from './readTimelineClaims';
+import { readStepsClaims } from './readStepsClaims';
 import type { PageSnapshot } from './capturePageSnapshot';
 import { readNodeAriaLabelClaims, readClusterViewClaims } from './readClusterViewClaims';
 import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBarClaims';
@@ -30,7 +30,7 @@ const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readNodeAriaLabelClaims,
   readLeaderBarClaims,
   readLeaderBarTextClaims,
-  readTimelineClaims,
+  readStepsClaims,
   readNodePanelClaims,
   readOverviewClaims,
   readNodeStateListClaims,

@@ -2,7 +2,7 @@
  * Compares what the page shows about a run (its claims) with the expected state, and describes each
  * mismatch.
  */
-import type { UiClaim, TimelineLaneStyle } from './uiClaimTypes';
+import type { UiClaim } from './uiClaimTypes';
 import { formatUiClaim } from './uiClaimTypes';
 import type { LeadershipUiClaim, ExpectedLeadershipContext } from './checkLeadershipClaims';
 import { isLeadershipUiClaim, checkLeadershipUiClaim } from './checkLeadershipClaims';
@@ -40,11 +40,7 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
   if ('node' in claim) {
     const node = expected.nodes.get(claim.node);
     if (node === undefined) return 'there is no such node';
-    // The timeline may still show the node's previous state, because a state that has only just
-    // begun has zero width.
-    const before = claim.by === 'timeline' ? expected.before.get(claim.node) : undefined;
-    const actual = checkNodeClaim(claim, node, expected);
-    return before !== undefined && checkNodeClaim(claim, before, expected) === null ? null : actual;
+    return checkNodeClaim(claim, node, expected);
   }
   switch (claim.on) {
     case 'nodes': {
@@ -90,6 +86,13 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
       const isNear = same.some(({ from, to }) => claim.ways.includes(`${from}>${to}`));
       return isNear ? null : `it flies ${same.map(({ from, to }) => `${from}>${to}`).join(', ')}`;
     }
+    case 'arrow': {
+      const flight = expected.flights.find(({ sent }) => sent === claim.sent);
+      if (flight === undefined) return actualUnless(!claim.isInFlight, 'it is not in flight');
+      const isDrawnAt = (end: 'from' | 'to'): boolean =>
+        claim[end].includes(flight[end]) || !claim.named.includes(flight[end]);
+      return actualUnless(isDrawnAt('from') && isDrawnAt('to'), `${flight.from}>${flight.to}`);
+    }
     case 'count':
       return actualUnless(claim.of === expected.flights.length, expected.flights.length);
     case 'unreadable':
@@ -121,7 +124,7 @@ function getLeadershipContext({
 function checkNodeClaim(
   claim: NodeClaim,
   node: ExpectedNodeState,
-  { flights, us }: ExpectedRunState,
+  { leadership }: ExpectedRunState,
 ): string | null {
   switch (claim.on) {
     case 'up':
@@ -141,14 +144,9 @@ function checkNodeClaim(
       return actualUnless(claim.is === node.seated, node.seated ? 'it does' : 'it does not');
     case 'believes':
       return actualUnless(claim.is === node.believes, node.believes ?? 'nobody');
-    case 'look': {
-      const look = getLaneStyle(node, claim.node);
-      return actualUnless(claim.among.includes(look), look);
-    }
-    case 'sent': {
-      const own = flights.filter(({ from }) => from === claim.node);
-      const drawn = own.filter(({ sentUs }) => sentUs < us).length;
-      return actualUnless(own.length >= claim.least && drawn <= claim.most, own.length);
+    case 'lane': {
+      const status = getLaneStatus(node, claim.node, leadership.status);
+      return actualUnless(claim.is === status, status);
     }
     case 'number':
       return actualUnless(claim.is === node.number, node.number);
@@ -182,12 +180,15 @@ function actualUnless(isTrue: boolean, actual: string | number | null): string |
   return isTrue ? null : String(actual);
 }
 
-function getLaneStyle(
-  { up, isEstablished, glyph, believes }: ExpectedNodeState,
+function getLaneStatus(
+  { up, paused, isEstablished, glyph, believes }: ExpectedNodeState,
   id: string,
-): TimelineLaneStyle {
+  { working, conflicting, stale }: ExpectedRunState['leadership']['status'],
+): string {
   if (!up) return 'down';
-  if (isEstablished) return 'leads';
+  if (paused) return 'paused';
+  if (stale.includes(id)) return 'claims';
+  if (isEstablished || working === id || conflicting.includes(id)) return 'leads';
   if (glyph === 'crown' || believes === id) return 'claims';
   return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
 }

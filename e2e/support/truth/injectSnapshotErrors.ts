@@ -13,15 +13,15 @@ export interface InjectedSnapshotError {
 
 /**
  * Returns copies of a page snapshot, each with one injected error. The snapshot must show a
- * working leader, a stale one, a follower, a message and an open timeline.
+ * working leader, a stale one, a follower, a message and Steps.
  */
 export function injectGeneralSnapshotErrors(
   painted: PageSnapshot,
 ): readonly InjectedSnapshotError[] {
-  const { nodes, strip, timeline, panel, caption } = painted;
+  const { nodes, strip, steps, panel, caption } = painted;
   const leader = nodes.find(({ classes }) => classes.includes('is-seated'));
   const other = nodes.find(({ classes }) => !classes.includes('is-seated'));
-  if (leader === undefined || other === undefined || timeline === null || panel === null) {
+  if (leader === undefined || other === undefined || steps === null || panel === null) {
     throw new Error('nothing to lie about');
   }
   const inject = (
@@ -103,25 +103,21 @@ export function injectGeneralSnapshotErrors(
     inject('strip in words', 'another leader', {
       strip: { ...strip, words: strip.words.replace(leader.id, other.id) },
     }),
-    inject('timeline', 'the leader’s lane in no colour of leadership', {
-      timeline: {
-        ...timeline,
-        drawn: timeline.drawn.map((each) =>
-          each.call === 'fillRect' && each.style === timeline.lead
-            ? { ...each, style: '#ffffff' }
-            : each,
+    inject('steps', 'the leader’s lane in no color of leadership', {
+      steps: {
+        ...steps,
+        heads: steps.heads.map((head) =>
+          head.status === 'leads' ? { ...head, status: 'plain' } : head,
         ),
       },
     }),
-    inject('timeline', 'each message twice', {
-      timeline: {
-        ...timeline,
-        drawn: timeline.drawn.map((each) =>
-          each.call === 'stroke' &&
-          each.lines.every(([x1, y1, , y2]) => x1 !== undefined && y1 !== y2)
-            ? { ...each, lines: [...each.lines, ...each.lines] }
-            : each,
-        ),
+    inject('steps', 'no message has arrived', {
+      steps: { ...steps, arrows: steps.arrows.map((one) => ({ ...one, passesPlayhead: true })) },
+    }),
+    inject('steps', 'each arrow the other way around', {
+      steps: {
+        ...steps,
+        arrows: steps.arrows.map((one) => ({ ...one, fromX: one.toX, toX: one.fromX })),
       },
     }),
     inject('panel', 'a variable of the state before', {

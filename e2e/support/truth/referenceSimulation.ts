@@ -58,7 +58,8 @@ export interface ExpectedInFlightMessage {
   readonly written: string;
   readonly short: string;
   readonly routine: boolean;
-  readonly sentUs: Micros;
+  /** The message's index in send order. */
+  readonly sent: number;
   /** True if the message is a rejection. */
   readonly refuses: boolean;
   readonly asks: boolean;
@@ -72,8 +73,6 @@ export interface ExpectedRunState {
   /** The servers that have a paper to themselves. */
   readonly servers: readonly string[];
   readonly flights: readonly ExpectedInFlightMessage[];
-  /** The state of each node just before the first event at this timestamp. */
-  readonly before: ReadonlyMap<string, ExpectedNodeState>;
   readonly leadership: ExpectedLeadership;
   /**
    * True if `node` has received this reply from `voter` since the start of its current election
@@ -146,13 +145,11 @@ export class ReferenceSimulation {
     this.rewind(us);
     const { kernel } = this;
     const positions: number[] = [];
-    let before = this.nodes();
     for (let isLast = false; !isLast;) {
       if (kernel.events > this.known + SNAPSHOT_INTERVAL) this.keep();
       const next = kernel.nextUs();
       isLast = next === null || next > us;
       if (isLast || kernel.us === us) positions.push(kernel.events);
-      if (next === us && kernel.us < us) before = this.nodes();
       if (!isLast) kernel.step();
     }
     // Looking ahead to the next event moves later timers into the inboxes of paused nodes, so the
@@ -160,7 +157,7 @@ export class ReferenceSimulation {
     this.rewind(us);
     return positions.map((events) => {
       this.stepTo(events);
-      return this.now(us, before);
+      return this.now(us);
     });
   }
 
@@ -207,7 +204,7 @@ export class ReferenceSimulation {
     return new Map(view.ids.map((id) => [id, this.node(view.node(id), status)]));
   }
 
-  private now(us: Micros, before: ReadonlyMap<string, ExpectedNodeState>): ExpectedRunState {
+  private now(us: Micros): ExpectedRunState {
     const { view } = this.kernel;
     const nodes = this.nodes();
     const flights = this.kernel.flights();
@@ -219,7 +216,6 @@ export class ReferenceSimulation {
       nodes,
       servers: this.servers(),
       flights: flights.filter(({ from, to }) => from !== to).map((one) => this.flight(one)),
-      before,
       leadership: computeExpectedLeadership(
         this.algorithm,
         view,
@@ -304,7 +300,7 @@ export class ReferenceSimulation {
     return `${ring.voters.filter(({ vote }) => vote === 'yes').length} of ${ring.notch}`;
   }
 
-  private flight({ from, to, message, sentUs }: InFlightMessage): ExpectedInFlightMessage {
+  private flight({ from, to, message, sent }: InFlightMessage): ExpectedInFlightMessage {
     const { presentation } = this.algorithm;
     const style = presentation.messages[message.type]?.(message);
     const carries = String(style?.carries ?? '').slice(0, MAX_LABEL_CHARACTERS);
@@ -315,7 +311,7 @@ export class ReferenceSimulation {
     const routine = presentation.routine(message);
     const refuses = saysNo(message);
     const asks = style?.shape === 'request' && !routine;
-    return { from, to, accessibleLabel: told, written, short, routine, sentUs, refuses, asks };
+    return { from, to, accessibleLabel: told, written, short, routine, sent, refuses, asks };
   }
 
   private word(key: string): string {

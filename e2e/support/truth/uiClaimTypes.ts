@@ -12,7 +12,7 @@ export type UiArea =
   | 'names of the nodes'
   | 'strip'
   | 'strip in words'
-  | 'timeline'
+  | 'steps'
   | 'panel'
   | 'overview'
   | 'caption'
@@ -21,9 +21,6 @@ export type UiArea =
   | 'title row'
   | 'text twin'
   | 'clock';
-
-/** How a timeline lane is drawn at a given time. */
-export type TimelineLaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
 
 /** One statement that can be read from a UI area. */
 export type UiClaim = { readonly by: UiArea } & (
@@ -45,11 +42,18 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'believes'; readonly node: string; readonly is: string | null }
   /** The nodes on each paper. */
   | { readonly on: 'papers'; readonly drawn: readonly string[]; readonly are: readonly string[] }
-  /**
-   * The node's timeline row has one of these styles at the playhead. There are several if the style
-   * changes close to the playhead.
-   */
-  | { readonly on: 'look'; readonly node: string; readonly among: readonly TimelineLaneStyle[] }
+  /** The status that the head of the node's lane shows. */
+  | { readonly on: 'lane'; readonly node: string; readonly is: string }
+  /** The arrow of a message leads from one of `from` to one of `to`. Only `named` lanes can be told. */
+  | {
+      readonly on: 'arrow';
+      readonly sent: number;
+      readonly named: readonly string[];
+      readonly from: readonly string[];
+      readonly to: readonly string[];
+      /** False if the arrow does not tell. */
+      readonly isInFlight: boolean;
+    }
   /** The number of events handled so far. */
   | { readonly on: 'events'; readonly count: number }
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
@@ -76,8 +80,6 @@ export type UiClaim = { readonly by: UiArea } & (
   /** A message with this label is drawn between one of these pairs of nodes. */
   | { readonly on: 'flight'; readonly word: string; readonly ways: readonly string[] }
   | { readonly on: 'count'; readonly of: number }
-  /** The number of this node's messages in flight is between `least` and `most`. */
-  | { readonly on: 'sent'; readonly node: string; readonly least: number; readonly most: number }
   /** The number shown inside the node's circle, or an empty string if there is none. */
   | { readonly on: 'number'; readonly node: string; readonly is: string }
   /** The vote count, such as `2 of 3`. Empty if the node is not requesting votes. */
@@ -113,8 +115,10 @@ export function formatUiClaim(claim: UiClaim): string {
       return `${claim.node} believes in ${claim.is ?? 'nobody'}`;
     case 'papers':
       return `the papers hold ${claim.are.join(' and ') || 'nothing'}`;
-    case 'look':
-      return `the lane of ${claim.node} is drawn as ${claim.among.join(' or ')}`;
+    case 'lane':
+      return `the lane of ${claim.node} is drawn as ${claim.is}`;
+    case 'arrow':
+      return `message ${claim.sent} goes from ${formatList(claim.from)} to ${formatList(claim.to)}`;
     case 'instant':
       return `it is ${claim.ms} ms`;
     case 'events':
@@ -127,8 +131,6 @@ export function formatUiClaim(claim: UiClaim): string {
       return `${claim.count} “${claim.word}” fly from ${claim.from} to ${claim.to}`;
     case 'count':
       return `${claim.of} messages are under way`;
-    case 'sent':
-      return `${claim.least} to ${claim.most} messages of ${claim.node} are under way`;
     case 'number':
       return `${claim.node} bears the number ${claim.is || 'of nothing'}`;
     case 'votes':

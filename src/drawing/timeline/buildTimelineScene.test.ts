@@ -1,6 +1,6 @@
 /**
  * Tests that the timeline matches the trace and shows nothing beyond the simulated time. Also
- * covers label overlaps, markers, highlighting and hit testing.
+ * covers label overlaps and markers.
  *
  * @module-tag full
  */
@@ -9,13 +9,6 @@ import type { Scenario } from '../../scenario/types';
 import type { Session } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
 import { MessageHistogram } from './messageHistogram';
-import { CausalCone } from './causalCone';
-import {
-  hitTestTimeline,
-  MOUSE_HIT_TOLERANCE,
-  findNearestEventOnLane,
-  findAdjacentEventOnLane,
-} from './timelineHitTest';
 import { TimelineMessageIndex } from './messageIndex';
 import { TimelineMessageClassifier } from './messageClassifier';
 import type { TimelineSources } from './buildTimelineScene';
@@ -31,35 +24,23 @@ import { isEventSymbolAlwaysShown } from '../../narration/key-events/keyEvent';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
-function createSources(run: Session, event: number | null = null): TimelineSources {
-  const index = new TimelineMessageIndex(run, run.revision);
-  index.extend(Infinity);
+function createSources(run: Session): TimelineSources {
+  const index = new TimelineMessageIndex(run);
+  index.extend();
   const kinds = new TimelineMessageClassifier(run);
   for (let sent = 0; sent < Math.min(2000, index.sends); sent++) kinds.resolve(sent);
   const spans = new NodeStatusHistory(run);
   spans.extend();
-  const cone = event === null ? null : new CausalCone(index, event);
-  return { run, index, kinds, spans, bins: new MessageHistogram(index), cone };
+  return { run, index, kinds, spans, bins: new MessageHistogram(index) };
 }
 
-function createView(
-  fromUs: number,
-  spanUs: number,
-  more: Partial<TimelineViewOptions> = {},
-): TimelineViewOptions {
+function createView(fromUs: number, spanUs: number): TimelineViewOptions {
   return {
     window: { fromUs, spanUs },
     width: 1200,
     height: 400,
-    message: null,
-    cursor: null,
-    selectedNode: null,
-    hiddenKey: '',
     axis: (us) => `${us / 1000} ms`,
     attempt: (attempt) => `term ${attempt}`,
-    initials: false,
-    loop: { fromUs: null, toUs: null },
-    ...more,
   };
 }
 
@@ -146,18 +127,6 @@ describe('message lines', () => {
     for (const { x } of scene.dots) expect(x).toBeLessThan(edge);
   });
 
-  it('are not drawn for hidden message kinds', async () => {
-    const run = await createTestSession({ seed: '5' });
-    run.seekUs(600_000);
-    const sources = createSources(run);
-    const key = sources.kinds.all.find(({ type }) => type === 'AppendEntries')?.key ?? '';
-    const before = buildTimelineScene(sources, createView(0, 600_000)).lines;
-    sources.kinds.hide(new Set([key]));
-    const after = buildTimelineScene(sources, createView(0, 600_000, { hiddenKey: key })).lines;
-    expect(after.length).toBeLessThan(before.length);
-    expect(after).toEqual(before.filter(({ kind }) => kind?.key !== key));
-  });
-
   it('become histograms when there are too many, while key event markers remain', async () => {
     const busy: Partial<Scenario> = {
       nodes: 9,
@@ -213,80 +182,5 @@ describe('timeline labels', () => {
       });
     }
     expect(seen).toBeGreaterThan(75);
-  });
-});
-
-describe('highlighting', () => {
-  it('highlights the causal cone and dims everything else', async () => {
-    const run = await createRunWithEveryFate();
-    const plain = createSources(run);
-    const event = run.trace.countAt(1_250_000);
-    const sources = createSources(run, event);
-    const fullCone = new CausalCone(plain.index, event);
-    fullCone.extendTo(0, run.trace.length);
-    const scene = buildTimelineScene(sources, createView(1_000_000, 500_000));
-    expect(scene.dims).toBe(true);
-    const lights = new Set(scene.lines.map(({ light }) => light));
-    expect([...lights].sort((a, b) => a - b)).toEqual([0, 2]);
-    for (const { sent, light } of scene.lines) {
-      expect(light).toBe(fullCone.getMessageRelation(sent) === 'none' ? 0 : 2);
-    }
-    for (const dot of scene.dots) expect(dot.light).toBe(fullCone.of(dot.event) === 'none' ? 0 : 2);
-  });
-});
-
-describe('hit testing and navigation', () => {
-  it('finds every event dot, and message lines between the lanes', async () => {
-    const run = await createRunWithEveryFate();
-    const sources = createSources(run);
-    const scene = buildTimelineScene(sources, createView(940_000, 80_000));
-    expect(scene.dots.length).toBeGreaterThan(4);
-    for (const { x, y } of scene.dots) {
-      const hit = hitTestTimeline(scene, sources, x, y, MOUSE_HIT_TOLERANCE);
-      expect(hit?.on).toBe('event');
-      if (hit?.on !== 'event') continue;
-      expect(timeToTimelineX(scene.plot, run.trace.timeUs(hit.event))).toBeCloseTo(x, 3);
-    }
-    let found = 0;
-    for (const { sent, x1, y1, x2, y2 } of scene.lines) {
-      const hit = hitTestTimeline(
-        scene,
-        sources,
-        (x1 + x2) / 2,
-        (y1 + y2) / 2,
-        MOUSE_HIT_TOLERANCE,
-      );
-      if (hit?.on === 'message' && hit.sent === sent) found++;
-    }
-    expect(found).toBeGreaterThan(5);
-    expect(hitTestTimeline(scene, sources, 2, 200, MOUSE_HIT_TOLERANCE)).toBeNull();
-    const [mark] = scene.marks;
-    const onMark = hitTestTimeline(scene, sources, mark?.signX ?? 0, 12, MOUSE_HIT_TOLERANCE);
-    expect(onMark).toMatchObject({ on: 'mark', event: mark?.event });
-  });
-
-  it("finds adjacent and nearest events only on the given node's lane", async () => {
-    const run = await createRunWithEveryFate();
-    const sources = createSources(run);
-    const { trace } = run;
-    for (let lane = 0; lane < 5; lane++) {
-      const forward: number[] = [];
-      let at: number | null = -1;
-      while ((at = findAdjacentEventOnLane(sources, at, lane, 1)) !== null) forward.push(at);
-      const backward: number[] = [];
-      at = trace.length;
-      while ((at = findAdjacentEventOnLane(sources, at, lane, -1)) !== null) backward.unshift(at);
-      expect(forward).toEqual(backward);
-      expect(forward.length).toBeGreaterThan(50);
-      for (const event of forward) {
-        const own = trace.actorOf(event) === lane;
-        expect(own || sources.index.targetsOf(event).includes(lane)).toBe(true);
-      }
-      const near = findNearestEventOnLane(sources, 1_000_000, lane);
-      const minDistance = Math.min(
-        ...forward.map((one) => Math.abs(trace.timeUs(one) - 1_000_000)),
-      );
-      expect(Math.abs(trace.timeUs(near ?? -1) - 1_000_000)).toBe(minDistance);
-    }
   });
 });

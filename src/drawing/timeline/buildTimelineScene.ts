@@ -12,7 +12,6 @@ import {
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import type { MessageHistogram } from './messageHistogram';
 import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
-import type { CausalCone, CausalRelation } from './causalCone';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageIndex } from './messageIndex';
 import type { TimelineMessageClassifier } from './messageClassifier';
@@ -25,9 +24,7 @@ import type {
   TimelineEventDotKind,
   TimelineScene,
   TimelineViewOptions,
-  TimelineEmphasisLevel,
   TimelineMessageLine,
-  PlaybackLoopMark,
   TimelinePlotArea,
   NodeStatusSpanMark,
 } from './types';
@@ -42,9 +39,9 @@ import { getCutLinksChanges } from '../messages/messageProgress';
 export const MAX_TIMELINE_MESSAGE_LINES = 4000;
 /**
  * If the visible time range has more messages than this, the timeline switches to histograms
- * without counting how many the filter hides.
+ * without visiting them.
  */
-const MAX_MESSAGES_TO_FILTER = 40_000;
+const MAX_MESSAGES_TO_VISIT = 40_000;
 const MAX_EVENT_DOTS = 6000;
 const MIN_SPAN_PX = 3;
 const MIN_MARKER_GAP_PX = 10;
@@ -67,10 +64,9 @@ export interface TimelineSources {
   readonly kinds: TimelineMessageClassifier;
   readonly spans: NodeStatusHistory;
   readonly bins: MessageHistogram;
-  readonly cone: CausalCone | null;
 }
 
-export function computeTimelinePlotArea(
+function computeTimelinePlotArea(
   { width, height, window }: TimelineViewOptions,
   lanes: number,
 ): TimelinePlotArea {
@@ -85,10 +81,6 @@ export function timeToTimelineX({ left, right, window }: TimelinePlotArea, us: n
   return left + ((us - window.fromUs) / window.spanUs) * (right - left);
 }
 
-export function timelineXToTime({ left, right, window }: TimelinePlotArea, x: number): number {
-  return window.fromUs + ((x - left) / (right - left)) * window.spanUs;
-}
-
 export function timelineLaneToY({ top, rowPx }: TimelinePlotArea, lane: number): number {
   return top + (lane + 0.5) * rowPx;
 }
@@ -97,21 +89,15 @@ export function buildTimelineScene(
   sources: TimelineSources,
   view: TimelineViewOptions,
 ): TimelineScene {
-  const { run, kinds, cone } = sources;
+  const { run, kinds } = sources;
   const { ids } = run.world;
   const plot = computeTimelinePlotArea(view, ids.length);
-  const { fromUs, spanUs } = view.window;
-  const toUs = fromUs + spanUs;
-  if (cone !== null) {
-    const slack = plot.window.spanUs * 0.02;
-    cone.extendTo(run.trace.countAt(fromUs - slack), run.trace.countAt(toUs + slack));
-  }
   const shown = getVisibleMessages(sources, plot);
   const isDense = shown === null;
-  const lines = isDense ? [] : buildLines(sources, plot, shown, view);
+  const lines = isDense ? [] : buildLines(sources, plot, shown);
   const spans = buildStatusSpans(sources, plot);
   const dots = isDense ? [] : buildEventDots(sources, plot);
-  const { words: messageLabels, room } = placeTimelineMessageLabels(lines, plot, view, (sent) =>
+  const { words: messageLabels, room } = placeTimelineMessageLabels(lines, plot, (sent) =>
     kinds.label(sent),
   );
   const words = [
@@ -124,7 +110,7 @@ export function buildTimelineScene(
   return {
     plot,
     lines,
-    bands: isDense ? buildHistograms(sources, plot, view) : [],
+    bands: isDense ? buildHistograms(sources, plot) : [],
     dots,
     spans,
     marks: buildKeyEventMarks(sources, plot),
@@ -132,47 +118,33 @@ export function buildTimelineScene(
     names: placeTimelineNodeNames(sources.spans, run, rows, plot, view),
     ticks: buildAxisTicks(plot, view),
     playheadX: timeToTimelineX(plot, run.playhead.us),
-    loop: buildLoopMarks(plot, view),
-    dims: cone !== null,
-    cursor: getCursorPosition(run, plot, view),
     unknown,
   };
 }
 
 /** Returns the messages to draw as lines, in send order, or null if there are too many. */
 function getVisibleMessages(
-  { index, kinds }: TimelineSources,
+  { index }: TimelineSources,
   plot: TimelinePlotArea,
 ): readonly number[] | null {
   const { fromUs, spanUs } = plot.window;
   const count = index.countSendsUntil(fromUs + spanUs) - index.countSendsUntil(fromUs - 1);
-  if (count > MAX_MESSAGES_TO_FILTER) return null;
+  if (count > MAX_MESSAGES_TO_VISIT) return null;
   const found: number[] = [];
   index.forEachInFlight(fromUs, fromUs + spanUs, (sent) => {
     if (found.length > MAX_TIMELINE_MESSAGE_LINES || index.from[sent] === index.to[sent]) return;
-    if (kinds.isVisible(sent, index.types[index.type[sent] as number] as string)) found.push(sent);
+    found.push(sent);
   });
   return found.length > MAX_TIMELINE_MESSAGE_LINES ? null : found;
-}
-
-function light(cone: CausalCone | null, lit: CausalRelation): TimelineEmphasisLevel {
-  if (cone === null) return 1;
-  return lit === 'none' ? 0 : 2;
 }
 
 function buildLines(
   sources: TimelineSources,
   plot: TimelinePlotArea,
   shown: readonly number[],
-  { message }: TimelineViewOptions,
 ): readonly TimelineMessageLine[] {
-  const { cone, run } = sources;
-  const changes = getCutLinksChanges(run, run.frontier.event);
-  return shown.map((sent) => ({
-    ...buildTimelineMessageLine(sources, plot, sent, changes),
-    light: light(cone, cone?.getMessageRelation(sent) ?? 'none'),
-    picked: sent === message,
-  }));
+  const changes = getCutLinksChanges(sources.run, sources.run.frontier.event);
+  return shown.map((sent) => buildTimelineMessageLine(sources, plot, sent, changes));
 }
 
 const DOT_KIND_BY_EVENT: { readonly [kind: string]: TimelineEventDotKind } = {
@@ -180,13 +152,12 @@ const DOT_KIND_BY_EVENT: { readonly [kind: string]: TimelineEventDotKind } = {
   written: 'written',
   start: 'start',
   restart: 'start',
-  deliver: 'handled',
   request: 'asked',
   act: 'asked',
 };
 
 function buildEventDots(
-  { run, cone, index, kinds }: TimelineSources,
+  { run, index }: TimelineSources,
   plot: TimelinePlotArea,
 ): readonly TimelineEventDot[] {
   const { trace } = run;
@@ -197,14 +168,8 @@ function buildEventDots(
   for (let event = first; event < last; event++) {
     const kind = DOT_KIND_BY_EVENT[trace.kind(event)];
     if (kind === undefined) continue;
-    if (kind === 'handled') {
-      const sent = trace.messageOf(event);
-      const type = sent < 0 ? '' : (index.types[index.type[sent] as number] as string);
-      if (sent >= 0 && !kinds.isVisible(sent, type)) continue;
-    }
     const y = timelineLaneToY(plot, trace.actorOf(event));
-    const lit = light(cone, cone?.of(event) ?? 'none');
-    dots.push({ event, x: timeToTimelineX(plot, trace.timeUs(event)), y, kind, light: lit });
+    dots.push({ event, x: timeToTimelineX(plot, trace.timeUs(event)), y, kind });
   }
   return dots;
 }
@@ -238,7 +203,7 @@ function buildStatusSpans(
  * skipped if they are too close to the previous marker.
  */
 function buildKeyEventMarks(
-  { run, cone, index }: TimelineSources,
+  { run, index }: TimelineSources,
   plot: TimelinePlotArea,
 ): readonly TimelineKeyEventMark[] {
   const found: TimelineKeyEventMark[] = [];
@@ -256,27 +221,22 @@ function buildKeyEventMarks(
       .map((id) => index.lane(id))
       .filter((lane) => lane >= 0)
       .map((lane) => timelineLaneToY(plot, lane));
-    const lit = event < run.trace.length ? (cone?.of(event) ?? 'none') : 'none';
     const { symbol } = KEY_EVENT_KINDS[kind];
     const look = EVENT_SYMBOL_STYLES[symbol];
-    found.push({ event, until, x, signX, sign: symbol, look, ys, light: light(cone, lit) });
+    found.push({ event, until, x, signX, sign: symbol, look, ys });
   }
   return found;
 }
 
 function buildHistograms(
-  { run, index, kinds, bins }: TimelineSources,
+  { run, bins }: TimelineSources,
   plot: TimelinePlotArea,
-  view: TimelineViewOptions,
 ): NodeTrafficHistogram[] {
   const { fromUs, spanUs } = plot.window;
   const lanes = run.world.ids.length;
   const minBinPx = lanes > 15 ? 4 : 2;
   const level = getHistogramBinLevel(spanUs, plot.right - plot.left, minBinPx);
-  bins.setFilterKey(view.hiddenKey);
-  const shows = (sent: number): boolean =>
-    kinds.isVisible(sent, index.types[index.type[sent] as number] as string);
-  const tiles = bins.getTiles(level, fromUs, fromUs + spanUs, shows);
+  const tiles = bins.getTiles(level, fromUs, fromUs + spanUs);
   const [first] = tiles;
   if (first === undefined) return [];
   const counts = tiles.length * HISTOGRAM_BINS_PER_TILE;
@@ -317,29 +277,4 @@ function buildAxisTicks(plot: TimelinePlotArea, view: TimelineViewOptions): Time
     freeFrom = x + half + 8;
     return [{ x, text }];
   });
-}
-
-/** Returns the ends of the playback loop that lie within the window. */
-function buildLoopMarks(
-  plot: TimelinePlotArea,
-  { loop }: TimelineViewOptions,
-): readonly PlaybackLoopMark[] {
-  const { fromUs, spanUs } = plot.window;
-  const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly PlaybackLoopMark[] =>
-    us === null || us < fromUs || us > fromUs + spanUs
-      ? []
-      : [{ name, x: timeToTimelineX(plot, us), inward }];
-  return [...mark('A', loop.fromUs, 1), ...mark('B', loop.toUs, -1)];
-}
-
-function getCursorPosition(
-  run: RunView,
-  plot: TimelinePlotArea,
-  { cursor }: TimelineViewOptions,
-): { readonly x: number; readonly y: number } | null {
-  if (cursor === null || cursor.event >= run.trace.length) return null;
-  return {
-    x: timeToTimelineX(plot, run.trace.timeUs(cursor.event)),
-    y: timelineLaneToY(plot, cursor.lane),
-  };
 }

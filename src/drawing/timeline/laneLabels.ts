@@ -27,7 +27,7 @@ const ATTEMPT_LABEL_STEP_PX = 28;
 const ATTEMPT_LABEL_STEPS = 12;
 
 /**
- * Places node names on the left. If they do not all fit, the selected node and the leaders take
+ * Places node names on the left. If they do not all fit, the leaders take
  * priority.
  */
 export function placeTimelineNodeNames(
@@ -39,7 +39,6 @@ export function placeTimelineNodeNames(
 ): readonly TimelineLabel[] {
   const { us } = run.playhead;
   const getPriority = (id: string): number => {
-    if (id === view.selectedNode) return 3;
     const { look } = spans.at(id, us);
     return look === 'leads' ? 2 : look === 'plain' ? 0 : 1;
   };

@@ -1,15 +1,15 @@
 /**
  * Classifies messages for the timeline, for example as granted or rejected votes. The trace stores
- * only message types, so payloads are inspected while in flight or recovered by replaying the run.
+ * only message types, so payloads are recovered by replaying the run.
  */
 import type { AnyMessage, MessageStyle } from '../../engine/protocol';
-import type { InFlightMessage, RunView } from '../../session/types';
+import type { RunView } from '../../session/types';
 import { getMessageAppearance, getSentMessageAppearance } from '../messages/messageAppearance';
 import { formatMessageLabel } from '../../narration/formatMessageName';
 
 /** A kind of message as the user sees it, such as a granted or a rejected vote. */
 export interface TimelineMessageKind {
-  /** A unique key for this kind of message, used in lists and in the message filter. */
+  /** A unique key for this kind of message. */
   readonly key: string;
   readonly type: string;
   readonly face: MessageStyle;
@@ -21,14 +21,8 @@ export class TimelineMessageClassifier {
    * All message kinds seen so far, in order. A kind's ID is its index plus 1, because ID 0 means
    * unclassified.
    */
-  readonly all: TimelineMessageKind[] = [];
-  /** Number of messages classified so far. */
-  known = 0;
+  private readonly all: TimelineMessageKind[] = [];
   private kinds = new Uint8Array(1024);
-  private hidden: ReadonlySet<string> = new Set();
-  private readonly hiddenTypes = new Set<string>();
-  /** The expected arrival time of each in-flight message, by send index. */
-  private readonly arrives = new Map<number, number>();
 
   constructor(private readonly run: RunView) {}
 
@@ -39,23 +33,6 @@ export class TimelineMessageClassifier {
 
   kind(sent: number): TimelineMessageKind | null {
     return this.all[this.getKindId(sent) - 1] ?? null;
-  }
-
-  /**
-   * Returns a message's expected arrival time. The time recorded while it was in flight is
-   * preferred, so that the timeline matches the cluster view.
-   */
-  arrivesUs(sent: number): number {
-    return this.arrives.get(sent) ?? this.run.trace.sent(sent).dueUs;
-  }
-
-  /** Classifies the messages currently in flight, whose payloads are available without a replay. */
-  recordInFlight(flights: readonly InFlightMessage[]): void {
-    for (const { sent, message, arrivesUs } of flights) {
-      if (this.getKindId(sent) === 0) this.classify(sent, message);
-      this.arrives.set(sent, arrivesUs);
-    }
-    if (this.arrives.size > 4000) this.arrives.clear();
   }
 
   /**
@@ -86,23 +63,5 @@ export class TimelineMessageClassifier {
       this.kinds = wider;
     }
     this.kinds[sent] = number;
-    this.known += 1;
-  }
-
-  /** Sets the hidden message kinds, by key. */
-  hide(keys: ReadonlySet<string>): void {
-    this.hidden = keys;
-    this.hiddenTypes.clear();
-    for (const { key, type } of this.all) if (keys.has(key)) this.hiddenTypes.add(type);
-  }
-
-  /**
-   * True if the user's filter shows this message. An unclassified message is hidden if it might be
-   * of a hidden kind.
-   */
-  isVisible(sent: number, type: string): boolean {
-    if (this.hidden.size === 0) return true;
-    const kind = this.kind(sent);
-    return kind === null ? !this.hiddenTypes.has(type) : !this.hidden.has(kind.key);
   }
 }

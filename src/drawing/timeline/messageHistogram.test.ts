@@ -1,5 +1,5 @@
 /**
- * Tests that the histogram counts sent messages correctly at every bin width, with filters, and as
+ * Tests that the histogram counts sent messages correctly at every bin width, and as
  * the run grows.
  */
 import { describe, expect, it } from 'vitest';
@@ -15,49 +15,37 @@ describe('MessageHistogram', () => {
   it('matches a naive count, including after the run grows', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(700_000);
-    const index = new TimelineMessageIndex(session, session.revision);
-    index.extend(Infinity);
+    const index = new TimelineMessageIndex(session);
+    index.extend();
     const histogram = new MessageHistogram(index);
-    const all = (): boolean => true;
-    const odd = (sent: number): boolean => sent % 2 === 1;
     let counted = 0;
     for (const untilUs of [700_000, 1_900_000, 4_000_000]) {
       session.seekUs(untilUs);
-      index.extend(Infinity);
-      for (const [key, isVisible] of [
-        ['all', all],
-        ['odd', odd],
-      ] as const) {
-        histogram.setFilterKey(key);
-        for (const level of [8, 11, 14]) {
-          const tiles = histogram.getTiles(level, 300_000, untilUs, isVisible);
-          const first = tiles[0]?.fromUs ?? 0;
-          const binUs = 1 << level;
-          const expected = new Map<string, number>();
-          for (let sent = 0; sent < session.trace.sends; sent++) {
-            const { sentUs } = session.trace.sent(sent);
-            if (!isVisible(sent) || sentUs < first) continue;
-            const bin = Math.floor((sentUs - first) / binUs);
-            if (bin >= tiles.length * HISTOGRAM_BINS_PER_TILE) continue;
-            const place = `${index.from[sent]} ${bin}`;
-            expected.set(place, (expected.get(place) ?? 0) + 1);
-          }
-          tiles.forEach((tile, at) => {
-            expect(tile.binUs).toBe(binUs);
-            tile.counts.forEach((count, place) => {
-              const lane = Math.floor(place / HISTOGRAM_BINS_PER_TILE);
-              const bin = at * HISTOGRAM_BINS_PER_TILE + (place % HISTOGRAM_BINS_PER_TILE);
-              if (count !== (expected.get(`${lane} ${bin}`) ?? 0)) {
-                expect([lane, bin, count]).toEqual([
-                  lane,
-                  bin,
-                  expected.get(`${lane} ${bin}`) ?? 0,
-                ]);
-              }
-              counted += count;
-            });
-          });
+      index.extend();
+      for (const level of [8, 11, 14]) {
+        const tiles = histogram.getTiles(level, 300_000, untilUs);
+        const first = tiles[0]?.fromUs ?? 0;
+        const binUs = 1 << level;
+        const expected = new Map<string, number>();
+        for (let sent = 0; sent < session.trace.sends; sent++) {
+          const { sentUs } = session.trace.sent(sent);
+          if (sentUs < first) continue;
+          const bin = Math.floor((sentUs - first) / binUs);
+          if (bin >= tiles.length * HISTOGRAM_BINS_PER_TILE) continue;
+          const place = `${index.from[sent]} ${bin}`;
+          expected.set(place, (expected.get(place) ?? 0) + 1);
         }
+        tiles.forEach((tile, at) => {
+          expect(tile.binUs).toBe(binUs);
+          tile.counts.forEach((count, place) => {
+            const lane = Math.floor(place / HISTOGRAM_BINS_PER_TILE);
+            const bin = at * HISTOGRAM_BINS_PER_TILE + (place % HISTOGRAM_BINS_PER_TILE);
+            if (count !== (expected.get(`${lane} ${bin}`) ?? 0)) {
+              expect([lane, bin, count]).toEqual([lane, bin, expected.get(`${lane} ${bin}`) ?? 0]);
+            }
+            counted += count;
+          });
+        });
       }
     }
     expect(counted).toBeGreaterThan(1000);

@@ -1,7 +1,7 @@
 /**
  * Counts the messages that each node sent per time bin, for zoom levels at which individual lines
  * would be unreadable. Bin widths are powers of two in microseconds. Bins are cached in tiles of
- * 256, so panning or extending the run never counts a message twice.
+ * 256, so extending the run never counts a message twice.
  */
 import type { Micros } from '../../engine/protocol';
 import type { TimelineMessageIndex } from './messageIndex';
@@ -32,35 +32,23 @@ export function getHistogramBinLevel(spanUs: Micros, widthPx: number, minBinPx: 
 
 export class MessageHistogram {
   private readonly tiles = new Map<string, HistogramTile>();
-  private key = '';
 
   constructor(private readonly index: TimelineMessageIndex) {}
-
-  /** Clears the cached counts if the message filter has changed. */
-  setFilterKey(key: string): void {
-    if (key !== this.key) this.tiles.clear();
-    this.key = key;
-  }
 
   /**
    * Returns the cached blocks of histogram bins that cover [fromUs, toUs], updated with all
    * messages indexed so far.
    */
-  getTiles(
-    level: number,
-    fromUs: Micros,
-    toUs: Micros,
-    isVisible: (sent: number) => boolean,
-  ): readonly HistogramTile[] {
+  getTiles(level: number, fromUs: Micros, toUs: Micros): readonly HistogramTile[] {
     const spanUs = (1 << level) * HISTOGRAM_BINS_PER_TILE;
     const found: HistogramTile[] = [];
     for (let at = Math.max(0, Math.floor(fromUs / spanUs)); at * spanUs <= toUs; at++) {
-      found.push(this.tile(level, at, isVisible));
+      found.push(this.tile(level, at));
     }
     return found;
   }
 
-  private tile(level: number, at: number, isVisible: (sent: number) => boolean): HistogramTile {
+  private tile(level: number, at: number): HistogramTile {
     const { index, tiles } = this;
     const name = `${level} ${at}`;
     const binUs = 1 << level;
@@ -76,7 +64,6 @@ export class MessageHistogram {
     for (; tile.next < index.sends; tile.next++) {
       const sentUs = index.sentUs[tile.next] as number;
       if (sentUs >= endUs) break;
-      if (!isVisible(tile.next)) continue;
       const bin = Math.floor((sentUs - fromUs) / binUs);
       const place = (index.from[tile.next] as number) * HISTOGRAM_BINS_PER_TILE + bin;
       tile.counts[place] = (tile.counts[place] as number) + 1;

@@ -1,5 +1,5 @@
 /**
- * Tests that the message index agrees with the trace however it is built, and finds every message
+ * Tests that the message index agrees with the trace, and finds every message
  * in flight.
  */
 import { describe, expect, it } from 'vitest';
@@ -24,26 +24,21 @@ async function createEventfulSession() {
 }
 
 describe('TimelineMessageIndex', () => {
-  it('agrees with the trace on every message, even when built incrementally', async () => {
+  it('agrees with the trace on every message', async () => {
     const session = await createEventfulSession();
-    const builtAtOnce = new TimelineMessageIndex(session, session.revision);
-    expect(builtAtOnce.extend(Infinity)).toBe(true);
-    const builtIncrementally = new TimelineMessageIndex(session, session.revision);
-    while (!builtIncrementally.extend(37));
+    const index = new TimelineMessageIndex(session);
+    index.extend();
     const { trace } = session;
     expect(trace.sends).toBeGreaterThan(500);
     const fates = new Set<string>();
-    for (const index of [builtAtOnce, builtIncrementally]) {
-      expect(index.sends).toBe(trace.sends);
-      for (let sent = 0; sent < trace.sends; sent++) {
-        const { from, to, sentBy, sentUs, endedBy, fate, type } = trace.sent(sent);
-        fates.add(fate);
-        expect([index.from[sent], index.to[sent]]).toEqual([index.lane(from), index.lane(to)]);
-        expect([index.sentBy[sent], index.sentUs[sent]]).toEqual([sentBy, sentUs]);
-        expect(index.end[sent]).toBe(endedBy);
-        expect(index.fate(sent)).toBe(fate);
-        expect(index.types[index.type[sent] ?? -1]).toBe(type);
-      }
+    expect(index.sends).toBe(trace.sends);
+    for (let sent = 0; sent < trace.sends; sent++) {
+      const { from, to, sentUs, endedBy, fate } = trace.sent(sent);
+      fates.add(fate);
+      expect([index.from[sent], index.to[sent]]).toEqual([index.lane(from), index.lane(to)]);
+      expect(index.sentUs[sent]).toBe(sentUs);
+      expect(index.end[sent]).toBe(endedBy);
+      expect(index.fate(sent)).toBe(fate);
     }
     for (const fate of ['delivered', 'lost', 'cut', 'crashed', 'blocked', 'flying']) {
       expect(fates, `the run shows ${fate}`).toContain(fate);
@@ -53,8 +48,8 @@ describe('TimelineMessageIndex', () => {
   it('finds exactly the messages in flight during a window', async () => {
     const session = await createEventfulSession();
     const { trace } = session;
-    const index = new TimelineMessageIndex(session, session.revision);
-    index.extend(Infinity);
+    const index = new TimelineMessageIndex(session);
+    index.extend();
     for (let from = 0; from < 5_000 * MS; from += 173 * MS) {
       for (const span of [1 * MS, 60 * MS, 900 * MS]) {
         const found: number[] = [];
@@ -67,14 +62,5 @@ describe('TimelineMessageIndex', () => {
         expect(found).toEqual(expected);
       }
     }
-  });
-
-  it('returns the nodes that a command affected', async () => {
-    const session = await createEventfulSession();
-    const index = new TimelineMessageIndex(session, session.revision);
-    index.extend(Infinity);
-    const crash = session.commands.find(({ command }) => command.do === 'crash')?.outcome;
-    expect(index.targetsOf(crash?.event ?? -1)).toEqual(crash?.targets.map((id) => index.lane(id)));
-    expect(index.targetsOf(0)).toEqual([]);
   });
 });

@@ -1,6 +1,5 @@
 /**
- * Indexes a run's messages for the timeline by sender, receiver, outcome and time in flight. The
- * index is built incrementally, so no frame processes a whole run. It must be rebuilt when the run
+ * Indexes a run's messages for the timeline by sender, receiver, outcome and time in flight. It must be rebuilt when the run
  * is forked.
  */
 import type { MessageDeliveryStatus, Micros } from '../../engine/protocol';
@@ -19,9 +18,6 @@ interface Checkpoint {
   readonly open: Int32Array;
 }
 
-/** A shared empty list of affected nodes, used for events that are not commands. */
-const NO_TARGETS: readonly number[] = [];
-
 export class TimelineMessageIndex {
   /** Number of events indexed so far. All other fields cover only these events. */
   events = 0;
@@ -30,43 +26,22 @@ export class TimelineMessageIndex {
   /** The timeline row of each message's sender. */
   from = new Uint8Array(1024);
   to = new Uint8Array(1024);
-  /** Each message's type, as an index into `types`. */
-  type = new Uint8Array(1024);
   sentUs = new Float64Array(1024);
-  sentBy = new Int32Array(1024);
   /** For each message, the index of the event that ended its flight, or -1 if it has not ended. */
   end = new Int32Array(1024);
   arrived = new Int32Array(1024);
-  /** Message type names, in order of first appearance. */
-  readonly types: string[] = [];
   private fates = new Uint8Array(1024);
   private readonly open = new Set<number>();
   private readonly checkpoints: Checkpoint[] = [];
-  private readonly targets = new Map<number, readonly number[]>();
   private readonly laneOf: ReadonlyMap<string, number>;
-  private facts = 0;
 
-  constructor(
-    readonly run: RunView,
-    readonly revision: number,
-  ) {
+  constructor(readonly run: RunView) {
     this.laneOf = new Map(run.world.ids.map((id, lane) => [id, lane]));
   }
 
-  /** Indexes up to `maxEvents` more events. Returns true once the whole trace is indexed. */
-  extend(maxEvents: number): boolean {
-    const { trace, facts } = this.run;
-    const goal = Math.min(trace.length, this.events + maxEvents);
-    for (; this.facts < facts.length; this.facts++) {
-      const fact = facts[this.facts];
-      if (fact?.fact !== 'command') continue;
-      this.targets.set(
-        fact.event,
-        fact.targets.map((id) => this.lane(id)).filter((lane) => lane >= 0),
-      );
-    }
-    while (this.events < goal) this.indexEvent(this.events);
-    return this.events === trace.length;
+  /** Indexes the events that the trace has gained. */
+  extend(): void {
+    while (this.events < this.run.trace.length) this.indexEvent(this.events);
   }
 
   private indexEvent(event: number): void {
@@ -96,13 +71,9 @@ export class TimelineMessageIndex {
   private indexSend(sent: ReturnType<RunView['trace']['sent']>): void {
     const at = this.sends++;
     if (at >= this.from.length) this.grow();
-    let type = this.types.indexOf(sent.type);
-    if (type < 0) type = this.types.push(sent.type) - 1;
     this.from[at] = this.lane(sent.from);
     this.to[at] = this.lane(sent.to);
-    this.type[at] = type;
     this.sentUs[at] = sent.sentUs;
-    this.sentBy[at] = sent.sentBy;
     this.end[at] = -1;
     this.arrived[at] = -1;
     this.fates[at] = 0;
@@ -117,9 +88,7 @@ export class TimelineMessageIndex {
     };
     this.from = doubleCapacity(this.from);
     this.to = doubleCapacity(this.to);
-    this.type = doubleCapacity(this.type);
     this.sentUs = doubleCapacity(this.sentUs);
-    this.sentBy = doubleCapacity(this.sentBy);
     this.end = doubleCapacity(this.end);
     this.arrived = doubleCapacity(this.arrived);
     this.fates = doubleCapacity(this.fates);
@@ -139,14 +108,6 @@ export class TimelineMessageIndex {
     return FATES[this.fates[sent] as number] as MessageDeliveryStatus;
   }
 
-  /**
-   * Returns the timeline rows of the nodes that a command affected. Returns an empty list if the
-   * event is not a command.
-   */
-  targetsOf(event: number): readonly number[] {
-    return this.targets.get(event) ?? NO_TARGETS;
-  }
-
   /** Returns the number of messages sent at or before `us`. */
   countSendsUntil(us: Micros): number {
     let low = 0;
@@ -154,21 +115,6 @@ export class TimelineMessageIndex {
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((this.sentUs[middle] as number) <= us) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  }
-
-  /**
-   * Returns the index of the first message that an event sent. The messages of one event have
-   * consecutive indexes.
-   */
-  firstSendOf(event: number): number {
-    let low = 0;
-    let high = this.sends;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.sentBy[middle] as number) < event) low = middle + 1;
       else high = middle;
     }
     return low;

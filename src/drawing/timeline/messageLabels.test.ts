@@ -7,12 +7,7 @@ import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageKind } from './messageClassifier';
 import { TIMELINE_LABEL_LINE_HEIGHT_PX, placeTimelineMessageLabels } from './messageLabels';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
-import type {
-  TimelineViewOptions,
-  TimelineMessageLine,
-  TimelinePlotArea,
-  TimelineLabel,
-} from './types';
+import type { TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
 
 const ROW = 40;
 const PLOT: TimelinePlotArea = {
@@ -25,13 +20,11 @@ const PLOT: TimelinePlotArea = {
   rowPx: ROW,
   window: { fromUs: 0, spanUs: 1_000_000 },
 };
-const VIEW = { initials: false } as unknown as TimelineViewOptions;
 
 const place = (lines: readonly TimelineMessageLine[]) =>
   placeTimelineMessageLabels(
     lines,
     PLOT,
-    VIEW,
     (sent) => lines.find((line) => line.sent === sent)?.kind?.type ?? '',
   );
 
@@ -63,8 +56,6 @@ function line(
     waitsX: x2,
     kind,
     end: 'delivered' as const,
-    light: 1 as const,
-    picked: false,
   };
 }
 
@@ -173,13 +164,8 @@ describe('timeline message labels', () => {
     expectNoOverlaps(words, lines);
   });
 
-  it('are omitted for routine messages unless selected', () => {
-    const lines = [
-      line(HEARTBEAT, 0, 100, 1, 160),
-      { ...line(HEARTBEAT, 0, 300, 1, 420), picked: true },
-    ];
-    const { words } = place(lines);
-    expect(words.map(({ text, strong }) => [text, strong])).toEqual([['heartbeat', true]]);
+  it('are omitted for routine messages', () => {
+    expect(place([line(HEARTBEAT, 0, 100, 1, 160)]).words).toEqual([]);
   });
 
   it('do not move when later messages are added', () => {

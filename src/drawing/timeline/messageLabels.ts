@@ -6,12 +6,7 @@
 import { estimateTextWidth } from '../fontMetrics';
 import type { BoxEdges } from './labelObstacleMap';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
-import type {
-  TimelineViewOptions,
-  TimelineMessageLine,
-  TimelinePlotArea,
-  TimelineLabel,
-} from './types';
+import type { TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
 
 export const TIMELINE_FONT_PX = 13;
 export const TIMELINE_LABEL_LINE_HEIGHT_PX = 17;
@@ -51,7 +46,6 @@ const MAX_GROUP_LABEL_LANES = 2;
 interface LabelRequest {
   readonly text: string;
   readonly lines: readonly TimelineMessageLine[];
-  readonly strong: boolean;
 }
 
 interface LabelCandidate {
@@ -68,22 +62,17 @@ interface LabelCandidate {
 export function placeTimelineMessageLabels(
   lines: readonly TimelineMessageLine[],
   plot: TimelinePlotArea,
-  view: TimelineViewOptions,
   labelOf: (sent: number) => string,
 ): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap } {
-  const significant = lines.filter(
-    ({ kind, light, picked }) => kind !== null && light > 0 && (picked || !kind.routine),
-  );
+  const significant = lines.filter(({ kind }) => kind !== null && !kind.routine);
   const createObstacles = (): LabelObstacleMap =>
     buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? significant : lines, plot);
   if (significant.length > MAX_LABELED_LINES) return { words: [], room: createObstacles() };
   // A line's shape and color show its type, but only a label can show the value that it carries.
   const labeled = plot.rowPx >= MIN_ROW_HEIGHT_PX ? significant : significant.filter(carriesValue);
-  const full = placeSingleAndGroupLabels(labeled, plot, view, labelOf, createObstacles);
-  if (view.initials || !full.failed.some((request) => request.lines.some(carriesValue)))
-    return full;
-  const abbreviated = { ...view, initials: true };
-  const short = placeSingleAndGroupLabels(labeled, plot, abbreviated, labelOf, createObstacles);
+  const full = placeSingleAndGroupLabels(labeled, plot, false, labelOf, createObstacles);
+  if (!full.failed.some((request) => request.lines.some(carriesValue))) return full;
+  const short = placeSingleAndGroupLabels(labeled, plot, true, labelOf, createObstacles);
   // Full names are worth a few omitted labels.
   return short.words.length > full.words.length * MIN_ABBREVIATION_GAIN ? short : full;
 }
@@ -95,11 +84,13 @@ function carriesValue({ kind }: TimelineMessageLine): boolean {
 function placeSingleAndGroupLabels(
   labeled: readonly TimelineMessageLine[],
   plot: TimelinePlotArea,
-  view: TimelineViewOptions,
+  usesInitials: boolean,
   labelOf: (sent: number) => string,
   createObstacles: () => LabelObstacleMap,
 ): ReturnType<typeof placeLabels> {
-  const singles = sortByPriority(labeled).map((line) => createLabelRequest([line], view, labelOf));
+  const singles = labeled
+    .toSorted((a, b) => a.sent - b.sent)
+    .map((line) => createLabelRequest([line], usesInitials, labelOf));
   const first = placeLabels(singles, plot, createObstacles(), false);
   if (first.failed.length === 0) return first;
   const groups = groupSimultaneousLines(
@@ -108,28 +99,18 @@ function placeSingleAndGroupLabels(
   );
   const grouped = new Set(groups.flat());
   const requests = [
-    ...groups.map((group) => createLabelRequest(group, view, labelOf)),
+    ...groups.map((group) => createLabelRequest(group, usesInitials, labelOf)),
     ...singles.filter(({ lines: [line] }) => line !== undefined && !grouped.has(line)),
   ];
   return placeLabels(requests, plot, createObstacles(), true);
 }
 
-/**
- * Sorts selected and highlighted lines first, then by send order, so that later messages never move
- * earlier labels.
- */
-function sortByPriority(lines: readonly TimelineMessageLine[]): readonly TimelineMessageLine[] {
-  const rank = ({ picked, light }: TimelineMessageLine): number =>
-    (picked ? 2 : 0) + (light === 2 ? 1 : 0);
-  return [...lines].sort((a, b) => rank(b) - rank(a) || a.sent - b.sent);
-}
-
 function createLabelRequest(
   lines: readonly TimelineMessageLine[],
-  view: TimelineViewOptions,
+  usesInitials: boolean,
   labelOf: (sent: number) => string,
 ): LabelRequest {
-  const { kind, picked, sent } = lines[0] as TimelineMessageLine;
+  const { kind, sent } = lines[0] as TimelineMessageLine;
   // Messages that share a label may carry different values. Their full label is used only if it is
   // the same for all of them.
   const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
@@ -137,9 +118,9 @@ function createLabelRequest(
     : (kind?.type ?? '');
   // Abbreviating the type keeps the value that the message carries: `E(24)`.
   const value = /^\S+?(\(.*?\))/.exec(name)?.[1] ?? '';
-  const word = view.initials && !picked ? `${kind?.face.initial ?? ''}${value}` : name;
+  const word = usesInitials ? `${kind?.face.initial ?? ''}${value}` : name;
   const text = lines.length === 1 ? word : `${lines.length} × ${word}`;
-  return { text, lines, strong: picked };
+  return { text, lines };
 }
 
 /** Builds the map of everything on the timeline that a label should avoid. */
@@ -148,8 +129,8 @@ function buildObstacleMap(
   plot: TimelinePlotArea,
 ): LabelObstacleMap {
   const room = new LabelObstacleMap();
-  for (const { sent, kind, light, x1, y1, kneeX, x2, y2 } of lines) {
-    const isSignificant = light > 0 && kind !== null && !kind.routine;
+  for (const { sent, kind, x1, y1, kneeX, x2, y2 } of lines) {
+    const isSignificant = kind !== null && !kind.routine;
     const weight = isSignificant ? 1 : ROUTINE_LINE_WEIGHT;
     room.addLine({ owner: sent, x1, y1, x2: kneeX, y2, weight });
     room.addBox(createCenteredBox(x2, y2, END_ICON_PX, END_ICON_PX));
@@ -205,7 +186,7 @@ function placeLabels(
       x,
       y,
       align: 'center',
-      strong: request.strong,
+      strong: false,
       muted: false,
       sinceX: Math.min(...request.lines.map(({ x1 }) => x1)),
       ...(tie !== null && { tie }),
@@ -336,7 +317,6 @@ function groupSimultaneousLines(
   lines: readonly TimelineMessageLine[],
   failed: ReadonlySet<TimelineMessageLine>,
 ): readonly (readonly TimelineMessageLine[])[] {
-  const free = lines.filter(({ picked }) => !picked);
   const groups: TimelineMessageLine[][] = [];
   const taken = new Set<TimelineMessageLine>();
   const settle = (group: TimelineMessageLine[]): void => {
@@ -344,11 +324,11 @@ function groupSimultaneousLines(
     groups.push(group);
     for (const line of group) taken.add(line);
   };
-  for (const group of by(free, ({ kind, light, x1, y1 }) => `${kind?.key} ${light} ${x1} ${y1}`)) {
+  for (const group of by(lines, ({ kind, x1, y1 }) => `${kind?.key} ${x1} ${y1}`)) {
     settle(group);
   }
-  const rest = free.filter((line) => !taken.has(line) && line.end === 'delivered');
-  for (const row of by(rest, ({ kind, light, y2 }) => `${kind?.key} ${light} ${y2}`)) {
+  const rest = lines.filter((line) => !taken.has(line) && line.end === 'delivered');
+  for (const row of by(rest, ({ kind, y2 }) => `${kind?.key} ${y2}`)) {
     let group: TimelineMessageLine[] = [];
     for (const line of row.sort((a, b) => a.x2 - b.x2 || a.sent - b.sent)) {
       const last = group.at(-1);

@@ -40,7 +40,7 @@ export function buildTimelineMessageLine(
   plot: TimelinePlotArea,
   sent: number,
   changes: readonly CutLinksChange[],
-): Omit<TimelineMessageLine, 'light' | 'picked'> {
+): TimelineMessageLine {
   const { index, kinds } = from;
   const { left, right, top, rowPx, window } = plot;
   const x = (us: number): number => left + ((us - window.fromUs) / window.spanUs) * (right - left);
@@ -65,7 +65,7 @@ function getLineEnding(
   sent: number,
   changes: readonly CutLinksChange[],
 ): LineEnding {
-  const { run, index, kinds } = from;
+  const { run, index } = from;
   const at = index.end[sent] as number;
   const arrivalEvent = index.arrived[sent] as number;
   const createEnding = (end: MessageLineEnd, share: number, us: number): LineEnding => ({
@@ -97,7 +97,7 @@ function getLineEnding(
       return getCutEnding(from, sent, us, changes);
     default: {
       const sentUs = index.sentUs[sent] as number;
-      const durationUs = Math.max(1, kinds.arrivesUs(sent) - sentUs);
+      const durationUs = Math.max(1, run.trace.sent(sent).dueUs - sentUs);
       return createEnding(
         'byHand',
         Math.min(UNDELIVERED_FRACTION, Math.max(0.1, (us - sentUs) / durationUs)),
@@ -142,10 +142,10 @@ function getCutEnding(
  * Returns where the line of an in-flight message ends, which is its position at the latest
  * simulated time. A cut link stops the line midway.
  */
-function getInFlightEnding({ run, index, kinds }: Sources, sent: number): LineEnding {
+function getInFlightEnding({ run, index }: Sources, sent: number): LineEnding {
   const sentUs = index.sentUs[sent] as number;
   const nowUs = run.frontier.us;
-  const durationUs = Math.max(1, kinds.arrivesUs(sent) - sentUs);
+  const durationUs = Math.max(1, run.trace.sent(sent).dueUs - sentUs);
   const { from, to } = run.trace.sent(sent);
   const isCut = !run.world.linked(from, to);
   const share = Math.min(

@@ -1,4 +1,4 @@
-/** The timeline's visible time window: presets, zooming, panning and following the playhead. */
+/** The time ranges that exports show by default: the election at the playhead. */
 import type { Micros } from '../../engine/protocol';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import { KEY_EVENT_KINDS } from '../../narration/key-events/keyEvent';
@@ -11,19 +11,12 @@ export interface TimeWindow {
   readonly spanUs: Micros;
 }
 
-export type TimeWindowPreset = 'flight' | 'election' | 'run';
-
 /** The shortest time range that the timeline can show: 10 ms. */
-export const MIN_TIME_WINDOW_SPAN_US = 10_000;
-export const MAX_TIME_WINDOW_SPAN_US = 3_600_000_000;
+const MIN_TIME_WINDOW_SPAN_US = 10_000;
+const MAX_TIME_WINDOW_SPAN_US = 3_600_000_000;
 
-/** The playhead's position during playback, as a fraction of the window's width. */
-export const PLAYHEAD_POSITION_IN_WINDOW = 0.75;
-/**
- * Time constant of the animation that moves the playhead back to its usual position in the
- * timeline.
- */
-const EASE_MS = 150;
+/** The playhead's position during an unfinished election, as a fraction of the window's width. */
+const PLAYHEAD_POSITION_IN_WINDOW = 0.75;
 const DELAYS_PER_FLIGHT_WINDOW = 40;
 /** Under textbook timing, elections take few delays and have no idle time. */
 const ROUNDS_PER_FLIGHT_WINDOW = 10;
@@ -36,7 +29,7 @@ const DELAYS_AFTER_ELECTION = 3;
  */
 const MAX_DELAYS_BEFORE_ELECTION = 30;
 
-export function clampTimeWindowSpan(spanUs: Micros): Micros {
+function clampTimeWindowSpan(spanUs: Micros): Micros {
   return Math.min(MAX_TIME_WINDOW_SPAN_US, Math.max(MIN_TIME_WINDOW_SPAN_US, spanUs));
 }
 
@@ -44,39 +37,8 @@ function createWindow(fromUs: Micros, spanUs: Micros): TimeWindow {
   return { fromUs: Math.max(0, fromUs), spanUs: clampTimeWindowSpan(spanUs) };
 }
 
-/**
- * Scales the span by `factor` (2 shows twice as much time), keeping `aroundUs` at the same
- * position.
- */
-export function zoomTimeWindow(
-  { fromUs, spanUs }: TimeWindow,
-  factor: number,
-  aroundUs: Micros,
-): TimeWindow {
-  const span = clampTimeWindowSpan(spanUs * factor);
-  const fraction = (aroundUs - fromUs) / spanUs;
-  return createWindow(aroundUs - fraction * span, span);
-}
-
-/** Shifts the window by a fraction of its span. A value of 1 moves it one full window later. */
-export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number): TimeWindow {
-  return createWindow(fromUs + fraction * spanUs, spanUs);
-}
-
 function getDelaysPerWindow(run: RunView): number {
   return hasRounds(run) ? ROUNDS_PER_FLIGHT_WINDOW : DELAYS_PER_FLIGHT_WINDOW;
-}
-
-/**
- * Returns the length of a time window in which individual messages are easy to follow.
- */
-export function getMessageLevelTimeSpanUs(run: RunView): Micros {
-  return clampTimeWindowSpan(getDelaysPerWindow(run) * run.delayUs.mean);
-}
-
-function getFlightWindow(run: RunView): TimeWindow {
-  const spanUs = getMessageLevelTimeSpanUs(run);
-  return createWindow(run.playhead.us - PLAYHEAD_POSITION_IN_WINDOW * spanUs, spanUs);
 }
 
 const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'partition', 'fault'];
@@ -137,7 +99,7 @@ export function getTimeWindowAroundElection(run: RunView): TimeWindow {
  * Returns a window that fits the election's messages. It includes the fault that caused the
  * election, unless detecting the fault took so long that the messages would be squeezed together.
  */
-function getElectionWindow(run: RunView): TimeWindow {
+export function getElectionWindow(run: RunView): TimeWindow {
   const { fromUs, startUs, endUs } = findElectionAtPlayhead(run);
   const delayUs = run.delayUs.mean;
   const lastUs = endUs ?? run.playhead.us;
@@ -155,59 +117,5 @@ function getElectionWindow(run: RunView): TimeWindow {
     run,
     isWaitShort ? fromUs : actionUs - leadUs,
     endUs === null ? null : endUs + DELAYS_AFTER_ELECTION * delayUs,
-  );
-}
-
-/**
- * Returns the time window for a zoom preset. `runSpanUs` is the length of the window that shows the
- * whole run.
- */
-export function getPresetTimeWindow(
-  preset: TimeWindowPreset,
-  run: RunView,
-  runSpanUs: Micros,
-): TimeWindow {
-  if (preset === 'flight') return getFlightWindow(run);
-  if (preset === 'election') return getElectionWindow(run);
-  return createWindow(0, runSpanUs);
-}
-
-/**
- * Eases the playhead's position in the window back to `PLAYHEAD_POSITION_IN_WINDOW` within a few
- * tenths of a second.
- */
-export function easePlayheadPositionInWindow(anchor: number, elapsedMs: number): number {
-  if (anchor <= PLAYHEAD_POSITION_IN_WINDOW) return PLAYHEAD_POSITION_IN_WINDOW;
-  return (
-    PLAYHEAD_POSITION_IN_WINDOW +
-    (anchor - PLAYHEAD_POSITION_IN_WINDOW) * Math.max(0, 1 - elapsedMs / EASE_MS)
-  );
-}
-
-/** Returns a window of the same span with time `us` at the fraction `anchor` of its width. */
-export function alignWindowToPlayhead(
-  { spanUs }: TimeWindow,
-  us: Micros,
-  anchor: number,
-): TimeWindow {
-  return createWindow(us - anchor * spanUs, spanUs);
-}
-
-/**
- * Returns a time's position as a fraction of the window. Times outside the window give values below
- * 0 or above 1.
- */
-export function getFractionOfTimeWindow({ fromUs, spanUs }: TimeWindow, us: Micros): number {
-  return (us - fromUs) / spanUs;
-}
-
-/** Moves the window to include `us`, or returns it unchanged if that time is already visible. */
-export function scrollTimeIntoView(window: TimeWindow, us: Micros): TimeWindow {
-  const fraction = getFractionOfTimeWindow(window, us);
-  if (fraction >= 0 && fraction <= 1) return window;
-  return alignWindowToPlayhead(
-    window,
-    us,
-    fraction < 0 ? 1 - PLAYHEAD_POSITION_IN_WINDOW : PLAYHEAD_POSITION_IN_WINDOW,
   );
 }

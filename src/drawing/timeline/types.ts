@@ -30,9 +30,6 @@ export const MESSAGE_LINE_ENDS = [
 ] as const;
 export type MessageLineEnd = (typeof MESSAGE_LINE_ENDS)[number];
 
-/** 0 is dimmed, 1 is normal and 2 is highlighted. */
-export type TimelineEmphasisLevel = 0 | 1 | 2;
-
 export interface TimelineMessageLine {
   readonly sent: number;
   readonly x1: number;
@@ -48,18 +45,15 @@ export interface TimelineMessageLine {
   readonly waitsX: number;
   readonly kind: TimelineMessageKind | null;
   readonly end: MessageLineEnd;
-  readonly light: TimelineEmphasisLevel;
-  readonly picked: boolean;
 }
 
-export type TimelineEventDotKind = 'timer' | 'written' | 'start' | 'handled' | 'asked';
+export type TimelineEventDotKind = 'timer' | 'written' | 'start' | 'asked';
 
 export interface TimelineEventDot {
   readonly event: number;
   readonly x: number;
   readonly y: number;
   readonly kind: TimelineEventDotKind;
-  readonly light: TimelineEmphasisLevel;
 }
 
 export interface NodeStatusSpanMark {
@@ -83,7 +77,6 @@ export interface TimelineKeyEventMark {
   readonly look: EventSymbolStyle;
   /** Y coordinates of the affected nodes. Empty for cluster-wide events. */
   readonly ys: readonly number[];
-  readonly light: TimelineEmphasisLevel;
 }
 
 /** A timeline label, placed so that it overlaps no other label and no end of a message line. */
@@ -101,16 +94,6 @@ export interface TimelineLabel {
   readonly sinceX?: number;
   /** The point that the label's callout line leads to. */
   readonly tie?: { readonly x: number; readonly y: number };
-}
-
-/**
- * One end of the playback loop. `inward` is 1 if the loop extends to later times, and -1 if to
- * earlier ones.
- */
-export interface PlaybackLoopMark {
-  readonly name: 'A' | 'B';
-  readonly x: number;
-  readonly inward: 1 | -1;
 }
 
 /** A histogram of the messages that one node sent. Heights range from 0 to 1. */
@@ -134,28 +117,15 @@ export interface TimelineScene {
   readonly names: readonly TimelineLabel[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
   readonly playheadX: number;
-  /** The ends of the playback loop that are within the window. */
-  readonly loop: readonly PlaybackLoopMark[];
-  /** True if an event's causal past and future are highlighted, so everything else is dimmed. */
-  readonly dims: boolean;
-  /** Position of the event that has keyboard focus, or null. */
-  readonly cursor: { readonly x: number; readonly y: number } | null;
   /** The visible messages whose kind is not yet known, as indexes in send order. */
   readonly unknown: readonly number[];
 }
 
-/** The timeline's view settings: visible window, size, selection and formatters. */
+/** The timeline's view settings: visible window, size and formatters. */
 export interface TimelineViewOptions {
   readonly window: TimeWindow;
   readonly width: number;
   readonly height: number;
-  /** The selected message's index in send order, or null if no message is selected. */
-  readonly message: number | null;
-  /** The event that has keyboard focus, or null. */
-  readonly cursor: { readonly lane: number; readonly event: number } | null;
-  readonly selectedNode: string | null;
-  /** Identifies the current message filter. Histogram counts stay cached until it changes. */
-  readonly hiddenKey: string;
   /** Formats an axis label, given the interval between ticks. */
   readonly axis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
   /**
@@ -163,7 +133,4 @@ export interface TimelineViewOptions {
    * no such numbers.
    */
   readonly attempt: (attempt: number) => string;
-  readonly initials: boolean;
-  /** Start and end of the playback loop. */
-  readonly loop: { readonly fromUs: Micros | null; readonly toUs: Micros | null };
 }

@@ -43,7 +43,6 @@ export const dialogTexts = {
   'fullLegend.leaderBar': 'Leader bar',
   'fullLegend.others': 'Other symbols in the cluster view',
   'keys.strip': 'Leader bar markers',
-  'keys.timeline': 'Timeline (when focused)',
   'keys.page': 'General',
   'keys.hand': 'Mouse and touch',
   'hand.select.how': 'Click or tap a node',

@@ -169,14 +169,11 @@ export const initialPageTexts = {
   'panel.overview': 'Overview',
   'panel.steps': 'Steps',
   'panel.node': 'Node',
-  'panel.events': 'Events',
   'panel.checks': 'Checks',
   'panel.loading': 'Loading',
 
   'lesson.frame': 'Lesson',
   'writing.frame': 'Create a lesson',
-
-  'timeline.tab': 'Timeline',
 
   'caption.startRounds': 'Press Next round to start the election.',
   'caption.startPresented': 'Press Page Down to start.',
@@ -199,7 +196,6 @@ export const initialPageTexts = {
   'part.transport': 'The playback toolbar',
   'part.panel': 'The panel',
   'part.lesson': 'The lesson',
-  'part.timeline': 'The timeline',
   'part.overlay': 'This menu',
   'part.dialog': 'This dialog',
   'part.words': 'The legend',

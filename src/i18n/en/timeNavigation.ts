@@ -69,9 +69,7 @@ export const timeNavigationTexts = {
   'stripKey.crowd': 'leader changes too frequent to display',
   'stripKey.above': 'Above the bar',
   'stripKey.markers': 'Markers',
-  'stripKey.timeline': 'In the timeline only',
   ...markerDescriptions,
   'stripKey.count': 'number of overlapping markers',
-  'stripKey.window': 'range shown in the timeline (drag its top edge)',
   'stripKey.loop': 'playback loop',
 } as const;

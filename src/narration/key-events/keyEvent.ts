@@ -1,6 +1,6 @@
 /**
  * Defines key events: groups of simulation events that together deserve one caption. Each kind of
- * key event has a priority and a symbol that marks it on the leader bar and the timeline.
+ * key event has a priority and a symbol that marks it on the leader bar and the exported timeline.
  */
 import type { NodeId, TranslatablePhrase, Micros } from '../../engine/protocol';
 

@@ -1,10 +1,7 @@
-/**
- * Paints the timeline's labels, their callout lines, and the markers at both ends of the playback
- * loop.
- */
+/** Paints the timeline's labels and their callout lines. */
 import { estimateTextWidth } from '../../drawing/fontMetrics';
 import { TIMELINE_FONT_PX } from '../../drawing/timeline/messageLabels';
-import type { TimelineScene, TimelineLabel } from '../../drawing/timeline/types';
+import type { TimelineLabel } from '../../drawing/timeline/types';
 import type { TimelineColors } from './timelineStyles';
 
 type Context2D = CanvasRenderingContext2D;
@@ -57,35 +54,4 @@ function paintCalloutLine(
   context.moveTo(x + Math.sign(tie.x - x) * half, y);
   context.lineTo(tie.x, tie.y);
   context.stroke();
-}
-
-const LOOP_HANDLE_PX = 18;
-
-/**
- * Draws the start (A) and end (B) of the playback loop, each as a line with its letter at the
- * bottom.
- */
-export function paintPlaybackLoopMarkers(
-  context: Context2D,
-  { loop, plot }: TimelineScene,
-  colors: TimelineColors,
-): void {
-  for (const { name, x, inward } of loop) {
-    context.strokeStyle = colors.focus;
-    context.lineWidth = 2;
-    context.beginPath();
-    context.moveTo(x, plot.top - 8);
-    context.lineTo(x, plot.bottom + 2);
-    context.stroke();
-    context.fillStyle = colors.focus;
-    context.fillRect(
-      inward === 1 ? x : x - LOOP_HANDLE_PX,
-      plot.bottom - 16,
-      LOOP_HANDLE_PX,
-      LOOP_HANDLE_PX,
-    );
-    context.fillStyle = colors.ground;
-    context.textAlign = 'center';
-    context.fillText(name, x + (inward * LOOP_HANDLE_PX) / 2, plot.bottom - 6.5);
-  }
 }

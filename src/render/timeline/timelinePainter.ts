@@ -12,11 +12,7 @@ import type {
 } from '../../drawing/timeline/types';
 import { paintTrafficHistograms } from './trafficHistogramPainter';
 import type { TimelineColors } from './timelineStyles';
-import {
-  paintTimelineLabelBackgrounds,
-  paintPlaybackLoopMarkers,
-  paintTimelineLabel,
-} from './labelPainter';
+import { paintTimelineLabelBackgrounds, paintTimelineLabel } from './labelPainter';
 import {
   MESSAGE_DASH_PATTERNS,
   MESSAGE_END_ICON_PATHS,
@@ -30,7 +26,6 @@ const TAU = 2 * Math.PI;
 /** Above this many lines, arrowheads are omitted for delivered and in-flight messages. */
 const MAX_LINES_WITH_ARROWHEADS = 900;
 const MAX_LINES_WITH_SHAPES = 160;
-const DIMMED_ALPHA = 0.16;
 /** Labels for future events are faded, unless they start within this many px of the playhead. */
 const PLAYHEAD_TOLERANCE_PX = 4;
 /**
@@ -71,7 +66,7 @@ export class TimelinePainter {
     paintTrafficHistograms(context, scene, colors.muted);
     this.spans(scene, colors);
     this.lines(scene, colors);
-    this.dots(scene.dots, scene.dims, colors);
+    this.dots(scene.dots, colors);
     this.marks(scene, colors);
     const isKnown = ({ x, sinceX = x }: TimelineLabel): boolean =>
       sinceX <= scene.playheadX + PLAYHEAD_TOLERANCE_PX;
@@ -80,7 +75,6 @@ export class TimelinePainter {
       if (!isKnown(label)) paintTimelineLabel(context, label, colors);
     this.fadeFuture(scene, colors, top);
     for (const label of scene.words) if (isKnown(label)) paintTimelineLabel(context, label, colors);
-    paintPlaybackLoopMarkers(context, scene, colors);
     this.paintPlayhead(scene, colors);
     context.restore();
     let fontPx = 0;
@@ -143,10 +137,10 @@ export class TimelinePainter {
   private guides({ marks, plot }: TimelineScene, colors: TimelineColors): void {
     const { context } = this;
     context.lineWidth = 1;
-    for (const { x, sign, ys, light } of marks) {
+    for (const { x, sign, ys } of marks) {
       const isSevere = sign === 'violation' || sign === 'crash' || sign === 'partition';
       if (sign === 'other' || (ys.length === 0 && !isSevere)) continue;
-      context.globalAlpha = light === 0 ? DIMMED_ALPHA : 0.8;
+      context.globalAlpha = 0.8;
       context.strokeStyle = isSevere || sign === 'fault' ? colors.alarm : colors.edge;
       context.setLineDash(isSevere ? [] : [2, 4]);
       context.beginPath();
@@ -158,11 +152,9 @@ export class TimelinePainter {
     context.globalAlpha = 1;
   }
 
-  private spans({ spans, plot, dims }: TimelineScene, colors: TimelineColors): void {
+  private spans({ spans, plot }: TimelineScene, colors: TimelineColors): void {
     const half = getTimelineSpanHalfHeight(plot.rowPx);
-    this.context.globalAlpha = dims ? 0.6 : 1;
     for (const span of spans) this.span(span, half, colors);
-    this.context.globalAlpha = 1;
   }
 
   private span(
@@ -225,8 +217,7 @@ export class TimelinePainter {
     const { context } = this;
     const linesByStyle = new Map<string, TimelineMessageLine[]>();
     for (const line of lines) {
-      const { kind, light, picked } = line;
-      const look = `${light} ${picked} ${kind === null ? '' : kind.key}`;
+      const look = line.kind?.key ?? '';
       const list = linesByStyle.get(look);
       if (list === undefined) linesByStyle.set(look, [line]);
       else list.push(line);
@@ -236,15 +227,12 @@ export class TimelinePainter {
       (a, b) => getPaintOrder(a[0]) - getPaintOrder(b[0]),
     );
     for (const list of inOrder) {
-      const { kind, light, picked } = list[0] as TimelineMessageLine;
+      const { kind } = list[0] as TimelineMessageLine;
       const isRoutine = kind === null || kind.routine;
-      context.globalAlpha =
-        light === 0 ? DIMMED_ALPHA : isRoutine && light === 1 && !picked ? routineAlpha : 1;
-      context.strokeStyle = picked
-        ? colors.focus
-        : getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
-      context.lineWidth = picked ? 3.5 : light === 2 ? 2 : isRoutine ? 1 : 1.6;
-      if (kind?.face.shape === 'announce' && !picked) context.lineWidth += 0.8;
+      context.globalAlpha = isRoutine ? routineAlpha : 1;
+      context.strokeStyle = getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
+      context.lineWidth = isRoutine ? 1 : 1.6;
+      if (kind?.face.shape === 'announce') context.lineWidth += 0.8;
       context.setLineDash(isRoutine ? [] : [...MESSAGE_DASH_PATTERNS[kind.face.shape]]);
       context.beginPath();
       for (const { x1, y1, kneeX, x2, y2 } of list) {
@@ -266,9 +254,7 @@ export class TimelinePainter {
    * cluster view.
    */
   private shapes(lines: readonly TimelineMessageLine[], colors: TimelineColors): void {
-    const significant = lines.filter(
-      ({ kind, light }) => light > 0 && kind !== null && !kind.routine,
-    );
+    const significant = lines.filter(({ kind }) => kind !== null && !kind.routine);
     if (significant.length > MAX_LINES_WITH_SHAPES) return;
     for (const { kind, x1, y1, kneeX, y2 } of significant) {
       if (kind === null) continue;
@@ -306,13 +292,11 @@ export class TimelinePainter {
   }
 
   private paintLineEnd(line: TimelineMessageLine, count: number, colors: TimelineColors): void {
-    const { end, kind, x1, y1, kneeX, x2, y2, waitsX, picked } = line;
+    const { end, kind, x1, y1, kneeX, x2, y2, waitsX } = line;
     const isPlain = end === 'delivered' || end === 'flying';
     if (isPlain && count > MAX_LINES_WITH_ARROWHEADS) return;
     const angle = kneeX === x2 ? Math.atan2(y2 - y1, x2 - x1) : 0;
-    const color = picked
-      ? colors.focus
-      : getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
+    const color = getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
     if (end === 'delivered') {
       this.drawIcon(MESSAGE_END_ICON_PATHS.delivered, x2, y2, angle, { fill: color });
       if (waitsX !== x2) this.drawIcon(MESSAGE_END_ICON_PATHS.waiting, x2, y2 - 7, 0, box(colors));
@@ -331,16 +315,14 @@ export class TimelinePainter {
     }
   }
 
-  private dots(dots: readonly TimelineEventDot[], dims: boolean, colors: TimelineColors): void {
+  private dots(dots: readonly TimelineEventDot[], colors: TimelineColors): void {
     const { context } = this;
-    for (const { x, y, kind, light } of dots) {
-      if (kind === 'handled' && light !== 2) continue;
-      context.globalAlpha = dims && light === 0 ? DIMMED_ALPHA : 1;
+    for (const { x, y, kind } of dots) {
       context.strokeStyle = colors.ink;
       context.lineWidth = 1.5;
-      context.fillStyle = kind === 'handled' ? colors.ink : colors.ground;
+      context.fillStyle = colors.ground;
       context.beginPath();
-      if (kind === 'timer' || kind === 'handled') context.arc(x, y, 3, 0, TAU);
+      if (kind === 'timer') context.arc(x, y, 3, 0, TAU);
       else if (kind === 'written') context.rect(x - 3, y - 3, 6, 6);
       else if (kind === 'asked') context.rect(x - 1.5, y - 6, 3, 12);
       else {
@@ -352,13 +334,11 @@ export class TimelinePainter {
       context.fill();
       context.stroke();
     }
-    context.globalAlpha = 1;
   }
 
   private marks({ marks, plot }: TimelineScene, colors: TimelineColors): void {
     const y = plot.top - 13;
-    for (const { x, signX, sign, look, ys, light } of marks) {
-      this.context.globalAlpha = light === 0 ? 0.3 : 1;
+    for (const { x, signX, sign, look, ys } of marks) {
       const paint = getKeyEventIconColors(look, colors);
       this.drawIcon(look.path, signX, y, 0, paint);
       const isOnNode = sign === 'crash' || sign === 'repair' || sign === 'fault';
@@ -368,24 +348,23 @@ export class TimelinePainter {
         this.drawIcon(look.path, x, at, 0, paint);
       }
     }
-    this.context.globalAlpha = 1;
   }
 
   /** Fades the part of the timeline that lies after the playhead. */
   private fadeFuture(
-    { playheadX, plot, dims }: TimelineScene,
+    { playheadX, plot }: TimelineScene,
     colors: TimelineColors,
     top: number,
   ): void {
     const from = Math.max(plot.left - 8, playheadX);
     if (from > plot.right + 12) return;
-    this.context.globalAlpha = dims ? 0.35 : 0.55;
+    this.context.globalAlpha = 0.55;
     this.context.fillStyle = colors.ground;
     this.context.fillRect(from, 0, plot.right + 12 - from, plot.bottom + (top > 0 ? 2 : 0));
     this.context.globalAlpha = 1;
   }
 
-  private paintPlayhead({ playheadX, cursor, plot }: TimelineScene, colors: TimelineColors): void {
+  private paintPlayhead({ playheadX, plot }: TimelineScene, colors: TimelineColors): void {
     const { context } = this;
     context.strokeStyle = colors.ink;
     context.lineWidth = 2;
@@ -397,25 +376,12 @@ export class TimelinePainter {
     context.beginPath();
     context.arc(playheadX, 4, 4, 0, TAU);
     context.fill();
-    if (cursor === null) return;
-    context.strokeStyle = colors.ground;
-    context.lineWidth = 6;
-    context.beginPath();
-    context.arc(cursor.x, cursor.y, 9, 0, TAU);
-    context.stroke();
-    context.strokeStyle = colors.focus;
-    context.lineWidth = 2.5;
-    context.stroke();
   }
 }
 
-/**
- * Returns a message line's z-order. From bottom to top: dimmed, routine, non-routine, then
- * highlighted or selected.
- */
+/** Returns a message line's z-order: routine messages lie below the others. */
 function getPaintOrder(line: TimelineMessageLine | undefined): number {
-  if (line === undefined) return 0;
-  return line.light * 4 + (line.picked ? 3 : line.kind === null || line.kind.routine ? 0 : 1);
+  return line?.kind?.routine === false ? 1 : 0;
 }
 
 function box(colors: TimelineColors): { stroke: string; fill: string } {

@@ -14,7 +14,6 @@ export interface TimelineColors {
   readonly blue: string;
   readonly green: string;
   readonly alarm: string;
-  readonly focus: string;
   readonly font: string;
 }
 
@@ -29,7 +28,6 @@ export function readTimelineColors(token: (name: string) => string, font: string
     blue: token('blue'),
     green: token('green'),
     alarm: token('alarm'),
-    focus: token('focus'),
     font,
   };
 }
@@ -96,7 +94,7 @@ export function getKeyEventIconColors(
   };
 }
 
-/** Returns the outline of a message shape, for the lists beside the timeline. */
+/** Returns the outline of a message shape. */
 export function getMessageShapePath(shape: MessageShape): string {
   return buildMessageDotPath(shape, 0, 0, 0);
 }

@@ -34,13 +34,22 @@ export function Tabs<Id extends string>({
 export interface TabListProps {
   readonly label: string;
   readonly tabs: readonly { readonly id: string; readonly label: ReactNode }[];
+  /** Called when a mouse or a finger chooses a tab, but not the keyboard. */
+  readonly onPointerPress?: (id: string) => void;
 }
 
-export function TabList({ label, tabs }: TabListProps): ReactNode {
+export function TabList({ label, tabs, onPointerPress }: TabListProps): ReactNode {
   return (
     <AriaTabList className="tabs__list" aria-label={label}>
       {tabs.map((tab) => (
-        <Tab key={tab.id} id={tab.id} className="tabs__tab">
+        <Tab
+          key={tab.id}
+          id={tab.id}
+          className="tabs__tab"
+          onPress={({ pointerType }) => {
+            if (pointerType !== 'keyboard' && pointerType !== 'virtual') onPointerPress?.(tab.id);
+          }}
+        >
           {tab.label}
         </Tab>
       ))}

@@ -31,6 +31,6 @@ export function isSmallPage(): boolean {
   return getPageWidthAdjustedForTextSize() < 640 || isLandscapePhone();
 }
 
-export function isLandscapePhone(): boolean {
+function isLandscapePhone(): boolean {
   return getPageWidthAdjustedForTextSize() >= 640 && window.innerHeight / getTextScale() < 480;
 }

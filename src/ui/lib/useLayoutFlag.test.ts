@@ -31,7 +31,6 @@ const STILL_ELEMENTS = [
   '.step-controls .button',
   '.story-steps li',
   '.story-steps__details',
-  '.timeline__zoom',
   '.topic__more',
   '.worksheet__problem',
   '.writing__mark',
@@ -44,6 +43,6 @@ it('uses :has() only on elements in which nothing animates', () => {
 
 it('sets exactly the layout flags that the style sheets read', () => {
   const flags = findAll('.tsx', /(?<=useLayoutFlag\(\s*')[\w-]+/g);
-  expect(flags).toContain('timeline');
+  expect(flags).toContain('steps');
   expect(findAll('.css', /(?<=\[data-shows-)[\w-]+/g)).toEqual(flags);
 });

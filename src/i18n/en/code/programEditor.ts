@@ -64,7 +64,7 @@ export const programEditorTexts = {
   'editor.goToEvent': 'Go to the event at {{time}}',
   'editor.tab.failedRun': 'Failed run',
   'editor.tab.state': 'State',
-  'editor.tab.events': 'Events',
+  'editor.tab.steps': 'Steps',
   'editor.tab.console': 'Console',
   'editor.tab.api': 'API',
   'editor.console.empty':

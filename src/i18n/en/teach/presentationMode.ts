@@ -4,7 +4,7 @@ export const presentationModeTexts = {
   'present.leave': 'Exit presentation mode',
   'present.paused': 'Paused',
   'present.playing': 'Playing',
-  'present.hide': 'Hide {{what}}',
+  'present.hideSteps': 'Hide Steps',
   'present.on': 'Next',
   'present.scenes': 'Go to scene',
   'present.rules': 'Show the rules',
@@ -61,7 +61,7 @@ export const presentationModeTexts = {
   'notes.next.round': 'The next round plays. The last one shows the answer.',
   'notes.next.light': 'The presentation reappears.',
   'notes.following': 'After this scene',
-  'notes.look': 'Show the audience: {{what}}',
+  'notes.steps': 'Show the audience: Steps',
   'notes.scenes': 'Scenes',
   'notes.acts': 'Cluster actions',
   'notes.keys':

@@ -22,7 +22,7 @@ import { useIsSidePanelOpen } from '../../state/context/sidePanel';
 import { useIsPanelOpen } from '../../state/context/useIsPanelOpen';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
-import { TimelineDock, TimelineTab } from './TimelineDock';
+import { StepsButton } from './StepsButton';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import {
   LazyBranchBar,
@@ -33,6 +33,7 @@ import {
   LazyComparisonPage,
   LazyGradingPage,
   LazyLearnPage,
+  LazyStepsPanel,
   LazyStoryPage,
   LazyTeachPage,
   LazyViolationPanel,
@@ -177,7 +178,7 @@ function SingleRunLayout({
       {loadError === null && (
         <Playback>
           <QuizTab />
-          {!isQuiz && <TimelineTab />}
+          {!isQuiz && <StepsButton />}
           {!isQuiz && <DetailsPanelTab />}
         </Playback>
       )}
@@ -211,18 +212,15 @@ function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   const { stores } = useApp();
   const [hasPanel, hasSidePanel] = [useIsPanelOpen(), useIsSidePanelOpen()];
   const lessonLayout = useLessonLayout();
-  const timeline = useStore(stores.view, (state) => state.timeline);
   const messages = useStore(stores.view, (state) => state.messages);
   const present = useStore(pageStore, (state) => state.present);
   useLayoutFlag('panel', hasPanel || hasSidePanel);
-  useLayoutFlag('timeline', timeline);
   useLayoutFlag('lesson', lessonLayout !== undefined);
   useLayoutFlag('focused-lesson', lessonLayout === 'focused');
   return (
     <div
       className="page"
       data-panel={hasPanel || hasSidePanel ? 'open' : 'closed'}
-      data-timeline={timeline}
       data-messages={messages}
       data-present={present}
       data-lesson-layout={lessonLayout}
@@ -255,7 +253,7 @@ function CodePageSlot(): ReactNode {
           caption={<CaptionAndActions />}
           playback={<Playback />}
           details={<DetailsPanelDock />}
-          timeline={<TimelineDock />}
+          Steps={LazyStepsPanel}
           Violation={LazyViolationPanel}
         />
       </LazyBoundary>
@@ -295,7 +293,7 @@ function ClusterView(): ReactNode {
   );
 }
 
-/** The cluster view with its caption, panels and timeline. */
+/** The cluster view with its caption and notices. */
 function Cluster(): ReactNode {
   const isQuiz = useIsQuizOpen();
   const { session, stores } = useApp();
@@ -308,7 +306,6 @@ function Cluster(): ReactNode {
           <CaptionAndActions />
         </SectionBoundary>
       </div>
-      <TimelineDock />
       {session.scenario.watch !== undefined && !isQuiz && (
         <ErrorBoundary fallback={() => null}>
           <ScenarioHintNotifier />

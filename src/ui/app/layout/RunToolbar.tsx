@@ -63,7 +63,7 @@ function BackToLessonButton(): ReactNode {
   if (useLessonLayout() !== 'exploring') return null;
   const returnToLesson = (): void => {
     stores.lesson.setState({ isExploring: false });
-    stores.view.setState({ panel: null, timeline: false });
+    stores.view.setState({ panel: null });
   };
   return (
     <Button

@@ -27,7 +27,6 @@ const loaders = {
   pageMenu: loadPageMenu,
   panels: () => import('../../features/inspector/panels/InspectorPanels'),
   steps: () => import('../../features/steps/StepsPanel'),
-  timeline: () => import('../../features/timeline/Timeline'),
   learn: () => import('../../pages/learn/overview/LearnPage'),
   teach: () => import('../../pages/teach/overview/TeachPage'),
   dialogs: () => import('./DialogHost'),
@@ -54,7 +53,6 @@ export const LazyTeachPage = createLazyComponent(async () => (await loaders.teac
 export const LazyGradingPage = createLazyComponent(
   async () => (await import('../../pages/teach/grading/GradingPage')).GradingPage,
 );
-export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
 export const LazyStepsPanel = createLazyComponent(async () => (await loaders.steps()).StepsPanel);
 export const LazyInspectorPanels = createLazyComponent(
   async () => (await loaders.panels()).InspectorPanels,

@@ -12,7 +12,7 @@ import { MainPage } from '../layout/MainPage';
 import { createUnavailableModes } from '../../state/context/unavailableModes';
 
 /** The other actions of the group `page` lead away from the activity. */
-const PAGE_ACTIONS = new Set(['undo', 'redo', 'done', 'glossary', 'escape']);
+const PAGE_ACTIONS = new Set(['undo', 'redo', 'steps', 'done', 'glossary', 'escape']);
 const DIALOGS: readonly DialogId[] = ['submit', 'glossary', 'legend', 'rules', 'solution'];
 
 /** The inspector has a few links to features whose code the package lacks. */

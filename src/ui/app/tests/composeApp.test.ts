@@ -15,7 +15,8 @@ import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorit
 import { addBreakpoint } from '../../state/stores/breakpointStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore, showNotice } from '../../state/stores/noticeStore';
-import { requestTimelineWindow, setLoopMarker } from '../../state/stores/timeNavigationStore';
+import { findTimelineWindow } from '../../features/export/findTimelineWindow';
+import { setLoopMarker } from '../../state/stores/timeNavigationStore';
 import { getPageTitles } from '../router/pageTitles';
 import {
   createRunLink,
@@ -323,11 +324,10 @@ describe('leaving a mode', () => {
     expect(mode.getState().kind).toBe(from);
     const dispose = vi.fn();
     mode.onLeave(dispose);
-    stores.view.setState({ panel: 'events', timeline: true });
+    stores.view.setState({ panel: 'steps' });
     stores.selection.setState({ node: 'n1' });
     addBreakpoint(stores.stops, { when: 'seated' });
     setLoopMarker(stores.time, 'fromUs', 5);
-    requestTimelineWindow(stores.time, [1, 2]);
     pageStore.setState({ dialog: 'breakIt' });
     showNotice({ key: 'old', values: {}, tone: 'alert', way: null });
     showNotice({ key: 'update', values: {}, tone: 'info', way: null, isPageWide: true });
@@ -339,7 +339,6 @@ describe('leaving a mode', () => {
     expect(dispose).toHaveBeenCalledTimes(1);
     expect(stores.view.getState()).toMatchObject({
       panel: to === 'counterexample' ? 'violation' : null,
-      timeline: false,
     });
     expect(stores.time.getState()).toEqual(stores.time.getInitialState());
     expect(stores.stops.getState().list).toEqual([]);
@@ -400,12 +399,12 @@ describe('leaving a mode', () => {
 
   it('keeps the layout and the breakpoints when the run is only revised', async () => {
     const { app } = await openTab();
-    app.stores.view.setState({ panel: 'events', timeline: true });
+    app.stores.view.setState({ panel: 'steps' });
     addBreakpoint(app.stores.stops, { when: 'seated' });
     app.controls.newSeed();
     await settle();
     expect(app.session.scenario.seed).not.toBe(DEFAULT_SCENARIO.seed);
-    expect(app.stores.view.getState()).toMatchObject({ panel: 'events', timeline: true });
+    expect(app.stores.view.getState()).toMatchObject({ panel: 'steps' });
     expect(app.stores.stops.getState().list).toHaveLength(1);
   });
 
@@ -415,9 +414,22 @@ describe('leaving a mode', () => {
       { ...BULLY, view: { messages: 'all', windowMs: [0, 9] } },
       'start',
     );
+    expect(app.stores.view.getState().panel).toBe('steps');
     await app.runAccess.openScenario(BULLY, 'start');
     expect(app.runAccess.content().scenario.view).toBeUndefined();
-    expect(app.stores.view.getState().timeline).toBe(false);
+    expect(app.stores.view.getState().panel).toBeNull();
+    expect(findTimelineWindow(app)).toBeNull();
+  });
+
+  it('exports the timeline of the loop, or else of the range that a link names', async () => {
+    const { app } = await openTab();
+    await app.runAccess.openScenario({ ...BULLY, view: { windowMs: [2, 9] } }, 'start');
+    expect(app.runAccess.content().scenario.view).toEqual({ windowMs: [2, 9] });
+    app.stores.view.setState({ panel: null });
+    expect(findTimelineWindow(app)).toEqual({ fromUs: 2000, spanUs: 7000 });
+    setLoopMarker(app.stores.time, 'fromUs', 5);
+    setLoopMarker(app.stores.time, 'toUs', 8);
+    expect(findTimelineWindow(app)).toEqual({ fromUs: 5, spanUs: 3 });
   });
 
   it('follows undo and redo, which never lead into a closed lesson', async () => {

@@ -67,7 +67,7 @@ interface Step {
   readonly weight?: number;
   /** True if the step may store another run as the last one. */
   readonly changesRun?: true;
-  /** True if the step may bring back an open timeline. */
+  /** True if the step may bring back an open Steps tab. */
   readonly restoresView?: true;
 }
 
@@ -283,17 +283,17 @@ function expectMode(walk: Walk): void {
 }
 
 function addLeftovers({ stores }: App): void {
-  stores.view.setState({ timeline: true });
+  stores.view.setState({ panel: 'steps' });
   setLoopMarker(stores.time, 'fromUs', 5);
   showNotice({ key: 'leftover', values: {}, tone: 'alert', way: null });
 }
 
-function expectNoLeftovers({ stores }: App, keepsTimeline: boolean): void {
+function expectNoLeftovers({ stores }: App, keepsSteps: boolean): void {
   expect(noticeStore.getState().notices.map(({ key }) => key)).not.toContain('leftover');
   // A list only hides the run.
   if (pageStore.getState().index !== null) return;
   expect(stores.time.getState().loop).toEqual(stores.time.getInitialState().loop);
-  if (!keepsTimeline) expect(stores.view.getState().timeline).toBe(false);
+  if (!keepsSteps) expect(stores.view.getState().panel).not.toBe('steps');
 }
 
 async function takeStep(walk: Walk, name: string, id: number): Promise<void> {

@@ -9,7 +9,7 @@ import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import type { getRoundCaption as GetRoundCaption } from '../../../narration/rounds/roundSummary';
 import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
-import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
+import { isSmallPage } from '../../lib/pageWidth';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import type { App } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -23,11 +23,6 @@ import { quizStore } from '../../state/stores/quizStore';
  */
 const MAX_CHARS = 176;
 const MAX_CHARS_NARROW = 116;
-/**
- * The caption's length limit on a phone in landscape, where the open timeline takes most of the
- * width.
- */
-const MAX_CHARS_BESIDE_TIMELINE = 68;
 
 export interface CaptionContent {
   readonly text: string;
@@ -64,7 +59,7 @@ export function readCaption(
   const translate = createPhraseTranslator(i18next, session.algorithm);
   const say = (phrase: TranslatablePhrase): string => formatPhrase(phrase, translate);
   const { playing, pace, mainStep } = stores.player.getState();
-  const { panel, timeline } = stores.view.getState();
+  const { panel } = stores.view.getState();
   const isChoicePanelOpen = panel === 'choosing';
   const { present } = pageStore.getState();
   const presentedRun = presentedRunStore.getState();
@@ -89,12 +84,7 @@ export function readCaption(
     return { ...silent, text: prefix + say(phrase), prompt, end: null };
   }
   const isNarrow = present || isSmallPage();
-  const layoutLimit =
-    timeline && isLandscapePhone()
-      ? MAX_CHARS_BESIDE_TIMELINE
-      : isNarrow
-        ? MAX_CHARS_NARROW
-        : MAX_CHARS;
+  const layoutLimit = isNarrow ? MAX_CHARS_NARROW : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length;
   const round = getRoundCaption?.(session, say, playing, availableChars) ?? null;
   if (round !== null) return { ...silent, text: `${stopped} ${round}`.trim() };

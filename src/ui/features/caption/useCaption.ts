@@ -20,7 +20,6 @@ export function useCaption(maxChars?: number): CaptionContent {
   useStore(stores.player, ({ playing }) => playing);
   useStore(stores.player, ({ pace }) => pace);
   useStore(stores.view, ({ panel }) => panel);
-  useStore(stores.view, ({ timeline }) => timeline);
   useStore(stores.time, ({ stopped }) => stopped);
   useStore(stores.lesson, shouldHideStuckRunWarning);
   useStore(stores.lesson, isSilencedByLesson);

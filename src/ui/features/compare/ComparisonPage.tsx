@@ -238,11 +238,11 @@ interface DrawingProps {
 
 function ClusterDrawing({ name, short, isBare }: DrawingProps): ReactNode {
   const { stores, controls } = useApp();
-  // The details panel and the timeline belong to a single run. Opening one shows a notice instead.
-  const wantsPanel = useStore(stores.view, ({ panel, timeline }) => panel !== null || timeline);
+  // The details panel belongs to a single run. Opening it shows a notice instead.
+  const wantsPanel = useStore(stores.view, ({ panel }) => panel !== null);
   useEffect(() => {
     if (!wantsPanel) return;
-    stores.view.setState({ panel: null, timeline: false });
+    stores.view.setState({ panel: null });
     controls.hold();
   }, [wantsPanel, stores, controls]);
   return (

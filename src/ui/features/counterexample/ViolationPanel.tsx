@@ -1,4 +1,4 @@
-/** The "How did this happen?" panel, for pages that keep their own layout: Code, lessons, and Simulate with its timeline. */
+/** The "How did this happen?" panel, for pages that keep their own layout: Code and lessons. */
 import type { ReactNode } from 'react';
 import { ExplanationSteps } from './ExplanationSteps';
 import { ExplanationSummary } from './ExplanationSummary';

@@ -13,6 +13,7 @@ import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { Checkbox } from '../../components/forms/Checkbox';
 import { Select } from '../../components/forms/Select';
 import { ExportButton } from '../notices/ExportButton';
+import { findTimelineWindow } from './findTimelineWindow';
 import { svgToPng } from './rasterizeSvg';
 import { getStageViewSettings } from './getStageViewSettings';
 import { StepsRangeNote } from './StepsRangeNote';
@@ -42,7 +43,7 @@ function renderSvg(
     return withStepsRequest(app, (steps) =>
       renderRunSvg(app.session, { ...style, subject, steps }),
     );
-  const { timelineWindow } = app.stores.time.getState();
+  const window = findTimelineWindow(app);
   const size = app.gestures.port?.size();
   return renderRunSvg(app.session, {
     ...style,
@@ -51,7 +52,7 @@ function renderSvg(
     ...(size !== undefined && {
       size: { width: size.width, height: size.height },
     }),
-    ...(timelineWindow !== null && { window: timelineWindow }),
+    ...(window !== null && { window }),
   });
 }
 

@@ -8,10 +8,9 @@ import type { ShortcutGroup } from '../../state/actions/pageActionTypes';
 import { pageActionList } from '../../state/actions/pageActions';
 import { localizeKeyNames, isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
-import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
 import { Checkbox } from '../../components/forms/Checkbox';
 
-const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
+const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'page'];
 
 /**
  * The pointer gestures listed in the Shortcuts dialog. Each has one text for how to perform it and
@@ -39,14 +38,6 @@ interface ShortcutRow {
 }
 
 function getShortcutRows(group: ShortcutGroup, t: TFunction): readonly ShortcutRow[] {
-  if (group === 'timeline') {
-    return TIMELINE_KEYS.map(({ id, shown, words }) => ({
-      id,
-      keys: [shown],
-      words,
-      single: false,
-    }));
-  }
   return pageActionList
     .filter((action) => action.group === group && action.keys.length > 0)
     .map((action) => {

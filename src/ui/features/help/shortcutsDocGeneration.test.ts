@@ -6,13 +6,10 @@ import { expect, it } from 'vitest';
 import { pageActionList } from '../../state/actions/pageActions';
 import { dialogTexts } from '../../../i18n/en/dialogs';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
-import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
 
-const GROUPS = ['time', 'nodes', 'network', 'timeline', 'page'] as const;
+const GROUPS = ['time', 'nodes', 'network', 'page'] as const;
 
 function formatRows(group: (typeof GROUPS)[number]): string[] {
-  if (group === 'timeline')
-    return TIMELINE_KEYS.map(({ shown, words }) => `| \`${shown}\` | ${words} |`);
   return pageActionList
     .filter((act) => act.group === group && act.keys.length > 0)
     .map((act) => {

@@ -3,7 +3,6 @@ import {
   BookA,
   BookText,
   Bug,
-  ChartGantt,
   ChartScatter,
   CircleQuestionMark,
   Gauge,
@@ -44,7 +43,6 @@ export function MoreMenuItems(): ReactNode {
 
 function RunItems(): ReactNode {
   const { t } = useTranslation();
-  const { stores } = useApp();
   const isCompared = useComparison() !== null;
   return (
     <MenuSection label={t('menus.run')}>
@@ -62,11 +60,7 @@ function RunItems(): ReactNode {
           <FaultMenuItems />
         </Submenu>
       ) : (
-        <PageMenuItem
-          label={t('timeline.tab')}
-          icon={ChartGantt}
-          onAction={() => stores.view.setState({ timeline: true, timelineByKey: false })}
-        />
+        <PageActionMenuItem action="steps" />
       )}
       <Submenu label={t('pace.group')} icon={Gauge}>
         <SpeedMenuItems />

@@ -38,7 +38,6 @@ const BANDS: readonly (readonly [string, ReactNode])[] = [
 ];
 
 const LINES: readonly (readonly [string, ReactNode])[] = [
-  ['window', <path key="window" className="strip-key__window" d="M6 16 V5 H38 V16" />],
   [
     'loop',
     <g key="loop" className="strip__loop">
@@ -67,7 +66,7 @@ function LeadershipSample(props: {
 
 export function LeaderBarLegend(): ReactNode {
   const { t } = useTranslation();
-  const marks = EVENT_SYMBOLS_BY_SEVERITY.map(
+  const marks = EVENT_SYMBOLS_BY_SEVERITY.filter((kind) => LEADER_BAR_SYMBOLS.includes(kind)).map(
     (kind) =>
       [
         kind,
@@ -76,7 +75,6 @@ export function LeaderBarLegend(): ReactNode {
         </g>,
       ] as const,
   );
-  const isOnBar = ([kind]: (typeof marks)[number]): boolean => LEADER_BAR_SYMBOLS.includes(kind);
   const count = (
     <g key="count" transform="translate(12 10)">
       <KeyEventIcon look={EVENT_SYMBOL_STYLES.crash} x={0} />
@@ -89,8 +87,7 @@ export function LeaderBarLegend(): ReactNode {
     <div className="stack strip-key">
       <Group title={t('stripKey.band')} lines={BANDS} />
       <Group title={t('stripKey.above')} lines={LINES} />
-      <Group title={t('stripKey.markers')} lines={[...marks.filter(isOnBar), ['count', count]]} />
-      <Group title={t('stripKey.timeline')} lines={marks.filter((mark) => !isOnBar(mark))} />
+      <Group title={t('stripKey.markers')} lines={[...marks, ['count', count]]} />
     </div>
   );
 }

@@ -7,11 +7,7 @@ import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { PageActionMenuItem } from '../menus/pageMenuItems';
-import {
-  PRESENTATION_PANELS,
-  getOpenPresentationPanel,
-  togglePresentationPanel,
-} from './presentationDetailPanels';
+import { isStepsOpen } from '../../state/actions/stepsActions';
 import { goToLessonScene } from '../lesson/control/lessonController';
 import { findRulesScene } from '../lesson/control/sceneDisplayRules';
 import { SceneChoices } from '../lesson/player/SceneChoices';
@@ -41,10 +37,9 @@ function Items(): ReactNode {
   const { stores } = app;
   const faults = usePresenterFaults();
   const isSingle = useComparison() === null;
-  const panels = !useIsQuizOpen() && isSingle ? PRESENTATION_PANELS : [];
+  const offersSteps = !useIsQuizOpen() && isSingle;
   const { active } = stores.lesson.getState();
   const rulesAt = active === null ? -1 : findRulesScene(active);
-  const open = getOpenPresentationPanel(stores);
   return (
     <>
       {getPageWidthAdjustedForTextSize() < FAULT_BUTTONS_MIN_PX && (
@@ -72,14 +67,12 @@ function Items(): ReactNode {
           onAction={() => goToLessonScene(app, rulesAt, active?.at)}
         />
       )}
-      {panels.map(({ id, icon, label }) => (
-        <MenuItem
-          key={id}
-          label={open === id ? t('present.hide', { what: t(label) }) : t(label)}
-          icon={icon}
-          onAction={() => togglePresentationPanel(stores, id)}
+      {offersSteps && (
+        <PageActionMenuItem
+          action="steps"
+          {...(isStepsOpen(app) && { label: t('present.hideSteps') })}
         />
-      ))}
+      )}
       {isSingle && canBranch(app) && <PageActionMenuItem action="quizMe" />}
       <PageActionMenuItem action="scenarios" />
       <PageActionMenuItem action="share" />

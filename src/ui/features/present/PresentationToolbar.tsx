@@ -43,7 +43,7 @@ export function togglePresentationMode(stores: RunStores): void {
   // The steps of a counterexample are what is presented. In a lesson, they would cover the scene.
   const keepsSteps =
     stores.view.getState().panel === 'violation' && stores.lesson.getState().active === null;
-  stores.view.setState({ timeline: false, ...(!keepsSteps && { panel: null }) });
+  if (!keepsSteps) stores.view.setState({ panel: null });
   pageStore.setState({ present, ...(present && { dialog: null }) });
   presentationStore.setState({ dark: false });
   void (present ? enterFullscreen() : exitFullscreen());

@@ -2,7 +2,7 @@
  * The presenter's window: notes, the correct answer, what the next click will do, and the controls.
  * It runs no simulation. All data comes from the audience window.
  */
-import { Check, ChevronLeft, ChevronRight, MonitorOff, Pause, Play } from 'lucide-react';
+import { Check, ChevronLeft, ChevronRight, ListTree, MonitorOff, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { StrictMode, useEffect, useState } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -14,7 +14,6 @@ import { formatPresenterClock } from './formatPresenterClock';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { splitBoldText } from '../../../lessons/splitBoldText';
 import { listenForClickerKeys } from './clickerKeys';
-import { PRESENTATION_PANELS } from './presentationDetailPanels';
 import { PRESENTER_FAULT_ACTIONS } from './presenterFaultActions';
 import type { PresenterNotes, PresenterRequest } from './presenterChannel';
 import { NOTES_URL_PARAM } from './notesWindow';
@@ -258,7 +257,7 @@ function showInList(one: HTMLElement | null): void {
 /** Shows what the next click will do, and the presentation controls. */
 function PresenterControls({ notes, send }: ControlsProps): ReactNode {
   const { t } = useTranslation();
-  const { next, dark, look, playing, scenes, at, blocked } = notes;
+  const { next, dark, showsSteps, playing, scenes, at, blocked } = notes;
   const following = scenes[at + 1];
   const nextActionLabel = t(`notes.next.${dark ? 'light' : next}`, { title: following ?? '' });
   const click = (one: Extract<PresenterRequest, { do: 'click' }>['click']) => (): void =>
@@ -296,15 +295,12 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
           pressed={dark}
           onPress={click('dark')}
         />
-        {PRESENTATION_PANELS.map(({ id, icon, label }) => (
-          <Button
-            key={id}
-            label={t('notes.look', { what: t(label) })}
-            icon={icon}
-            pressed={look === id}
-            onPress={() => send({ do: 'look', look: id })}
-          />
-        ))}
+        <Button
+          label={t('notes.steps')}
+          icon={ListTree}
+          pressed={showsSteps}
+          onPress={() => send({ do: 'steps' })}
+        />
         <div className="row notes__acts" role="group" aria-label={t('notes.acts')}>
           {PRESENTER_FAULT_ACTIONS.map(({ id, icon }) => {
             const why = blocked[id];

@@ -8,7 +8,7 @@ import { describeAnswer } from '../../../lessons/questions/describeAnswer';
 import { listSections } from '../lesson/control/lessonSections';
 import { isStudentHomework, needsGivens } from '../lesson/control/sceneDisplayRules';
 import { isPlainExercise } from './exerciseRounds';
-import { getOpenPresentationPanel } from './presentationDetailPanels';
+import { isStepsOpen } from '../../state/actions/stepsActions';
 import { getPendingPresentationStep } from './presentationNavigation';
 import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
@@ -59,7 +59,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     next: getPendingPresentationStep(app) ?? (isPlainExercise(app) ? 'round' : 'keyEvent'),
     playing: stores.player.getState().playing,
     dark: presentationStore.getState().dark,
-    look: getOpenPresentationPanel(stores),
+    showsSteps: isStepsOpen(app),
     blocked: blocked as PresenterNotes['blocked'],
   } as const;
   if (active === null) {

@@ -4,7 +4,6 @@
  */
 import type { LessonSection } from '../lesson/control/lessonSections';
 import type { ClickerAction } from './clickerKeys';
-import type { PresentationPanelId } from './presentationDetailPanels';
 import type { PresentationStep } from './nextPresentationStep';
 import type { PresenterFaultActionId } from './presenterFaultActions';
 
@@ -29,7 +28,7 @@ export interface PresenterNotes {
   readonly returnLabel: string | null;
   readonly playing: boolean;
   readonly dark: boolean;
-  readonly look: PresentationPanelId | null;
+  readonly showsSteps: boolean;
   /**
    * For each action, the i18n key of the reason that it is unavailable, or null if it is available.
    */
@@ -47,7 +46,7 @@ export type PresenterRequest =
   | { readonly do: 'click'; readonly click: ClickerAction }
   | { readonly do: 'scene'; readonly at: number }
   | { readonly do: 'act'; readonly act: PresenterFaultActionId }
-  | { readonly do: 'look'; readonly look: PresentationPanelId };
+  | { readonly do: 'steps' };
 
 /**
  * A message between the audience window and the presenter's window. `gone` means that the audience

@@ -6,7 +6,7 @@
 import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { togglePresentationPanel } from './presentationDetailPanels';
+import { toggleSteps } from '../../state/actions/stepsActions';
 import { presentLessonScene } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
 import { runPresenterFaultAction } from './presenterFaultActions';
@@ -77,5 +77,5 @@ function handleRequest(app: App, request: Exclude<PresenterRequest, { do: 'hello
   if (request.do === 'click') runClickerAction(app, request.click);
   else if (request.do === 'scene') presentLessonScene(app, request.at);
   else if (request.do === 'act') runPresenterFaultAction(app, request.act);
-  else togglePresentationPanel(app.stores, request.look);
+  else toggleSteps(app);
 }

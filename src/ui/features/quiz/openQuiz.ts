@@ -56,8 +56,7 @@ function connect(quiz: Quiz): void {
     const app = getShownApp(page);
     const hasLeft =
       getPageApp(app) !== page || isRunHidden(app) || !isPlainMode(app.mode.getState());
-    // The timeline shows later events.
-    if (hasLeft || app.stores.view.getState().timeline || refuse(app)) closeQuiz();
+    if (hasLeft || refuse(app)) closeQuiz();
     else quiz.follow(app);
   };
   const watched = [page, router.apps.branch].flatMap(({ stores, mode }) => [
@@ -91,7 +90,6 @@ export function toggleQuiz(anyApp: App): void {
   // A lesson keeps its place, and the quiz plays a copy of its scene.
   if (shown.stores.lesson.getState().active !== null) openSceneAsBranch(shown);
   const quiz = new Quiz(getShownApp(anyApp));
-  quiz.app.stores.view.setState({ timeline: false });
   pageStore.setState({ dialog: null });
   clearRunNotices();
   connect(quiz);

@@ -21,6 +21,7 @@ import type { OpenMessage } from './MessageMenu';
 import { NodeHeads } from './NodeHeads';
 import { StepFigure } from './StepFigure';
 import { StepFilterBar } from './StepFilterBar';
+import { useRequestedFocus } from './useRequestedFocus';
 import '../../../styles/stepDiagram.css';
 import './steps.css';
 
@@ -57,6 +58,7 @@ export function StepsPanel(): ReactNode {
   const until = hidesFuture ? session.playhead.event : session.furthestPlayed;
   const { event, step } = useFocus(until);
   const [isFilterOpen, setFilterOpen] = useState(filter !== NO_STEP_FILTER);
+  const root = useRequestedFocus();
   const [showsRules, setShowsRules] = useState(false);
   const [opened, setOpened] = useState<(OpenMessage & { readonly revision: number }) | null>(null);
   const message = opened?.revision === session.revision ? opened : null;
@@ -74,7 +76,13 @@ export function StepsPanel(): ReactNode {
     setFilterOpen(!isFilterOpen);
   };
   return (
-    <div className="steps" data-many-lanes={session.world.ids.length > 6} data-steps>
+    <div
+      ref={root}
+      tabIndex={-1}
+      className="steps"
+      data-many-lanes={session.world.ids.length > 6}
+      data-steps
+    >
       <div className="steps__head">
         {!showsRules && <NodeHeads />}
         <Button

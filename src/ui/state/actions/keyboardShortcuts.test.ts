@@ -51,7 +51,7 @@ describe('shortcuts are ignored', () => {
       'select:not([data-chosen])',
       '[role=slider]',
       '[role=menu]',
-      '[role=listbox]',
+      '[role=listbox]:not([data-keeps-shortcuts])',
     ]) {
       expect(shouldIgnoreShortcut(press('c', selector))).toBe(true);
       expect(shouldIgnoreShortcut(press('ArrowLeft', selector))).toBe(true);

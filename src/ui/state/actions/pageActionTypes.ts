@@ -4,7 +4,7 @@ import type { KeyBindings } from '../../lib/keyboardShortcuts';
 import type { App } from '../context/appContext';
 
 /** The sections of the Shortcuts dialog. */
-export type ShortcutGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';
+export type ShortcutGroup = 'time' | 'nodes' | 'network' | 'page';
 
 export interface PageAction extends KeyBindings {
   readonly group: ShortcutGroup;

@@ -8,6 +8,7 @@ import {
   History,
   ImageDown,
   Keyboard,
+  ListTree,
   MessageCircleQuestionMark,
   NotebookPen,
   Presentation,
@@ -23,6 +24,7 @@ import { openProgramEditor } from './editorActions';
 import { openGradingPage } from './openGradingPage';
 import type { PageActionTable } from './pageActionTypes';
 import { canRedo, redoLastChange, returnFromBranch, undoLastChange } from './branchActions';
+import { toggleSteps } from './stepsActions';
 
 const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
   pageStore.setState({ dialog });
@@ -51,6 +53,14 @@ export const TOOL_PAGE_ACTIONS = {
     keys: ['Backspace'],
     go: (app) => void returnFromBranch(app),
     unlisted: true,
+  },
+  steps: {
+    group: 'page',
+    words: 'Show or hide Steps: the run as a sequence diagram',
+    button: 'Steps',
+    keys: ['Shift+s'],
+    icon: ListTree,
+    go: toggleSteps,
   },
   done: {
     group: 'page',

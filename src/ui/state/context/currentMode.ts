@@ -51,13 +51,10 @@ export const useIsCounterexample = (): boolean =>
 export const useIsEditorOpen = (): boolean =>
   useStore(useApp().mode, ({ kind }) => kind === 'program');
 
-/** True while a counterexample fills the page. Opening the timeline or another panel shows the usual layout. */
+/** True while a counterexample fills the page. Opening another panel shows the usual layout. */
 export function useIsStoryShown(): boolean {
   const { stores } = useApp();
-  const isAlone = useStore(
-    stores.view,
-    ({ panel, timeline }) => panel === 'violation' && !timeline,
-  );
+  const isAlone = useStore(stores.view, ({ panel }) => panel === 'violation');
   return useIsCounterexample() && isAlone;
 }
 

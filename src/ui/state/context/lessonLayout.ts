@@ -11,13 +11,13 @@ export type LessonLayout = 'focused' | 'exploring';
 
 /**
  * Returns the lesson's page layout, or undefined outside a lesson and in presentation mode. The
- * layout is `exploring` if the user has opened the inspector or the timeline.
+ * layout is `exploring` if the user has opened the inspector.
  */
 export function getLessonLayout({ lesson, view }: RunStores): LessonLayout | undefined {
   const { active, isExploring } = lesson.getState();
   if (active === null || pageStore.getState().present) return undefined;
-  const { panel, timeline } = view.getState();
-  return isExploring || panel !== null || timeline ? 'exploring' : 'focused';
+  const { panel } = view.getState();
+  return isExploring || panel !== null ? 'exploring' : 'focused';
 }
 
 export function useLessonLayout(): LessonLayout | undefined {

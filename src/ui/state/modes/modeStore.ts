@@ -70,12 +70,11 @@ export function createModeStore<C extends ClosableComparison>(
     else if (event.type === 'hide') resetHiddenPage(stores, mode.kind);
     if (isOver) disposeOwned(event);
     setState(next, true);
-    // A comparison has no inspector and no timeline.
-    if (event.type === 'compare') stores.view.setState({ panel: null, timeline: false });
+    // A comparison has no inspector.
+    if (event.type === 'compare') stores.view.setState({ panel: null });
     const opensStory = next !== mode && next.kind === 'counterexample' && !next.isExplored;
     const explained = event.type === 'explain' ? event : opensStory && next;
-    if (explained)
-      stores.view.setState({ panel: 'violation', explained: explained.property, timeline: false });
+    if (explained) stores.view.setState({ panel: 'violation', explained: explained.property });
   };
   return {
     ...store,

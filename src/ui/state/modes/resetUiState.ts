@@ -5,39 +5,32 @@ import type { RunStores } from '../stores/createRunStores';
 import { clearSelection, selectNode } from '../stores/selectionStore';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { NO_STEP_FILTER } from '../stores/stepsStore';
-import { clearTimelineEventReferences } from '../stores/timelineStore';
 import type { Mode } from './modeTransitions';
 
 /** Clears everything that refers to the nodes, messages, events or times of the open run. */
 export function resetRunState(stores: RunStores): void {
-  const { selection, acts, tool, time, timeline, view, branch } = stores;
+  const { selection, acts, tool, time, view, branch } = stores;
   branch.setState((open) => open && { start: null, undetecting: [] });
   clearSelection(selection);
   stores.steps.setState({ filter: NO_STEP_FILTER });
   closeActionMenu(acts);
   tool.setState(tool.getInitialState());
   clearPlaybackLoop(time);
-  time.setState({ stopped: null, requestedTimelineWindow: null });
-  clearTimelineEventReferences(timeline);
+  time.setState({ stopped: null });
   view.setState(({ panel, defaultPanel }) => ({
     zoom: null,
     panel: panel === 'violation' ? defaultPanel : panel,
   }));
 }
 
-/** With `keepsLayout`, the inspector stays on its tab, and an open timeline stays open. */
+/** With `keepsLayout`, the inspector stays on its tab. */
 export function resetModeState(stores: RunStores, keepsLayout: boolean): void {
-  const { stops, time, timeline, view } = stores;
+  const { stops, time, view } = stores;
   resetBreakpoints(stops);
-  if (!keepsLayout) stores.steps.setState({ everyEvent: null });
+  if (!keepsLayout) stores.steps.setState({ everyEvent: null, isFocusRequested: false });
   time.setState({ sheet: null });
-  const { hidden, preset } = timeline.getInitialState();
-  timeline.setState({ hidden, ...(!keepsLayout && { preset }) });
   const { panel, defaultPanel } = view.getState();
   if (!keepsLayout || panel === 'choosing') view.setState({ panel: defaultPanel });
-  if (keepsLayout) return;
-  view.setState({ timeline: false });
-  time.setState({ timelineWindow: null });
 }
 
 /** Code keeps its layout and its selected node, and a counterexample stays in or out of its story. */

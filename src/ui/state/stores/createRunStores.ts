@@ -13,7 +13,6 @@ import { createLessonStore } from './lessonStore';
 import { INITIAL_LEADER_BAR_SPAN_US } from '../../../drawing/leader-bar/leaderBarLayout';
 import { createTimeNavigationStore } from './timeNavigationStore';
 import { createStepsStore } from './stepsStore';
-import { createTimelineStore } from './timelineStore';
 import { createBranchStore } from './branchStore';
 
 export type RunStores = ReturnType<typeof createRunStores>;
@@ -32,7 +31,6 @@ export function createRunStores() {
      * the bar.
      */
     span: createStore(() => ({ opened: -1, us: INITIAL_LEADER_BAR_SPAN_US })),
-    timeline: createTimelineStore(),
     steps: createStepsStore(),
     lesson: createLessonStore(),
     branch: createBranchStore(),

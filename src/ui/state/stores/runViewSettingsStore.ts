@@ -8,15 +8,7 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 
-export type PanelId =
-  | 'overview'
-  | 'steps'
-  | 'node'
-  | 'events'
-  | 'checks'
-  | 'choosing'
-  | 'done'
-  | 'violation';
+export type PanelId = 'overview' | 'steps' | 'node' | 'checks' | 'choosing' | 'done' | 'violation';
 
 /** The run that a comparison has replaced, and that Exit reopens. */
 export interface ReplacedRun {
@@ -41,11 +33,6 @@ export interface ViewState {
   readonly isDescriptionRequested: boolean;
   /** The ID of the property whose violation the `violation` panel explains. */
   readonly explained: string;
-  /**
-   * Whether the timeline is open. It takes focus if it was opened by keyboard (`timelineByKey`).
-   */
-  readonly timeline: boolean;
-  readonly timelineByKey: boolean;
   /** The nodes named in the caption. The cluster view always labels them. */
   readonly named: readonly NodeId[];
   readonly replacedRun: ReplacedRun | null;
@@ -62,8 +49,6 @@ export function createViewStore(): ViewStore {
     defaultPanel: null,
     isDescriptionRequested: false,
     explained: '',
-    timeline: false,
-    timelineByKey: false,
     named: [],
     replacedRun: null,
   }));

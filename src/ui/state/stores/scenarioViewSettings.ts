@@ -5,7 +5,6 @@
 import type { SavedViewSettings } from '../../../scenario/types';
 import { selectNode } from './selectionStore';
 import type { RunStores } from './createRunStores';
-import { requestTimelineWindow, getTimelineWindowMs } from './timeNavigationStore';
 
 export function applyScenarioViewSettings(
   stores: RunStores,
@@ -17,10 +16,7 @@ export function applyScenarioViewSettings(
   if (view?.select !== undefined) selectNode(stores.selection, view.select);
   if (view?.explain !== undefined)
     stores.view.setState({ panel: 'violation', explained: view.explain });
-  if (view?.windowMs !== undefined) {
-    requestTimelineWindow(stores.time, view.windowMs);
-    stores.view.setState({ timeline: true, timelineByKey: false });
-  }
+  else if (view?.windowMs !== undefined) stores.view.setState({ panel: 'steps' });
 }
 
 /** Takes back the layout that a scenario brought with it, so that the next scenario does not inherit it. */
@@ -29,25 +25,26 @@ export function revertScenarioViewSettings(
   view: SavedViewSettings | undefined,
 ): void {
   if (view?.messages !== undefined) stores.view.setState({ messages: 'focus' });
-  if (view?.windowMs !== undefined) stores.view.setState({ timeline: false });
+  const { panel, defaultPanel } = stores.view.getState();
+  if (view?.windowMs !== undefined && panel === 'steps')
+    stores.view.setState({ panel: defaultPanel });
 }
 
-/** Returns the view settings that differ from the defaults, or null if none do. `withoutBug` and `replicas` come from the open scenario. */
+/** Returns the view settings that differ from the defaults, or null if none do. `withoutBug`, `replicas` and `windowMs` come from the open scenario. */
 export function getNonDefaultViewSettings(
   stores: RunStores,
-  { withoutBug, replicas }: SavedViewSettings = {},
+  { withoutBug, replicas, windowMs }: SavedViewSettings = {},
 ): SavedViewSettings | null {
   const { messages, positions, panel, explained } = stores.view.getState();
   const { pace } = stores.player.getState();
   const { node } = stores.selection.getState();
-  const windowMs = getTimelineWindowMs(stores.time);
   const hints: SavedViewSettings = {
     ...(pace !== 'auto' && { pace }),
     ...(messages !== 'focus' && { messages }),
     ...(replicas && { replicas }),
     ...(node !== null && { select: node }),
     ...(panel === 'violation' && { explain: explained, ...(withoutBug && { withoutBug }) }),
-    ...(windowMs !== null && { windowMs }),
+    ...(panel === 'steps' && windowMs && { windowMs }),
     ...(Object.keys(positions).length > 0 && { seats: positions }),
   };
   return Object.keys(hints).length === 0 ? null : hints;

@@ -17,6 +17,8 @@ export interface StepsState {
   /** Whether each event is a step. Null until the user chooses: then only in a student's program. */
   readonly everyEvent: boolean | null;
   readonly filter: StepFilter;
+  /** True from opening Steps until it has loaded and taken the focus. */
+  readonly isFocusRequested: boolean;
 }
 
 export const NO_STEP_FILTER: StepFilter = { search: '', node: null, type: null };
@@ -24,7 +26,15 @@ export const NO_STEP_FILTER: StepFilter = { search: '', node: null, type: null }
 export type StepsStore = StoreApi<StepsState>;
 
 export const createStepsStore = (): StepsStore =>
-  createStore<StepsState>(() => ({ everyEvent: null, filter: NO_STEP_FILTER }));
+  createStore<StepsState>(() => ({
+    everyEvent: null,
+    filter: NO_STEP_FILTER,
+    isFocusRequested: false,
+  }));
+
+/** Moves the focus to the rows, where the arrow keys and Space control playback. */
+export const requestStepsFocus = (steps: StepsStore): void =>
+  steps.setState({ isFocusRequested: true });
 
 export function getStepOptions(app: {
   readonly session: RunView;

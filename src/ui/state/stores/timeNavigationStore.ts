@@ -1,10 +1,9 @@
 /**
- * Time navigation state: the playback loop, the timeline's visible range and the last breakpoint
+ * Time navigation state: the playback loop and the last breakpoint
  * hit. This is view state and is never part of the run or the undo history.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { MAX_TIME_MS } from '../../../scenario/limits';
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 
@@ -32,11 +31,6 @@ export interface BreakpointHit {
   readonly revision: number;
 }
 
-interface TimeWindow {
-  readonly fromUs: Micros;
-  readonly spanUs: Micros;
-}
-
 export type PlaybackDialogId = 'go' | 'stops' | 'key';
 
 export interface TimeNavigationState {
@@ -50,10 +44,6 @@ export interface TimeNavigationState {
   readonly moveByStep: ((by: 1 | -1) => void) | null;
   readonly stopped: BreakpointHit | null;
   readonly sheet: PlaybackDialogId | null;
-  /** The timeline's visible range, or null if the timeline is closed or not yet drawn. */
-  readonly timelineWindow: TimeWindow | null;
-  /** A range requested by a share link. The timeline applies it on its next draw. */
-  readonly requestedTimelineWindow: TimeWindow | null;
 }
 
 const NO_LOOP: LoopMarkers = { fromUs: null, toUs: null };
@@ -67,8 +57,6 @@ export function createTimeNavigationStore(): TimeNavigationStore {
     moveByStep: null,
     stopped: null,
     sheet: null,
-    timelineWindow: null,
-    requestedTimelineWindow: null,
   }));
 }
 
@@ -103,25 +91,4 @@ export function clearPlaybackLoop(time: TimeNavigationStore): boolean {
   if (time.getState().loop === NO_LOOP) return false;
   time.setState({ loop: NO_LOOP });
   return true;
-}
-
-export function requestTimelineWindow(
-  time: TimeNavigationStore,
-  [fromMs, toMs]: readonly [number, number],
-): void {
-  const requested = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
-  time.setState({ requestedTimelineWindow: requested });
-}
-
-/**
- * Returns the timeline's visible range as `[from, to]` in ms, for saving in a scenario. Returns
- * null if the timeline is closed.
- */
-export function getTimelineWindowMs(time: TimeNavigationStore): readonly [number, number] | null {
-  const { timelineWindow, requestedTimelineWindow } = time.getState();
-  const shown = requestedTimelineWindow ?? timelineWindow;
-  if (shown === null) return null;
-  const { fromUs, spanUs } = shown;
-  const fromMs = Math.min(MAX_TIME_MS - 1, Math.round(fromUs) / 1000);
-  return [fromMs, Math.min(MAX_TIME_MS, Math.round(fromUs + spanUs) / 1000)];
 }

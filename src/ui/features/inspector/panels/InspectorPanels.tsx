@@ -7,6 +7,7 @@ import type { ComponentType, ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PanelId } from '../../../state/stores/runViewSettingsStore';
+import { requestStepsFocus } from '../../../state/stores/stepsStore';
 import { useApp } from '../../../state/context/appContext';
 import { LazyBoundary } from '../../../components/LazyBoundary';
 import { ErrorBoundary } from '../../../components/ErrorBoundary';
@@ -80,7 +81,13 @@ export function InspectorPanels(props: {
         {t(mode?.titleKey ?? 'app.panels')}
       </h2>
       {mode && <Button onPress={() => show(mode.back)}>{t(`panel.${mode.back}`)}</Button>}
-      {!mode && <TabList label={t('app.panels')} tabs={tabs} />}
+      {!mode && (
+        <TabList
+          label={t('app.panels')}
+          tabs={tabs}
+          onPointerPress={(id) => id === 'steps' && requestStepsFocus(stores.steps)}
+        />
+      )}
       <span className="panel__sizes">
         <Button
           label={t(isTallest ? 'panel.shorter' : 'panel.taller')}

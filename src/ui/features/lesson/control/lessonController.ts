@@ -49,7 +49,7 @@ export function openLesson(
     );
   }
   app.stores.lesson.setState({ isExploring: false });
-  app.stores.view.setState({ panel: null, timeline: false });
+  app.stores.view.setState({ panel: null });
   pageStore.setState({ dialog: null, loadError: null });
   void openScene(app, { loaded, instance, id, tried, responses }, at, {
     entry: isNew ? 'push' : 'keep',

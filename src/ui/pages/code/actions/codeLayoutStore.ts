@@ -4,7 +4,7 @@ import { isSmallPage } from '../../../lib/pageWidth';
 
 export type PaneId = 'instructions' | 'code' | 'run';
 export type InstructionsTab = 'task' | 'tests' | 'api' | 'tutorial';
-export type RunTab = 'run' | 'state' | 'events' | 'console';
+export type RunTab = 'run' | 'state' | 'steps' | 'console';
 
 interface CodeLayout {
   readonly pane: PaneId;

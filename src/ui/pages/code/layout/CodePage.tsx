@@ -41,12 +41,11 @@ export function openInEditor(content: File | string): Promise<void> {
 }
 
 interface Props extends RunPaneProps {
-  /** The inspector and the timeline, which show themselves when a shortcut or a menu opens them. */
+  /** The inspector, which shows itself when a shortcut or a menu opens it. */
   readonly details: ReactNode;
-  readonly timeline: ReactNode;
 }
 
-export function CodePage({ details, timeline, ...runParts }: Props): ReactNode {
+export function CodePage({ details, ...runParts }: Props): ReactNode {
   const app = useApp();
   const { session, stores } = app;
   useStore(stores.player, (state) => state.opened);
@@ -77,7 +76,6 @@ export function CodePage({ details, timeline, ...runParts }: Props): ReactNode {
       <InstructionsPane />
       <div className="code-page__middle">
         <EditorPane />
-        {program !== undefined && timeline}
       </div>
       <SectionBoundary name="stage">
         <RunPane {...runParts} />

@@ -2,20 +2,17 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../../state/context/appContext';
-import { showPane, showRunTab } from '../actions/codeLayoutStore';
+import { showRunTab } from '../actions/codeLayoutStore';
 
 export function useRevealRun(): void {
   const { session, stores } = useApp();
   const { view, time, acts, selection } = stores;
   const panel = useStore(view, (state) => state.panel);
-  const timeline = useStore(view, (state) => state.timeline);
   const sheet = useStore(time, (state) => state.sheet);
   const subject = useStore(acts, (state) => state.subject);
   const hasGroup = useStore(selection, (state) => state.partitionGroup.length > 0);
   useEffect(() => {
     const needsCluster = panel !== null || sheet !== null || subject !== null || hasGroup;
-    if (session.scenario.program === undefined) return;
-    if (needsCluster) showRunTab('run');
-    else if (timeline) showPane('code');
-  }, [session, panel, timeline, sheet, subject, hasGroup]);
+    if (needsCluster && session.scenario.program !== undefined) showRunTab('run');
+  }, [session, panel, sheet, subject, hasGroup]);
 }

@@ -1,4 +1,4 @@
-/** The right pane of the Code page: the program's run, its state, events and output, and playback. */
+/** The right pane of the Code page: the program's run, its state, steps and output, and playback. */
 import { CirclePlay, Maximize2 } from 'lucide-react';
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -13,7 +13,7 @@ import { isScormPackage } from '../../../lib/detectHosting';
 import { closeDialogAndFocusCaption } from '../../../state/actions/closeDialog';
 import { closeProgramEditor } from '../../../state/actions/editorActions';
 import { useApp } from '../../../state/context/appContext';
-import { EventsPanel } from '../../../features/inspector/events/EventsPanel';
+import { requestStepsFocus } from '../../../state/stores/stepsStore';
 import { NodeDetailsPanel } from '../../../features/inspector/node/NodeDetailsPanel';
 import { codeLayoutStore, showRunTab } from '../actions/codeLayoutStore';
 import { FailureSteps } from './FailureSteps';
@@ -26,18 +26,17 @@ import './runPane.css';
 
 registerUiTranslations(detailsPanelTexts);
 
-const PANELS = { state: NodeDetailsPanel, events: EventsPanel, console: ProgramConsole } as const;
-
 /** The parts that Code shares with Simulate. */
 export interface RunPaneProps {
   readonly cluster: ReactNode;
   /** The caption and the fault buttons. */
   readonly caption: ReactNode;
   readonly playback: ReactNode;
+  readonly Steps: ComponentType;
   readonly Violation: ComponentType;
 }
 
-export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps): ReactNode {
+export function RunPane({ cluster, caption, playback, Steps, Violation }: RunPaneProps): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const selected = useStore(codeLayoutStore).runTab;
@@ -48,22 +47,25 @@ export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps)
   const hasRun = app.session.scenario.program !== undefined;
   const isExplained = selected === 'run' && (isViolation || failure?.cause !== undefined);
   const label = t('editor.pane.run');
+  const panels = { state: NodeDetailsPanel, steps: Steps, console: ProgramConsole };
   const tabs = [
     { id: 'run', label: t(isViolation || failure ? 'editor.tab.failedRun' : 'editor.run') },
-    ...Object.keys(PANELS).map((id) => ({ id, label: t(`editor.tab.${id}`) })),
+    ...Object.keys(panels).map((id) => ({ id, label: t(`editor.tab.${id}`) })),
   ];
   const openInSimulate = (): void => {
     closeProgramEditor(app);
     closeDialogAndFocusCaption();
   };
-  const Panel = selected === 'run' ? null : PANELS[selected];
+  const Panel = selected === 'run' ? null : panels[selected];
   const content = !hasRun ? (
     <p className="run-pane__empty">
       <CirclePlay size={40} strokeWidth={1.25} aria-hidden />
       {t(isStarting ? 'editor.running' : 'editor.runFirst')}
     </p>
   ) : Panel !== null ? (
-    <Panel />
+    <LazyBoundary>
+      <Panel />
+    </LazyBoundary>
   ) : (
     <>
       {cluster}
@@ -88,12 +90,17 @@ export function RunPane({ cluster, caption, playback, Violation }: RunPaneProps)
       className="code-pane run-pane"
       aria-label={label}
       data-explained={isExplained}
+      data-tab={selected}
       data-stage={hasRun && Panel === null}
     >
       <h2 className="visually-hidden">{label}</h2>
       <Tabs selected={selected} onSelect={showRunTab}>
         <div className="code-pane__head">
-          <TabList label={label} tabs={tabs} />
+          <TabList
+            label={label}
+            tabs={tabs}
+            onPointerPress={(id) => id === 'steps' && hasRun && requestStepsFocus(app.stores.steps)}
+          />
           {!isScormPackage && (
             <Button
               label={t('editor.openInSimulate')}

@@ -92,14 +92,13 @@ export function useNoPresentation(isStudent: boolean): void {
   }, [isStudent]);
 }
 
-/** While `isWithheld`, closes the inspector and the timeline, and turns off the page's shortcuts. */
+/** While `isWithheld`, closes the inspector, which includes Steps, and turns off the page's shortcuts. */
 export function useWithheldRun(isWithheld: boolean): void {
   const { stores } = useApp();
   useEffect(() => {
     if (!isWithheld) return undefined;
     const closePanels = (): void => {
-      const { panel, timeline } = stores.view.getState();
-      if (panel !== null || timeline) stores.view.setState({ panel: null, timeline: false });
+      if (stores.view.getState().panel !== null) stores.view.setState({ panel: null });
     };
     // Shortcuts are bound on the window, so they never see an event that stops at the document.
     const stopShortcut = (event: KeyboardEvent): void => event.stopPropagation();

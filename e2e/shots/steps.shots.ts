@@ -1,9 +1,9 @@
 /**
- * Takes screenshots of the timeline in a steady state, an election and a partition, at several
+ * Takes screenshots of Steps in a steady state, an election and a partition, at several
  * sizes.
  */
 import { ConclavePage } from '../support/conclavePageObject';
-import { TimelinePage } from '../support/timelinePageObject';
+import { StepsPage } from '../support/stepsPageObject';
 import { test } from '../support/playwrightFixtures';
 import type { TestClusterStateName } from '../support/findMomentInClusterState';
 import type { ScreenshotViewport } from './picture';
@@ -29,17 +29,16 @@ const CASES: readonly (readonly [TestClusterStateName, number, ScreenshotViewpor
 
 for (const algorithm of SCREENSHOT_ALGORITHM_IDS) {
   for (const [state, nodes, size] of CASES) {
-    test(`timeline: ${algorithm}, ${state}, ${nodes} nodes, ${formatViewport(size)}`, async ({
+    test(`steps: ${algorithm}, ${state}, ${nodes} nodes, ${formatViewport(size)}`, async ({
       page,
     }) => {
       await page.setViewportSize(size);
       await emulateTheme(page, 'paper');
       if (!(await tryOpenPageInClusterState(page, algorithm, state, nodes))) return;
-      const timeline = new TimelinePage(new ConclavePage(page));
-      await timeline.open();
+      await new StepsPage(new ConclavePage(page)).open();
       for (const theme of SCREENSHOT_THEMES) {
         await emulateTheme(page, theme);
-        const name = `timeline-${state}-${nodes}-${formatViewport(size)}-${theme}.png`;
+        const name = `steps-${state}-${nodes}-${formatViewport(size)}-${theme}.png`;
         await page.screenshot({ path: `${SCREENSHOT_FOLDER}/${algorithm}/${name}` });
       }
     });
