@@ -73,3 +73,11 @@ test('picks another event of a step, and opens a message', FULL, async ({ page }
   await page.getByRole('menuitem', { name: `RequestVote to ${name}` }).click();
   await expect(page.getByRole('dialog').filter({ hasText: 'Drop' })).toContainText(name);
 });
+
+test('lists the events of a large step in a menu', FULL, async ({ page }) => {
+  const start = await findFirstMatchingStep(RAFT_FAILOVER, (step) => step.node === 'n5');
+  const { card } = await new StepCard(await openRun(page, start.fragment)).open();
+  await card.getByRole('button', { name: 'Event 5 of 5' }).click();
+  await page.getByRole('menuitemradio', { name: 'n2' }).click();
+  await expect(card).toHaveAccessibleName('What n2 did');
+});

@@ -18,10 +18,22 @@ export function PlainRuleText({ rule }: { readonly rule: NumberedRule }): ReactN
   );
 }
 
-export function AppliedRule({ explanation }: { readonly explanation: RuleExplanation }): ReactNode {
-  return 'plain' in explanation ? (
-    <PlainRuleText rule={explanation.plain} />
-  ) : (
-    explanation.pseudocode.map((rule) => <PseudocodeRule key={rule.id} rule={rule} />)
-  );
+interface AppliedRuleProps {
+  readonly explanation: RuleExplanation;
+  /** For pseudocode, where no questions tell the conditions. */
+  readonly showsConditions?: boolean;
+}
+
+export function AppliedRule({ explanation, showsConditions = false }: AppliedRuleProps): ReactNode {
+  if ('plain' in explanation) return <PlainRuleText rule={explanation.plain} />;
+  return explanation.pseudocode.map((rule, at, all) => (
+    <Fragment key={at}>
+      {rule.group !== all[at - 1]?.group && (
+        <p>
+          <b>{rule.group}</b>
+        </p>
+      )}
+      <PseudocodeRule rule={rule} conditions={showsConditions ? rule.conditions : []} />
+    </Fragment>
+  ));
 }

@@ -12,18 +12,15 @@ import { RuleChange } from './RuleChange';
 interface PseudocodeRuleProps {
   readonly rule: RuleText;
   readonly isApplied?: boolean;
-  /** Null if the event never reached this rule. */
-  readonly conditions?: readonly RuleCondition[] | null | undefined;
+  readonly conditions?: readonly RuleCondition[];
 }
 
 export function PseudocodeRule({
   rule,
   isApplied = false,
-  conditions,
+  conditions = [],
 }: PseudocodeRuleProps): ReactNode {
   const { t } = useTranslation();
-  // For a rule that was not applied, show only the conditions that failed.
-  const visibleConditions = conditions?.filter(({ holds }) => isApplied || !holds) ?? [];
   return (
     <div
       className={rule.sourceLines === undefined ? 'rule' : 'rule rule--handler'}
@@ -37,9 +34,9 @@ export function PseudocodeRule({
       ) : (
         <RuleChange correctLines={rule.correctLines} lines={rule.lines} />
       )}
-      {visibleConditions.length > 0 && (
+      {conditions.length > 0 && (
         <ul className="rule__guards" aria-label={t('rules.conditions', { rule: rule.id })}>
-          {visibleConditions.map((guard) => (
+          {conditions.map((guard) => (
             <ConditionLine key={guard.text} guard={guard} />
           ))}
         </ul>

@@ -1,5 +1,11 @@
 /** Chooses the rule that explains an event: a plain rule if one is true of the run, or else the pseudocode. */
-import type { DecisionOutcome, PlainRule, PseudocodeRule, Step } from '../../../engine/protocol';
+import type {
+  DecisionOutcome,
+  PlainRule,
+  PseudocodeRule,
+  RuleCondition,
+  Step,
+} from '../../../engine/protocol';
 import { findPlainRules } from '../../../lessons/plainRules';
 import type { RunView } from '../../../session/types';
 import { getVariantName } from './decisions';
@@ -10,9 +16,13 @@ export interface NumberedRule extends PlainRule {
   readonly number: number;
 }
 
+interface TestedRule extends PseudocodeRule {
+  readonly conditions: readonly RuleCondition[];
+}
+
 export type RuleExplanation =
   | { readonly plain: NumberedRule }
-  | { readonly pseudocode: readonly PseudocodeRule[] };
+  | { readonly pseudocode: readonly TestedRule[] };
 
 /** Returns the IDs of the rules that a step applied, in order and without duplicates. */
 export const listAppliedRuleIds = ({ effects }: Step): readonly string[] => [
@@ -79,7 +89,9 @@ export function explainRule(
   // A bug that removes a check shows in a rule that was not applied.
   const shown = new Set([...(plain ? listBuggyIds(run, plain) : []), ...applied]);
   const pseudocode = [...shown].flatMap((one) =>
-    run.algorithm.rules.filter((rule) => rule.id === one && (rule.belongsTo?.(step) ?? true)),
+    run.algorithm.rules
+      .filter((rule) => rule.id === one && (rule.belongsTo?.(step) ?? true))
+      .map((rule) => ({ ...rule, conditions: run.algorithm.guards?.[one]?.(step) ?? [] })),
   );
   return pseudocode.length === 0 ? null : { pseudocode };
 }

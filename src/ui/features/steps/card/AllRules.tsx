@@ -68,12 +68,15 @@ function Pseudocode({ step, paramSets }: RuleListProps): ReactNode {
       <h3>{group}</h3>
       {rules.map((rule, index) => {
         const isInStep = step !== null && (rule.belongsTo?.(step) ?? true);
+        const isApplied = isInStep && applied.includes(rule.id);
+        const conditions = (isInStep && session.algorithm.guards?.[rule.id]?.(step)) || [];
         return (
           <PseudocodeRule
             key={index}
             rule={rule}
-            isApplied={isInStep && applied.includes(rule.id)}
-            conditions={isInStep ? session.algorithm.guards?.[rule.id]?.(step) : null}
+            isApplied={isApplied}
+            // For a rule that was not applied, show only the conditions that failed.
+            conditions={conditions.filter(({ holds }) => isApplied || !holds)}
           />
         );
       })}

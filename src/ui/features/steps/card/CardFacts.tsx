@@ -86,7 +86,29 @@ function Change({ what, name, before, after }: ValueChange): ReactNode {
   );
 }
 
-function Changes({ card: { changes, timers, writeUs } }: { readonly card: Card }): ReactNode {
+function MinorChanges({ variables, stoppedTimers }: Card['minor']): ReactNode {
+  const { t } = useTranslation();
+  const formatName = useNameFormatter();
+  if (stoppedTimers.length > 0)
+    return stoppedTimers.map((name) => (
+      <p key={name}>
+        {formatName(name)}: <b>{t('card.timerStopped')}</b>
+      </p>
+    ));
+  return (
+    <p className="step-card__before">
+      {variables.length === 0
+        ? t('card.nothing')
+        : t('card.only', { names: formatNameList(variables) })}
+    </p>
+  );
+}
+
+function Changes({
+  card: { changes, timers, minor, writeUs },
+}: {
+  readonly card: Card;
+}): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
   const formatName = useNameFormatter();
@@ -110,9 +132,7 @@ function Changes({ card: { changes, timers, writeUs } }: { readonly card: Card }
           <b>{Number.isFinite(writeUs) ? times.duration(writeUs) : t('card.forever')}</b>
         </p>
       )}
-      {changes.length + timers.length + writeUs === 0 && (
-        <p className="step-card__before">{t('card.nothingListed')}</p>
-      )}
+      {changes.length + timers.length + writeUs === 0 && <MinorChanges {...minor} />}
     </dd>
   );
 }

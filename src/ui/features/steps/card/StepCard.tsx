@@ -55,14 +55,19 @@ function Explanation({ card }: { readonly card: Card }): ReactNode {
   const say = usePhraseFormatter(useApp().session.algorithm);
   const { rule, caption, output, questions } = card;
   return (
-    <div className="step-card__why">
+    <div className="step-card__explanation">
       <div className="step-card__rule">
         {caption && (
           <p className="step-card__caption">
             <GlossaryText text={say(caption)} />
           </p>
         )}
-        {rule && (output ? <ProgramOutput card={card} /> : <AppliedRule explanation={rule} />)}
+        {rule &&
+          (output ? (
+            <ProgramOutput card={card} />
+          ) : (
+            <AppliedRule explanation={rule} showsConditions={questions.length === 0} />
+          ))}
       </div>
       {questions.map(({ text, value, holds }, index) => (
         <p key={index} className="step-card__question">
@@ -104,7 +109,7 @@ export const StepCard = memo(function StepCard(props: StepCardProps): ReactNode 
       {card === null ? (
         <p className="step-card__before">{t('card.empty')}</p>
       ) : (
-        <div className="step-card__body">
+        <div className="step-card__body" data-has-node={card.node !== null}>
           <CardFacts card={card} onOpenMessage={onOpenMessage} />
           <Explanation card={card} />
         </div>

@@ -167,6 +167,16 @@ describe('the rule', () => {
     });
   });
 
+  it('traces a timeout to its setting, past the wait for simultaneous messages', async () => {
+    const commands = [{ atMs: 500, do: 'crash', node: 'n5' }];
+    const { us, cause } = await explainFirst('WN1', {
+      algorithm: 'bully',
+      initial: { leader: 'n5' },
+      commands,
+    });
+    expect(us - cause!.origin!.us).toBe(50_000);
+  });
+
   it.each<[string, string, number | string, object]>([
     ['follows the trigger of shared pseudocode', 'ST2', 1, { algorithm: 'bully' }],
     ['is an option’s own', 'PVR3', 14, { algorithm: 'raft', params: { preVote: true } }],

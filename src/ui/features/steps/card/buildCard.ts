@@ -18,7 +18,13 @@ import type { RuleExplanation } from '../../rules/appliedRules';
 import { explainRule } from '../../rules/appliedRules';
 import { findTrigger, listConditions, listDecisions } from '../../rules/decisions';
 import type { TimerChange, ValueChange } from './describeChanges';
-import { getAlgorithmText, listTimerChanges, listValueChanges } from './describeChanges';
+import {
+  getAlgorithmText,
+  listChangedVariables,
+  listStoppedTimers,
+  listTimerChanges,
+  listValueChanges,
+} from './describeChanges';
 import type { EventCauseInfo } from './findEventCause';
 import { findEventCause } from './findEventCause';
 
@@ -40,6 +46,11 @@ export interface Card {
   readonly receivedDetail: string | null;
   readonly changes: readonly ValueChange[];
   readonly timers: readonly TimerChange[];
+  /** Shown only if there are no `changes` and `timers`. */
+  readonly minor: {
+    readonly variables: readonly string[];
+    readonly stoppedTimers: readonly string[];
+  };
   /** The duration of the disk write that the event started, or 0. */
   readonly writeUs: Micros;
   readonly sent: readonly CardMessage[];
@@ -105,6 +116,10 @@ export function buildCard(run: RunView, event: number, findsOrigin = true): Card
     receivedDetail: describeReceived(run, step),
     changes: node === null ? [] : listValueChanges(run, node, step),
     timers: listTimerChanges(run, step),
+    minor: {
+      variables: node === null ? [] : listChangedVariables(run, node, step),
+      stoppedTimers: listStoppedTimers(run, step),
+    },
     writeUs: step.effects.reduce((sum, one) => sum + (one.do === 'persist' ? one.writeUs : 0), 0),
     sent: listSentMessages(run, step),
     rule,

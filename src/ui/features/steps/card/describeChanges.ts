@@ -4,7 +4,7 @@ import { groupBy } from '../../../../lib/collections/groupBy';
 import { getRunHistory } from '../../../../narration/runHistoryIndex';
 import type { RunView } from '../../../../session/types';
 import { NO_VALUE_TEXT } from '../../inspector/node/formatStateValue';
-import { diffVariables } from '../../inspector/node/variableDiff';
+import { diffVariables, getChangedVariables } from '../../inspector/node/variableDiff';
 import { chooseVariables } from '../../inspector/overview/buildOverviewNodeTables';
 
 export interface ValueChange {
@@ -128,3 +128,22 @@ export function listTimerChanges(run: RunView, { effects }: Step): readonly Time
     (alike) => ({ name: getTimerName(run, alike[0]!.name), us: alike[0]!.us, count: alike.length }),
   );
 }
+
+/** Names the variables that changed, including those without a column in the Overview. */
+export function listChangedVariables(
+  run: RunView,
+  node: NodeId,
+  { before, after }: Step,
+): readonly string[] {
+  const { presentation } = run.algorithm;
+  const { variables = presentation.variables } =
+    presentation.kinds?.[run.world.node(node).kind] ?? {};
+  const diffs = after === null ? [] : diffVariables({ variables }, after, before);
+  return getChangedVariables(diffs).map(({ name }) => name);
+}
+
+export const listStoppedTimers = (run: RunView, { effects }: Step): readonly string[] => [
+  ...new Set(
+    effects.flatMap((one) => (one.do === 'cancelTimer' ? getTimerName(run, one.name) : [])),
+  ),
+];

@@ -3,6 +3,7 @@
  * initiated it.
  */
 import type { StepEffect, EventRecord, NodeId, Step, Micros } from '../../../../engine/protocol';
+import { isDeadlineEvent } from '../../../../session/goals/isDeadlineEvent';
 import type { RunView } from '../../../../session/types';
 
 const MAX_LOOKBACK_EVENTS = 4000;
@@ -121,6 +122,8 @@ function findLastEventWithEffect(
     const kind = trace.kind(event);
     if (kind === 'drop' || kind === 'arrive') continue;
     if (++inspected > MAX_LOOKBACK_STEPS) return null;
+    // A timer that lets simultaneous messages go first sets itself again, for no time.
+    if (isDeadlineEvent(run, event)) continue;
     if (run.step(event).effects.some(matches)) return { event, us: trace.timeUs(event) };
   }
   return null;
