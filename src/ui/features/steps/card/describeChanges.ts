@@ -114,7 +114,11 @@ export function listValueChanges(run: RunView, node: NodeId, step: Step): readon
     },
     ...listLogChanges(run, node, step),
   ];
-  return changes.filter(({ before = '', after }) => before !== after);
+  // A program keeps its role and its leader in variables of those names.
+  const isListed = ({ what }: ValueChange): boolean => changes.some(({ name }) => name === what);
+  return changes.filter(
+    (change) => change.before !== change.after && change.after !== '' && !isListed(change),
+  );
 }
 
 /** Lists the timers that the event set and left running. */
