@@ -79,22 +79,25 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
     await conclave.expectPlaying(false);
   },
   storyForward: async (conclave, page) => {
-    // Go back to the first election, because a stable cluster has no notable event to step forward
-    // to.
-    for (const key of ['PageUp', 'PageUp', 'PageUp'])
+    // Go back to the first election, because a stable cluster has no further step.
+    for (const key of ['PageUp', 'ArrowLeft', 'ArrowLeft'])
       await checkMovesPlayhead(key, -1)(conclave, page);
     await checkMovesPlayhead('ArrowRight', 1)(conclave, page);
   },
   storyBack: checkMovesPlayhead('ArrowLeft', -1),
   eventForward: checkStepsOneEvent('.', 1),
   eventBack: checkStepsOneEvent(',', -1),
-  keyEventForward: async (conclave, page) => {
-    await checkMovesPlayhead('Shift+ArrowRight', 1)(conclave, page);
-    await checkMovesPlayhead('PageDown', 1)(conclave, page);
+  skipForward: async (conclave, page) => {
+    for (const key of ['Shift+ArrowRight', 'PageDown']) {
+      await press(page, 'Home');
+      await checkMovesPlayhead(key, 1)(conclave, page);
+    }
   },
-  keyEventBack: async (conclave, page) => {
-    await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
-    await checkMovesPlayhead('PageUp', -1)(conclave, page);
+  skipBack: async (conclave, page) => {
+    for (const key of ['Shift+ArrowLeft', 'PageUp']) {
+      await checkMovesPlayhead(key, -1)(conclave, page);
+      await checkMovesPlayhead('PageDown', 1)(conclave, page);
+    }
   },
   nextLeader: async (conclave, page) => {
     await press(page, 'Home');

@@ -36,9 +36,9 @@ test(
     await conclave.expectPlaying(true);
     await conclave.pause();
 
-    const { nextEvent } = new PlaybackControls(conclave);
-    await nextEvent.click();
-    await tabAwayAndBack(nextEvent);
+    const { nextStep } = new PlaybackControls(conclave);
+    await nextStep.click();
+    await tabAwayAndBack(nextStep);
     const event = await conclave.event();
     await page.keyboard.press('Space');
     await expect.poll(() => conclave.event()).toBeGreaterThan(event);
@@ -66,7 +66,7 @@ test('Space pauses after a click while presenting', FULL, async ({ page }) => {
 test('Space plays after a click in the embedded view', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await page.goto(`./embed.html${await createShareLink(LED)}`);
-  await conclave.button('Next key event').click();
+  await conclave.button('Next step').click();
   await conclave.expectPlaying(false);
   await page.keyboard.press('Space');
   await conclave.expectPlaying(true);

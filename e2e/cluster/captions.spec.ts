@@ -124,7 +124,7 @@ test('explains a stuck or ended run, and offers a remedy', FULL, async ({ page }
       network: { delayMs: 10 },
     });
     await openMoment(conclave, await findFirstMatchingMoment(even, ({ us }) => us > 2_000_000));
-    await expect(caption.text).toContainText(
+    await expect(conclave.details).toContainText(
       /no working leader for at least .*, after \d+ attempts/,
     );
     await expect(caption.remedy('New seed')).toHaveCount(0);
@@ -171,7 +171,7 @@ test.describe('at normal speed', () => {
   test.use({ speedFactor: 1, isolatedContext: true });
 
   test(
-    'each key event is shown, and announced once, at least 4 s apart',
+    'each important step is shown, and announced once, at least 4 s apart',
     FULL,
     async ({ page }) => {
       await page.clock.install();
@@ -189,7 +189,7 @@ test.describe('at normal speed', () => {
         30_000,
       );
       await runClockUntilText(conclave.caption, 'n5 believes it is still the leader', 10_000);
-      // Healing causes key events right after that announcement, so the next one has to wait.
+      // Healing causes steps right after that announcement, so the next one has to wait.
       await page.keyboard.press('h');
       await runClock(page, 4500);
 

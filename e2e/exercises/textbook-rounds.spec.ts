@@ -53,18 +53,11 @@ test('Step moves by one round, and Play ends with the result', FULL, async ({ pa
   await expect(answer.wholePage).not.toContainText(/\d ms\b/);
 });
 
-test('a clicker stops at every hop of a ring election', FULL, async ({ page }) => {
+test('Page Down skips to the leader of a ring election', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await openAtStart(conclave, RING);
-  for (const caption of [
-    'Round 1: Node 17 starts',
-    '24 replaces ID 17',
-    '1 forwards ID 24',
-    '28 replaces ID 24',
-  ]) {
-    await page.keyboard.press('PageDown');
-    await expect(conclave.caption).toContainText(caption);
-  }
+  await page.keyboard.press('PageDown');
+  await conclave.expectLeader('28');
   await page.keyboard.press('PageUp');
-  await expect(conclave.caption).toContainText('1 forwards ID 24');
+  await conclave.expectMs(0);
 });

@@ -173,7 +173,7 @@ test.describe('on a phone', () => {
         Object.values(await conclave.getNodeCenter('n1')).map(Math.round);
       const before = await getPosition();
       for (let presses = 0; presses < 12; presses += 1) {
-        await new PlaybackControls(conclave).nextEvent.tap();
+        await new PlaybackControls(conclave).nextStep.tap();
         expect(await getPosition()).toEqual(before);
       }
     });
@@ -233,12 +233,12 @@ test.describe('on a phone', () => {
         await resize(page, LANDSCAPE_PHONE);
         await menus.openByRightClick('n1');
         await expectLabel(getMenuItem(page, 'Crash'), 'Crash');
-        await new PlaybackControls(conclave).nextEvent.tap();
+        await new PlaybackControls(conclave).nextStep.tap();
         await expect(menus.menu('n1')).toBeHidden();
         await page.keyboard.press('h');
         const notice = await getBox(new FirstScreen(conclave).notice('already up'));
         expect(notice.x).toBeGreaterThan(
-          getRight(await getBox(new PlaybackControls(conclave).nextEvent)),
+          getRight(await getBox(new PlaybackControls(conclave).nextStep)),
         );
       },
     );

@@ -44,13 +44,13 @@ test("shows what an event changed, and predicts the node's next step", FULL, asy
     // The panel already shows the node, and choosing the shown option is not a change.
     await chooseOption(panel.node, 'n3');
     await chooseOption(panel.node, node);
-    await controls.previousEvent.click();
+    await conclave.chooseFromMenu('Previous event');
     await expect(panel.prediction).toContainText(
       /The next timer \(election time(r|out)\) fires in [\d.]+ ms, unless/,
     );
     await expect(panel.prediction).toContainText('E1');
     await expect(panel.prediction).toContainText('become candidate');
-    await controls.nextEvent.click();
+    await controls.nextStep.click();
     await expect(panel.variable('role')).toContainText('candidate');
   });
 

@@ -22,7 +22,7 @@ test('another control cancels a long seek', FULL, async ({ page }) => {
   const ms = await conclave.ms();
   await page.keyboard.press('End');
   await expect(controls.progress).toBeVisible();
-  await controls.previousEvent.click();
+  await controls.previousStep.click();
   await expect(controls.progress).toHaveCount(0);
   expect(await conclave.ms()).toBeLessThanOrEqual(ms);
 });

@@ -79,7 +79,7 @@ test('sets, moves and clears the loop by mouse', FULL, async ({ page }) => {
 
   await test.step("the dialog's buttons set the loop", async () => {
     await loop.setLoopEnd.click();
-    await conclave.chooseFromMenu('Previous key event');
+    await conclave.chooseFromMenu('Previous fault or leader');
     await loop.setLoopStart.click();
     await expect(loop.loopStatus).toHaveText(/^Playback loops from [\d,.]+ ms to [\d,.]+ ms\.$/);
     await conclave.closeDialog();

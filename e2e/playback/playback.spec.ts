@@ -1,4 +1,4 @@
-/** Tests playback: play and pause, speed, stepping, key events and scrubbing the leader bar. */
+/** Tests playback: play and pause, speed, stepping, skipping and scrubbing the leader bar. */
 import { findAxeViolations } from '../support/axeChecks';
 import { ClusterView } from '../support/clusterViewPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -56,7 +56,7 @@ test('steps through events, and jumps to a typed event or time', FULL, async ({ 
     await conclave.expectMs(us);
     await expect(conclave.caption).not.toHaveText(caption);
     await expect.poll(() => conclave.getLinkInUrl()?.at).toEqual({ event, hash });
-    for (let i = 0; i < 3; i += 1) await new PlaybackControls(conclave).nextEvent.click();
+    for (let i = 0; i < 3; i += 1) await conclave.chooseFromMenu('Next event');
     await conclave.expectMs(election.us);
     expect(await conclave.getNodeLabels()).toEqual(nodeLabels);
     await expect(conclave.caption).toHaveText(caption);
@@ -89,21 +89,24 @@ test('steps through events, and jumps to a typed event or time', FULL, async ({ 
   });
 });
 
-test('moves through a failover by key events and on the leader bar', async ({ page }) => {
+test('moves through a failover by steps and on the leader bar', async ({ page }) => {
   const conclave = await openRaftRun(page, 'crashed');
   const bar = new LeaderBar(conclave);
 
-  await test.step('key events', async () => {
+  await test.step('by step, and to the next fault or leader', async () => {
+    const { nextStep } = new PlaybackControls(conclave);
     const crashMs = await conclave.ms();
-    await conclave.chooseFromMenu('Next key event');
-    await expect.poll(() => conclave.ms()).toBeGreaterThan(crashMs);
-    const keyEventMs = await conclave.ms();
-    await page.keyboard.press('Shift+ArrowRight');
-    await expect.poll(() => conclave.ms()).toBeGreaterThan(keyEventMs);
+    await nextStep.click();
+    await expect(conclave.caption).toContainText('starts an election');
+    const timeoutMs = await conclave.ms();
+    await page.keyboard.press('ArrowRight');
+    await expect(conclave.caption).toContainText(/and n\d vote for/);
+    await page.keyboard.press('ArrowLeft');
+    await expect.poll(() => conclave.ms()).toBe(timeoutMs);
+    await conclave.chooseFromMenu('Next fault or leader');
+    await conclave.leader();
     await page.keyboard.press('Shift+ArrowLeft');
-    await expect.poll(() => conclave.ms()).toBe(keyEventMs);
-    await conclave.chooseFromMenu('Previous key event');
-    await expect.poll(() => conclave.ms()).toBeLessThan(keyEventMs);
+    await expect.poll(() => conclave.ms()).toBe(crashMs);
   });
 
   await page.keyboard.press('n');

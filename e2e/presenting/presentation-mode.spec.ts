@@ -95,7 +95,7 @@ test(
       expect(conclave.getUserCommands(), 'the run is unchanged').toEqual([]);
     });
 
-    await test.step('a remote steps through key events, and the other shortcuts still work', async () => {
+    await test.step('a remote moves through the important steps, and the other shortcuts still work', async () => {
       await presentation.enter();
       const old = await conclave.leader();
       await page.keyboard.press('c');

@@ -78,10 +78,10 @@ test('library scenarios open, run and show their description', FULL, async ({ pa
       const { showAnswer } = new OverviewPanel(conclave);
       await expect(conclave.about.or(showAnswer).last()).toBeVisible();
       // Stepping also pauses. A short run may end before a click reaches the Pause button.
-      // The first key events may all be at time zero.
+      // The first steps may all be at time zero.
       await expect
         .poll(async () => {
-          await page.keyboard.press('Shift+ArrowRight');
+          await page.keyboard.press('ArrowRight');
           return conclave.clock.textContent();
         })
         .toMatch(/[1-9][\d,.]* (ms|s|delay)/);
@@ -116,7 +116,7 @@ test('shortcuts work again after choosing from a dialog or a dropdown', FULL, as
   await expect(algorithm).toContainText('Bully');
 });
 
-test('a scenario shows its description and its notes for key events', FULL, async ({ page }) => {
+test('a scenario shows its description and its hints', FULL, async ({ page }) => {
   const link = await createShareLink({
     v: 2,
     algorithm: 'raft',
@@ -137,7 +137,7 @@ test('a scenario shows its description and its notes for key events', FULL, asyn
   await conclave.openPanel('Steps');
   await library.openDescription('Lesson four');
   await expect(conclave.about).toContainText('Look who asks first.');
-  await library.goToKeyEvent(2);
+  await library.goToHint(1);
   await conclave.expectPlaying(false);
   await expect(conclave.notices).toContainText('Look who asks first.');
 });

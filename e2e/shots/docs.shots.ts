@@ -65,7 +65,7 @@ test('election', async ({ page }) => {
   await openPageInClusterState(page, 'raft', 'crashed', 5);
   const conclave = new ConclavePage(page);
   const candidate = conclave.stage.getByRole('button', { name: /: candidate/ });
-  await page.keyboard.press('PageDown');
+  await page.keyboard.press('ArrowRight');
   await expect(candidate).toBeVisible();
   await conclave.openPanel('Steps');
   await expect(conclave.details.getByRole('tabpanel')).toContainText('RequestVote');

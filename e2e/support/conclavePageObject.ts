@@ -26,8 +26,10 @@ const MENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
   Playback: [
     'Skip to the next leader',
     'Go to an event or time',
-    'Previous key event',
-    'Next key event',
+    'Previous fault or leader',
+    'Next fault or leader',
+    'Previous event',
+    'Next event',
   ],
   'Theme and messages': [
     'Light mode',

@@ -59,8 +59,8 @@ export class Library {
     await this.conclave.title.getByRole('button', { name }).click();
   }
 
-  /** Follows the description's link to a key event. */
-  async goToKeyEvent(number: number): Promise<void> {
-    await this.conclave.about.getByRole('button', { name: `Key event ${number}` }).click();
+  /** Follows the description's link to the moment of a hint. */
+  async goToHint(number: number): Promise<void> {
+    await this.conclave.about.getByRole('button', { name: `Hint ${number}` }).click();
   }
 }

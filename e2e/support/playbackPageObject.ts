@@ -5,16 +5,16 @@ import { expect } from './playwrightFixtures';
 import { chooseOption, listOptions } from './select';
 
 export class PlaybackControls {
-  readonly previousEvent: Locator;
-  readonly nextEvent: Locator;
+  readonly previousStep: Locator;
+  readonly nextStep: Locator;
   /** The current speed and, during playback, the reason for it. */
   readonly pace: Locator;
   /** Shown while a seek is simulating ahead. */
   readonly progress: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
-    this.previousEvent = conclave.button('Previous event');
-    this.nextEvent = conclave.button('Next event');
+    this.previousStep = conclave.button('Previous step');
+    this.nextStep = conclave.button('Next step');
     this.pace = conclave.page.getByRole('group', { name: 'Speed' });
     this.progress = conclave.page.getByText(/^Simulating: \d+%$/);
   }

@@ -8,12 +8,8 @@ import { loadScenarioDocument } from '../scenario/loadScenario';
 import { findScenarioLibraryEntry } from '../scenario/library/scenarioLibrary';
 import { runToEnd } from '../session/runToEnd';
 import { getKeyEvents } from '../narration/key-events/keyEventList';
-import { listStops } from '../narration/pacing/presentationStops';
-import {
-  endsElectionMessage,
-  findNextStop,
-  findPreviousStop,
-} from '../narration/key-events/keyEventStepping';
+import { iterateImportantSteps } from '../narration/steps/importantSteps';
+import { endsElectionMessage } from '../narration/key-events/notableEvents';
 import { getRoundEndUs, getRoundNumber } from '../narration/rounds/rounds';
 import { getRoundCaption, summarizeRound } from '../narration/rounds/roundSummary';
 import { summarizeRounds } from '../narration/testing/summarizeRounds';
@@ -233,21 +229,11 @@ describe('a ring election with one initiator', () => {
     expect([...diagram, ...log].filter((line) => /\bms\b/.test(line))).toEqual([]);
   });
 
-  it('has a stop at every hop', async () => {
-    const { run } = await simulate({ ...RING, timing: 'textbook' });
-    const stops = [0];
-    for (let at = findNextStop(run, 0); at !== null; at = findNextStop(run, at)) stops.push(at);
-    const hops = stops
-      .slice(1)
-      .map((stop) => run.trace.messageOf(stop - 1))
-      .filter((sent) => sent >= 0 && run.trace.isElectionMessage(sent));
-    expect(hops).toHaveLength(11 + 8);
-    expect(stops.slice(1).map((stop) => findPreviousStop(run, stop))).toEqual(stops.slice(0, -1));
-  });
-
   it('is presented hop by hop in milliseconds too', async () => {
     const { run } = await simulate({ ...RING, untilMs: 400 });
-    const hops = listStops(run).filter(({ event }) => endsElectionMessage(run, event - 1));
+    const hops = [...iterateImportantSteps(run, 0, 1)].filter(({ event }) =>
+      endsElectionMessage(run, event - 1),
+    );
     expect(hops).toHaveLength(11 + 8);
   });
 });

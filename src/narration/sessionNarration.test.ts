@@ -13,7 +13,7 @@ import { getKeyEvents } from './key-events/keyEventList';
 import { getPlaybackCaption } from './captions/playbackCaption';
 import { findWhyRunIsStuck } from './cluster-status/stuckClusterDetection';
 import { computeAutoPlaybackSpeed } from './pacing/autoPlaybackSpeed';
-import { findNextNotableEvent, findPreviousNotableEvent } from './key-events/notableEvents';
+import { findStepAfter, findStepAt } from './steps/stepList';
 import { describeEvent } from './captions/stepCaptions';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
@@ -91,16 +91,16 @@ describe('narration of a session', () => {
     }
   });
 
-  it('steps between notable events in a run that has not been narrated yet', () => {
+  it('finds the steps of a run that has not been narrated yet', () => {
     const run = openSession(raft, [CRASH]);
     run.seekUs(2e6);
-    const first = findNextNotableEvent(run, run.trace.countAt(1e6 - 1)) ?? 0;
+    const first = findStepAfter(run, run.trace.countAt(1e6 - 1))!.until;
     expect(run.trace.kind(first - 1)).toBe('command');
-    const vote = findNextNotableEvent(run, first) ?? 0;
+    const vote = findStepAfter(run, first)!.until;
     expect(formatText(run, describeEvent(run, vote - 1))).toMatch(
       /starts an election for term 2\.$/,
     );
-    expect(findPreviousNotableEvent(run, vote)).toBe(first);
+    expect(findStepAt(run, vote - 1)?.until).toBe(first);
   });
 });
 

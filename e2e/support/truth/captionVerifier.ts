@@ -6,10 +6,13 @@ import type { TranslatablePhrase } from '../../../src/engine/protocol';
 import { initialPageTexts } from '../../../src/i18n/en/initialPage';
 import { describeClusterState } from '../../../src/narration/cluster-status/clusterStateCaptions';
 import {
+  findStepOfLastEvent,
   formatCaptionText,
   getCurrentCaption,
 } from '../../../src/narration/captions/currentCaption';
 import { getKeyEventCaption } from '../../../src/narration/captions/keyEventCaption';
+import type { Caption } from '../../../src/narration/captions/runStepCaption';
+import { iterateImportantSteps } from '../../../src/narration/steps/importantSteps';
 import { getKeyEvents } from '../../../src/narration/key-events/keyEventList';
 import { describeLeadershipObstacle } from '../../../src/narration/cluster-status/leadershipObstacleCaptions';
 import { narrationTexts } from '../../../src/narration/narrationTexts';
@@ -76,7 +79,7 @@ export class CaptionVerifier {
     const text = caption.text.replace(` ${initialPageTexts['caption.start']}`, '');
     const card = marks.card === '' ? [] : this.verify(marks.card, [this.describeStep(events - 1)]);
     return [
-      ...this.verify(text, [this.describePaused(events)]).map((error) => `caption: ${error}`),
+      ...this.verify(text, this.listPausedCaptions(events)).map((error) => `caption: ${error}`),
       ...card.map((error) => `card: ${error}`),
     ];
   }
@@ -106,10 +109,12 @@ export class CaptionVerifier {
     for (const keyEvent of getKeyEvents(session).all) {
       if (!isThen(keyEvent.us) || keyEvent.event > events) continue;
       const { phrase, more } = getKeyEventCaption(session, keyEvent);
-      const caption = { phrase, more, us, keyEvent, leaderConflict: null, leadershipStatus: null };
+      const caption = { phrase, more, us, keyEvent };
       const text = formatCaptionText(session, caption, this.say, MAX_CHARS);
       yield { text, phrases: [phrase, more], from: keyEvent.event, until: keyEvent.until };
     }
+    for (const { caption, first, event } of iterateImportantSteps(session, events, -1))
+      if (isThen(caption.us ?? -1)) yield this.describeCaption(caption, first, event);
     for (let event = 0; event < events; event++)
       if (isThen(session.trace.timeUs(event))) yield this.describeStep(event);
     // A countdown depends on the exact time, which the page has rounded.
@@ -139,17 +144,20 @@ export class CaptionVerifier {
     return this.describe(describeEvent(this.session, event), event + 1);
   }
 
-  private describePaused(events: number): ExpectedCaption {
-    const stuck = findWhyRunIsStuck(this.session);
-    if (stuck !== null) return this.describe(stuck.phrase, events);
-    const caption = getCurrentCaption(this.session, false, 'auto')!;
-    const { phrase, more, leaderConflict, leadershipStatus } = caption;
-    return {
-      text: formatCaptionText(this.session, caption, this.say, MAX_CHARS),
-      phrases: [phrase, more, leaderConflict?.full, leaderConflict?.brief, leadershipStatus],
-      from: events - 1,
-      until: events,
-    };
+  private describeCaption(caption: Caption, from: number, until: number): ExpectedCaption {
+    const text = formatCaptionText(this.session, caption, this.say, MAX_CHARS);
+    return { text, phrases: [caption.phrase, caption.more, caption.brief], from, until };
+  }
+
+  /** In a stuck run, a step may tell its news instead of the reason. */
+  private *listPausedCaptions(events: number): Iterable<ExpectedCaption> {
+    const { session } = this;
+    const stuck = findWhyRunIsStuck(session);
+    const step = findStepOfLastEvent(session);
+    if (stuck !== null) yield this.describe(stuck.phrase, events);
+    if (stuck !== null && step?.us !== session.playhead.us) return;
+    const caption = getCurrentCaption(session, false, 'auto')!;
+    yield this.describeCaption(caption, caption.merged?.events[0] ?? events - 1, events);
   }
 
   private verify(shown: string, captions: Iterable<ExpectedCaption>): readonly string[] {

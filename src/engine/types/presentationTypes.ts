@@ -308,8 +308,8 @@ export interface Presentation {
   readonly explainsLeaderChanges?: true;
   /**
    * The few captions that together tell how an election works, as `RULE`, `RULE.variant` or a text key.
-   * At automatic speed, playback waits once at each: at the start, after a script's first command,
-   * and after every user action.
+   * At automatic speed, playback waits at the first of each after a fault, but at most twice between
+   * the user's actions. Where `stops` is set, it must name them too.
    */
   readonly mainSteps?: readonly string[];
   /** Like `mainSteps`, for heartbeats and renewals. Playback waits at them only after an election. */

@@ -4,8 +4,8 @@
 export const embedTexts = {
   'frame.whole': 'Open in Conclave',
   'frame.wholeTip': 'Open this run in a new tab at the current time, where you can edit it',
-  'frame.back': 'Previous key event',
-  'frame.on': 'Next key event',
+  'frame.back': 'Previous step',
+  'frame.on': 'Next step',
   'frame.otherVersion':
     'This run was saved by a different version of Conclave and may differ from the original.',
   'frame.trouble': 'This run cannot be displayed',

@@ -25,9 +25,9 @@ export const glossaryTexts = {
     'A numbered attempt to get a value or a leader accepted. Once an acceptor has promised to honor a ballot, it rejects all lower ones.',
   'term.ballot.source': 'Lamport 1998, The Part-Time Parliament',
 
-  'term.keyEvent.name': 'key event',
-  'term.keyEvent.text':
-    'An event that matters for understanding a run, such as a fault, the start of an election or a new leader. Key events are marked on the leader bar.',
+  'term.step.name': 'step',
+  'term.step.text':
+    'One thing that happens in a run, such as a fault, a timeout or the votes for a candidate. A step groups neighboring events in which nodes do the same, and skips routine messages.',
 
   'term.belief.name': 'belief',
   'term.belief.text':

@@ -6,7 +6,7 @@ export const glossaryPhrases: { readonly [id: string]: string } = {
   answerWindow: 'answer timeout|answer window|OK timeout',
   availability: 'availability',
   ballot: 'ballot|ballots',
-  keyEvent: '',
+  step: '',
   belief: '',
   candidate: 'candidate|candidates',
   cap: 'CAP theorem',

@@ -22,7 +22,9 @@ export const noticeTexts = {
   'notice.noNextLeader': 'No new leader will be elected in the next 60 s or before the run ends.',
   'notice.pausedAtHighlight': 'Paused at this scenario’s highlight.',
   'notice.continue': 'Continue',
-  'notice.noKeyEvent': 'There are no more key events in the next 60 s or before the run ends.',
+  'notice.noStep': 'There are no more steps in the next 60 s or before the run ends.',
+  'notice.noMilestone':
+    'There is no fault, new leader or violation in the next 60 s or before the run ends.',
   'storage.temporary': 'Saved temporarily',
   'storage.framed':
     'Safari deletes work in an embedded page when it quits. A separate tab keeps your work, but may start without what you did here.',

@@ -4,6 +4,6 @@ export const scenarioDescriptionTexts = {
   'about.more': 'More',
   'about.less': 'Less',
   'about.watch': 'What to watch for',
-  'about.keyEvent': 'Key event {{keyEvent}}',
+  'about.hint': 'Hint {{number}}',
   'about.notes': 'Notes',
 } as const;

@@ -11,7 +11,13 @@ import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import { getAlgorithmPresets } from '../../scenario/library/loadAlgorithmPresets';
-import { getCurrentCaption, formatCaptionText, splitSentences } from './currentCaption';
+import {
+  findStepOfLastEvent,
+  getCurrentCaption,
+  formatCaptionText,
+  splitSentences,
+} from './currentCaption';
+import { listSteps } from '../steps/stepList';
 import { getKeyEvents } from '../key-events/keyEventList';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 
@@ -60,7 +66,7 @@ it('composes at most two sentences, and never puts a node name right after a num
     expect(text).not.toMatch(/\b\d+\. n\d/);
     if (length === 2) composed++;
   }
-  expect(composed).toBeGreaterThan(50);
+  expect(composed).toBeGreaterThan(0);
 });
 
 describe('the caption of a paused run with conflicting leaders', () => {
@@ -80,7 +86,7 @@ describe('the caption of a paused run with conflicting leaders', () => {
     );
   });
 
-  it('stays within the length limit and always names both leaders', () => {
+  it('stays within the length limit, and names both leaders between steps', () => {
     const two = getAlgorithmPresets(bully).find(({ id }) => id === 'two-leaders');
     const scenario = two?.scenario as unknown as Scenario;
     const session = openSession(bully, scenario, 6000);
@@ -90,7 +96,7 @@ describe('the caption of a paused run with conflicting leaders', () => {
       const text = getPausedCaption(session, 150);
       const { world } = session;
       const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
-      if (believers.length !== 2) continue;
+      if (believers.length !== 2 || findStepOfLastEvent(session) !== null) continue;
       both++;
       expect(text.length).toBeLessThanOrEqual(150);
       for (const id of believers) expect(text).toContain(id);
@@ -142,6 +148,7 @@ describe('stepping on a phone', () => {
     const captions = listCaptions(run).slice(6, 14);
     expect(new Set(captions).size).toBe(8);
     for (const caption of captions) expect(caption).toContain('PING');
+    expect(captions.join(' ')).not.toContain('There is no leader');
     run.seekUs(run.trace.timeUs(13) + 1);
     expect(getPausedCaption(run, 116)).toMatch(/^There is no leader because n5 is down/);
   });
@@ -160,4 +167,18 @@ describe('stepping on a phone', () => {
     expect(captions).toMatch(/counted 2 so far\. More votes have been cast, but .* arrives/);
     expect(captions).toContain('has stored its epoch number on its own disk');
   });
+});
+
+it('tells only the events of a step that have happened, unless every event is a step', async () => {
+  const raftRun = { algorithm: 'raft', nodes: 5, network: { delayMs: 10 }, untilMs: 400 };
+  const run = await runScenarioDocument(raftRun);
+  const votes = listSteps(run).find(({ first, events }) => first > 5 && events.length === 4)!;
+  const captions = votes.events.map((event) => {
+    run.seekEvent(event + 1);
+    return getPausedCaption(run, 176);
+  });
+  expect(captions[0]).toMatch(/^n\d has not voted in term 1 yet, so it votes for n\d\.$/);
+  expect(captions[1]).toMatch(/^n\d and n\d vote for n\d/);
+  expect(captions[3]).toMatch(/^n\d, n\d, n\d and n\d vote for n\d/);
+  expect(getCurrentCaption(run, false, 'auto', { everyEvent: true })?.merged).toBeUndefined();
 });

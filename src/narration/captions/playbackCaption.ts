@@ -1,6 +1,6 @@
 /**
  * Chooses the caption shown during playback: the most important recent key event, or else the state
- * of the cluster. While paused or stepping, `describeEvent` provides the caption instead.
+ * of the cluster. An important step's own caption takes precedence.
  */
 import type { TranslatablePhrase, Micros } from '../../engine/protocol';
 import { getStatusAfter } from '../../measure/statusHistory';
@@ -15,7 +15,7 @@ import { describeClusterState } from '../cluster-status/clusterStateCaptions';
 import { countFollowersIncludingLeader } from './electionCaptions';
 
 /** How long a key event stays in the caption, in wall-clock seconds. */
-export const CAPTION_DISPLAY_SECONDS = 1.8;
+const CAPTION_DISPLAY_SECONDS = 1.8;
 
 export interface PlaybackCaption {
   readonly phrase: TranslatablePhrase;
@@ -65,7 +65,7 @@ export function getPlaybackCaption(
  * Returns true if a caption is no longer true at time `us`, because its leader has stepped down or
  * stopped working, its split brain has ended, or its follower count has changed.
  */
-function isOutdated(
+export function isOutdated(
   run: RunView,
   { kind, node, phrase, until, us: keyEventUs }: KeyEvent,
   us: Micros,

@@ -28,14 +28,17 @@ function withWinReason(run: RunView, state: TranslatablePhrase): TranslatablePhr
 }
 
 /**
- * Describes the initial leader if the last event established it at time 0. Returns null for any
- * other event.
+ * Describes the initial leader if it was established at time 0, between the event `from` and the
+ * playhead. Returns null otherwise.
  */
-export function describeInitialLeader(run: RunView): TranslatablePhrase | null {
+export function describeInitialLeader(
+  run: RunView,
+  from = run.playhead.event - 1,
+): TranslatablePhrase | null {
   const { event } = run.playhead;
   const [leadership] = run.world.leaderships;
   if (leadership === undefined || run.trace.timeUs(event - 1) > 0) return null;
-  const facts = getRunHistory(run).factsIn(event - 1, event);
+  const facts = getRunHistory(run).factsIn(from, event);
   if (!facts.some(({ fact }) => fact === 'seated')) return null;
   return (
     explainWhyNodeLeads(run, 'leadsFromStart', leadership.node) ??

@@ -51,7 +51,7 @@ it('does not give a paused countdown the time of an earlier event', async () => 
   const run = await openSession('raft', []);
   const countdown = { key: 'narration:firstToAsk' };
   run.seekUs(0);
-  expect(getCurrentCaption(run, false, 1)).toMatchObject({ us: 0, leadershipStatus: countdown });
+  expect(getCurrentCaption(run, false, 1)).toMatchObject({ us: 0, more: null });
   run.seekUs(100_000);
   expect(getCurrentCaption(run, false, 1)).toMatchObject({ us: null, phrase: countdown });
 });

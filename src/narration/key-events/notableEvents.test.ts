@@ -4,14 +4,9 @@ import { algorithm as raft } from '../../algorithms/raft/index';
 import { getRunHistory } from '../runHistoryIndex';
 import type { Command } from '../../engine/protocol';
 import { isRoutineMessage } from '../../measure/markNotableEvent';
-import {
-  isNotableEvent,
-  findNextNotableEvent,
-  findPreviousNotableEvent,
-  isNotableMessage,
-  hasNotableMessageInFlight,
-} from './notableEvents';
+import { isNotableEvent, isNotableMessage, hasNotableMessageInFlight } from './notableEvents';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
+import { findStepEvent } from '../steps/stepEvents';
 import { describeEvent } from '../captions/stepCaptions';
 import { RecordedRun, createTestScenario } from '../testing/recordedRun';
 
@@ -114,9 +109,8 @@ describe('stepping between notable events', () => {
 
   it('stops at commands, votes and state changes, and skips heartbeats', () => {
     const kinds = new Map<string, number>();
-    for (let at: number | null = 0; at !== null; at = findNextNotableEvent(run, at)) {
-      if (at === 0) continue;
-      const type = run.step(at - 1).message?.type ?? run.trace.kind(at - 1);
+    for (let at = findStepEvent(run, 0, 1); at >= 0; at = findStepEvent(run, at + 1, 1)) {
+      const type = run.step(at).message?.type ?? run.trace.kind(at);
       kinds.set(type, (kinds.get(type) ?? 0) + 1);
     }
     expect(kinds.get('command')).toBe(2);
@@ -124,16 +118,6 @@ describe('stepping between notable events', () => {
     expect(kinds.get('AppendEntriesReply') ?? 0).toBe(0);
     expect(kinds.get('AppendEntries') ?? 0).toBeLessThan(12);
     expect(run.facts.every(({ event }) => isNotableEvent(run, event))).toBe(true);
-  });
-
-  it('stops at the same events going backward', () => {
-    const forward: number[] = [];
-    for (let at = findNextNotableEvent(run, 0); at !== null; at = findNextNotableEvent(run, at))
-      forward.push(at);
-    const back: number[] = [];
-    for (let at = forward.at(-1) ?? 0; at > 0; at = findPreviousNotableEvent(run, at))
-      back.push(at);
-    expect(back.reverse()).toEqual(forward);
   });
 });
 
@@ -148,13 +132,13 @@ describe('stepping over replies', () => {
     ['OK say.OK2.follower', false, bully],
     ['OK say.OK2.again', false, leaderless],
     ['OK narration:dropCrashed', false, { ...bully, ...crash }],
-    ['OK narration:dropCut', true, { ...bully, ...cut }],
+    ['OK narration:dropCut', false, { ...bully, ...cut }],
     ['OK say.OK1', true, leaderless],
     ['OK say.OK2.late', true, { ...leaderless, params: { okWaitMs: 15 } }],
-    ['ELECTION narration:dropCrashed', true, leaderless],
+    ['ELECTION narration:dropCrashed', false, leaderless],
     ['VOTE say.VO1.true', true, voting],
     ['VOTE quiet.word.VOTE.yes', false, voting],
-  ])('%s is a stop: %s', async (name, isStop, setup) => {
+  ])('%s is part of a step: %s', async (name, isStop, setup) => {
     const run = await runScenarioDocument({
       nodes: 5,
       network: { delayMs: 10 },
@@ -165,7 +149,7 @@ describe('stepping over replies', () => {
       .filter((event) =>
         `${run.step(event).message?.type} ${describeEvent(run, event).key}`.startsWith(name),
       )
-      .map((event) => findNextNotableEvent(run, event) === event + 1);
+      .map((event) => findStepEvent(run, event, 1) === event);
     expect(new Set(stops)).toEqual(new Set([isStop]));
   });
 });

@@ -198,24 +198,9 @@ export function isUnusedReply(run: RunView, event: number): boolean {
   );
 }
 
-/**
- * Returns the event count just after the next notable event, or null if none is known. Stepping in
- * either direction skips unused replies.
- */
-export function findNextNotableEvent(run: RunView, events: number): number | null {
-  for (let event = events; event < run.trace.length; event++) {
-    if (isNotableEvent(run, event) && !isUnusedReply(run, event)) return event + 1;
-  }
-  return null;
-}
-
-/**
- * Returns the event count to seek to when stepping back to the previous notable event, or 0 if
- * there is none.
- */
-export function findPreviousNotableEvent(run: RunView, events: number): number {
-  for (let event = events - 2; event >= 0; event--) {
-    if (isNotableEvent(run, event) && !isUnusedReply(run, event)) return event + 1;
-  }
-  return 0;
+/** True if the event delivers or drops a message of the election. */
+export function endsElectionMessage(run: RunView, event: number): boolean {
+  const sent = run.trace.messageOf(event);
+  if (sent < 0 || !run.trace.isElectionMessage(sent)) return false;
+  return isNotableEvent(run, event) && !isRoutineMessage(run.algorithm, run.message(sent));
 }

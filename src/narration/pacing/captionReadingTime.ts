@@ -1,11 +1,13 @@
 /** Decides which captions playback waits for, and for how long. */
 import type { TranslatablePhrase } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
+import { formatCaptionText } from '../captions/currentCaption';
+import type { Caption } from '../captions/runStepCaption';
 import type { KeyEvent } from '../key-events/keyEvent';
 import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
 import { narrationTexts } from '../narrationTexts';
-import { NARRATION_NAMESPACE } from '../phraseFormat';
-import { PLACEHOLDER } from '../../lib/textFormats';
+import { NARRATION_NAMESPACE, formatPhrase } from '../phraseFormat';
+import { PLACEHOLDER, fillTemplate } from '../../lib/textFormats';
 
 const WORDS_PER_MINUTE = { aloud: 150, silent: 300 };
 
@@ -13,12 +15,27 @@ export function getReadingTimeMs(text: string, reading: 'aloud' | 'silent' = 'al
   return ((text.match(/\S+/g)?.length ?? 0) * 60_000) / WORDS_PER_MINUTE[reading];
 }
 
-/** A placeholder counts as one word. */
-export function getSkimmingTimeMs(run: RunView, { key, values }: TranslatablePhrase): number {
+/** The length of a caption on a laptop. */
+const MAX_CAPTION_LENGTH = 176;
+
+function findTemplate(run: RunView, key: string): string {
   const [, shared] = key.split(`${NARRATION_NAMESPACE}:`);
   const texts = shared === undefined ? run.algorithm.presentation.texts.en : narrationTexts;
-  const template = texts[shared ?? key] ?? texts[`${shared ?? key}_other`];
-  const words = template?.replaceAll(PLACEHOLDER, 'value');
+  return texts[shared ?? key] ?? texts[`${shared ?? key}_other`] ?? '';
+}
+
+/** Formats a caption well enough to count its words, without the page's translator. */
+export function draftCaptionText(run: RunView, caption: Caption): string {
+  const say = (phrase: TranslatablePhrase): string =>
+    formatPhrase(phrase, (key, values) => fillTemplate(findTemplate(run, key), values));
+  return formatCaptionText(run, caption, say, MAX_CAPTION_LENGTH);
+}
+
+/** In a single sentence, a placeholder counts as one word. */
+export function getSkimmingTimeMs(run: RunView, caption: Caption): number {
+  if (caption.merged) return getReadingTimeMs(draftCaptionText(run, caption), 'silent');
+  const { key, values } = caption.phrase;
+  const words = findTemplate(run, key).replaceAll(PLACEHOLDER, 'value');
   // The whole sentence of a violation, a highlight or a command is a value.
   const sentence = values?.['why'] ?? values?.['say'] ?? values?.['detail'] ?? '';
   return getReadingTimeMs(`${words} ${sentence}`, 'silent');

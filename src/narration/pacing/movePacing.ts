@@ -1,4 +1,4 @@
-/** Paces the move to a presentation's next stop: slowly while messages travel, and quickly through waits. */
+/** Paces the move to a step: slowly while messages travel, and quickly through waits. */
 import type { Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { hasNotableMessageInFlight } from '../key-events/notableEvents';
@@ -27,7 +27,7 @@ export function paceMove(
   const travel = { ...TRAVEL, maxMs: maxTravelMs };
   const delayUs = Math.max(1, ...runs.map((run) => run.delayUs.mean));
   const times = new Set([fromUs]);
-  // The message that causes the stop matters even if it is routine.
+  // The message that causes the step matters even if it is routine.
   let causeUs = toUs;
   for (const { trace } of runs) {
     const end = trace.countAt(toUs);

@@ -1,19 +1,19 @@
 /**
  * Fits the way to a scenario's highlight into about 20 seconds.
- * It chooses the captions that there is time to read, and hurries from each to the next.
+ * It chooses the important steps that there is time to read, and hurries from each to the next.
  */
 import type { Micros } from '../../engine/protocol';
-import type { Playhead, RunView } from '../../session/types';
-import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
-import { getKeyEvents } from '../key-events/keyEventList';
+import { createSession } from '../../session/createSession';
+import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
+import type { RunView } from '../../session/types';
+import type { Caption } from '../captions/runStepCaption';
 import { NARRATION_NAMESPACE, createNarrationPhrase } from '../phraseFormat';
+import type { ImportantStep } from '../steps/importantSteps';
+import { iterateImportantSteps } from '../steps/importantSteps';
+import type { Importance } from '../steps/news';
 import { computeAutoPlaybackSpeed } from './autoPlaybackSpeed';
 import { getSkimmingTimeMs } from './captionReadingTime';
-import { findStepName } from './mainSteps';
-import type { MovePacing } from './movePacing';
 import { paceMove } from './movePacing';
-import type { PresentationStop } from './presentationStops';
-import { listStops } from './presentationStops';
 
 const TARGET_MS = 20_000;
 const MIN_CAPTION_MS = 2000;
@@ -21,25 +21,41 @@ const MIN_CAPTION_MS = 2000;
 const MIN_WAIT_MS = 1000;
 const MAX_OPENING_MS = 4000;
 
-/** The kinds of caption, most important first, each with the total time up to which it is chosen. */
-const LIMITS_MS = { fault: 24_000, outcome: 22_000, mainStep: 22_000, other: 15_000 };
-type Importance = keyof typeof LIMITS_MS;
+const MAX_REHEARSED_EVENTS = 10_000;
+const EVENTS_PER_BATCH = 50;
 
-type Caption = Pick<PresentationStop, 'event' | 'us' | 'phrase'>;
+/** Most important first, each with the total time up to which it is chosen. */
+const LIMITS_MS: Record<Importance, number> = {
+  fault: 24_000,
+  outcome: 22_000,
+  main: 22_000,
+  detail: 15_000,
+};
 
-/** A caption, the wait at it, and the move to the next one. */
-export interface ScheduledMove extends MovePacing {
-  readonly from: Caption;
-  readonly to: Playhead;
+type Place = Pick<ImportantStep, 'event' | 'us' | 'caption'>;
+
+/** A step, the wait at it, and the move to the next one. */
+export interface ScheduledMove {
+  readonly from: Place;
+  readonly to: Pick<Place, 'event' | 'us'>;
+  readonly readingMs: number;
   readonly waitMs: number;
+  readonly durationMs: number;
+  /** Returns the time to show once the move has lasted this long. */
+  readonly getUs: (elapsedMs: number) => Micros;
+  readonly getElapsedMs: (us: Micros) => number;
 }
 
-const OPENING: Caption = { event: 0, us: 0, phrase: createNarrationPhrase('scenarioBegins', {}) };
+const OPENING: Place = {
+  event: 0,
+  us: 0,
+  caption: { phrase: createNarrationPhrase('scenarioBegins'), more: null, us: 0, keyEvent: null },
+};
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-export const getCaptionMs = (run: RunView, { phrase }: Pick<Caption, 'phrase'>): number =>
-  Math.max(MIN_CAPTION_MS, getSkimmingTimeMs(run, phrase));
+const getCaptionMs = (run: RunView, { caption }: { readonly caption: Caption }): number =>
+  Math.max(MIN_CAPTION_MS, getSkimmingTimeMs(run, caption));
 
 /** The time at the usual automatic speed, without easing and waits. */
 function estimateMoveMs(run: RunView, fromUs: Micros, toUs: Micros): number {
@@ -52,37 +68,28 @@ function estimateMoveMs(run: RunView, fromUs: Micros, toUs: Micros): number {
   return ms;
 }
 
-function getImportance(run: RunView, { event, phrase }: Caption): Importance {
-  const isMajor = getKeyEvents(run).all.some(
-    ({ until, priority }) => until === event && priority >= KEY_EVENT_KINDS.unblock.priority,
-  );
-  const isCommand = run.trace.kind(event - 1) === 'command';
-  const isAct = getKeyEvents(run).all.some(({ until, kind }) => until === event && kind === 'act');
-  if (isAct || (isMajor && isCommand)) return 'fault';
-  if (isMajor) return 'outcome';
-  return findStepName(run.algorithm.presentation.mainSteps ?? [], phrase) ? 'mainStep' : 'other';
-}
-
 /** Tells each kind of step once, as close to the highlight as possible. */
-function chooseCaptions(run: RunView, stops: readonly PresentationStop[]): readonly Caption[] {
-  const faults = stops.filter((stop) => getImportance(run, stop) === 'fault');
+function chooseSteps(run: RunView, steps: readonly ImportantStep[]): readonly Place[] {
+  const faults = steps.filter((step) => step.importance === 'fault');
   // If a fault follows the first election, that election only sets the scene.
   const elected = run.leadershipPeriods[0]?.fromEvent ?? Infinity;
   const start = faults.find(({ event }) => event > elected)?.event ?? 0;
-  const story = stops
+  const story = steps
     .filter(({ event }) => event >= start)
     .toSorted((a, b) => b.chapter - a.chapter);
-  const chosen: Caption[] = [];
+  const chosen: Place[] = [];
   let totalMs = MIN_CAPTION_MS;
   for (const [importance, limitMs] of Object.entries(LIMITS_MS)) {
-    for (const stop of importance === 'fault' ? faults : story) {
-      if (getImportance(run, stop) !== importance) continue;
+    for (const step of importance === 'fault' ? faults : story) {
+      if (step.importance !== importance) continue;
       const isTold =
-        importance !== 'fault' && chosen.some(({ phrase }) => phrase.key === stop.phrase.key);
-      const isGeneric = importance === 'other' && stop.phrase.key.startsWith(NARRATION_NAMESPACE);
-      if (isTold || isGeneric || totalMs + getCaptionMs(run, stop) > limitMs) continue;
-      chosen.push(stop);
-      totalMs += getCaptionMs(run, stop);
+        importance !== 'fault' &&
+        chosen.some(({ caption }) => caption.phrase.key === step.caption.phrase.key);
+      const isGeneric =
+        importance === 'detail' && step.caption.phrase.key.startsWith(NARRATION_NAMESPACE);
+      if (isTold || isGeneric || totalMs + getCaptionMs(run, step) > limitMs) continue;
+      chosen.push(step);
+      totalMs += getCaptionMs(run, step);
     }
   }
   return chosen.sort((a, b) => a.event - b.event);
@@ -91,8 +98,8 @@ function chooseCaptions(run: RunView, stops: readonly PresentationStop[]): reado
 /** Gives each caption its reading time, and shares the rest among the moves that are hurried. */
 function scheduleMoves(
   run: RunView,
-  captions: readonly Caption[],
-  end: Playhead,
+  captions: readonly Place[],
+  end: ScheduledMove['to'],
 ): readonly ScheduledMove[] {
   const moves = [OPENING, ...captions].map((from, at) => {
     const to = captions[at] ?? end;
@@ -105,21 +112,38 @@ function scheduleMoves(
   });
   const spareMs = Math.max(0, TARGET_MS - sum(moves.map(({ readingMs }) => readingMs)));
   const share = spareMs / Math.max(1, spareMs, sum(moves.map(({ missingMs }) => missingMs)));
-  return moves.map(({ from, to, readingMs, ownMs, missingMs }) => ({
-    from,
-    to,
-    waitMs: readingMs - ownMs,
-    durationMs: Math.max(1, ownMs + share * missingMs),
-    getUs: paceMove([run], from.us, to.us).getUs,
-  }));
+  return moves.map(({ from, to, readingMs, ownMs, missingMs }) => {
+    const durationMs = Math.max(1, ownMs + share * missingMs);
+    const pacing = paceMove([run], from.us, to.us);
+    const getUs = (elapsedMs: number): Micros => pacing.getUs(elapsedMs / durationMs);
+    const getElapsedMs = (us: Micros): number => {
+      let ms = 0;
+      for (let span = durationMs / 2; span > 1; span /= 2) if (getUs(ms + span) < us) ms += span;
+      return ms;
+    };
+    return { from, to, readingMs, waitMs: readingMs - ownMs, durationMs, getUs, getElapsedMs };
+  });
 }
 
-/** The run must include the event `highlight`. Returns no moves if the usual speed is fast enough. */
-export function scheduleScenario(run: RunView, highlight: number): readonly ScheduledMove[] {
+const identifyCommands = ({ commands }: RunView): string =>
+  JSON.stringify(commands.map(({ command }) => command));
+
+/**
+ * Returns no moves if the usual speed is fast enough, or the run has left its script. It simulates
+ * a copy, because the page's run must not be computed far ahead.
+ */
+export function scheduleScenario(original: RunView): readonly ScheduledMove[] {
+  const run = createSession(original.scenario, original.algorithm);
+  if (identifyCommands(run) !== identifyCommands(original)) return [];
+  let isOver = false;
+  while (!isOver && findHighlightEvent(run) < 0 && run.trace.length < MAX_REHEARSED_EVENTS)
+    isOver = run.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_BATCH);
+  const highlight = findHighlightEvent(run);
+  if (highlight < 0) return [];
   const end = { event: highlight + 1, us: run.trace.timeUs(highlight) };
-  const stops = listStops(run).filter(({ event }) => event < end.event);
-  const waits = stops.filter((stop) => getImportance(run, stop) !== 'other');
+  const steps = [...iterateImportantSteps(run, 0, 1)].filter(({ event }) => event < end.event);
+  const waits = steps.filter(({ importance }) => importance !== 'detail');
   const usualMs = estimateMoveMs(run, 0, end.us) + sum(waits.map((one) => getCaptionMs(run, one)));
   // The estimate leaves out easing and the waits at minor captions.
-  return usualMs < 0.75 * TARGET_MS ? [] : scheduleMoves(run, chooseCaptions(run, stops), end);
+  return usualMs < 0.75 * TARGET_MS ? [] : scheduleMoves(run, chooseSteps(run, steps), end);
 }

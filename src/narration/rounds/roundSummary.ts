@@ -310,6 +310,28 @@ function formatSummary(
   );
 }
 
+/** Summarizes events like a round. Returns null unless the algorithm has a clause for each. */
+export function summarizeWithRoundClauses(
+  run: RunView,
+  events: readonly number[],
+  say: PhraseFormatter,
+  maxLength: number,
+): string | null {
+  const actions: NodeAction[] = [];
+  for (const event of events) {
+    const step = run.step(event);
+    const clauses = findAlgorithmClause(run, step) && getClauses(run, step);
+    const { kind, sends } = step.event;
+    if (!clauses?.length || step.node === null) return null;
+    const [sent, isDelivery] = [sends[1] - sends[0], kind === 'deliver'];
+    // That a node accepts a new leader says all that its own clause would.
+    const follows = clauses.filter(({ phrase }) => phrase.key.endsWith(':roundFollows'));
+    const told = follows.length > 0 ? follows : clauses;
+    actions.push({ sentence: '', node: step.node, clauses: told, sent, isDelivery });
+  }
+  return formatNodeActions(run, actions, say, maxLength);
+}
+
 /** True for a command that only fires a timer or drops a message. The event that it causes says what happens. */
 export function isToldByItsEffect(run: RunView, event: Step['event']): boolean {
   const record = event.kind === 'command' ? run.commands[event.command ?? -1] : undefined;

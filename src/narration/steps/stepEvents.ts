@@ -1,11 +1,12 @@
 /** Selects the events that steps tell. The others are routine, or lost or queued messages. */
 import type { RunView } from '../../session/types';
 import { getKeyEvents } from '../key-events/keyEventList';
+import type { KeyEvent } from '../key-events/keyEvent';
 import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
 import { isUnusedReply } from '../key-events/notableEvents';
-import { listStops } from '../pacing/presentationStops';
 import { hasRounds } from '../rounds/rounds';
 import { createEventCache } from './eventCache';
+import { iterateNews } from './news';
 
 const isUnused = createEventCache(isUnusedReply);
 
@@ -15,25 +16,36 @@ function isToldByItsEffect({ trace, commands }: RunView, event: number): boolean
   return record?.outcome?.effect === 'done' && ['timeout', 'request'].includes(record.command.do);
 }
 
-/** True if a violation or the scenario's highlight ends at the event. */
-const isHeadline = (run: RunView, event: number): boolean =>
-  getKeyEvents(run).all.some(
-    ({ until, priority }) => until === event + 1 && priority >= KEY_EVENT_KINDS.point.priority,
-  );
+const headlines = new WeakMap<readonly KeyEvent[], ReadonlySet<number>>();
 
-/** Returns the nearest event that tells something new, starting at `from` in the direction `by`, or -1. */
-function findNews(run: RunView, from: number, by: 1 | -1): number {
-  const stops = hasRounds(run) ? [] : listStops(run);
-  const stop =
+/** True if a violation or the scenario's highlight ends at the event. */
+export function isHeadline(run: RunView, event: number): boolean {
+  const { all } = getKeyEvents(run);
+  if (!headlines.has(all)) {
+    const found = all.filter(({ priority }) => priority >= KEY_EVENT_KINDS.point.priority);
+    headlines.set(all, new Set(found.map(({ until }) => until - 1)));
+  }
+  return headlines.get(all)!.has(event);
+}
+
+/** Unlike a headline, it may be expected. */
+const isViolation = (run: RunView, event: number): boolean =>
+  getKeyEvents(run).all.some(({ kind, until }) => kind === 'broken' && until === event + 1);
+
+/** Returns the nearest event that tells something new, from `from` up to `last` (or -1 for no limit). */
+function findNews(run: RunView, from: number, by: 1 | -1, last: number): number {
+  if (hasRounds(run) || from < 0) return -1;
+  const news =
     by > 0
-      ? stops.find(({ event }) => event > from)
-      : stops.findLast(({ event }) => event <= from + 1);
-  return stop === undefined ? -1 : stop.event - 1;
+      ? iterateNews(run, from, 1, last < 0 ? Infinity : last + 1)
+      : iterateNews(run, from + 1, -1, Math.max(0, last));
+  return (news.next().value?.event ?? 0) - 1;
 }
 
 function isStepEvent(run: RunView, event: number, isNews: boolean): boolean {
   const kind = run.trace.kind(event);
-  if (kind === 'drop' || kind === 'arrive') return isNews && isHeadline(run, event);
+  if (kind === 'drop' || kind === 'arrive')
+    return isNews && (isHeadline(run, event) || isViolation(run, event));
   if (kind === 'command') return !isToldByItsEffect(run, event);
   return isNews || !isUnused(run, event);
 }
@@ -41,10 +53,10 @@ function isStepEvent(run: RunView, event: number, isNews: boolean): boolean {
 /** Returns the nearest event of a step, starting at `from` in the direction `by`, or -1. */
 export function findStepEvent(run: RunView, from: number, by: 1 | -1): number {
   for (let at = from; ;) {
-    const news = findNews(run, at, by);
-    const found = [run.trace.findNotable(at, by), news].filter((event) => event >= 0);
-    if (found.length === 0) return -1;
-    const event = by > 0 ? Math.min(...found) : Math.max(...found);
+    const notable = run.trace.findNotable(at, by);
+    const news = findNews(run, at, by, notable);
+    const event = news < 0 ? notable : news;
+    if (event < 0) return -1;
     if (isStepEvent(run, event, event === news)) return event;
     at = event + by;
   }

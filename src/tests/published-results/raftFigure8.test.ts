@@ -7,7 +7,7 @@ import {
   HIGHLIGHT_PHRASE_KEY,
   scenarioHighlightHooks,
 } from '../../narration/key-events/keyEventList';
-import { findNextStop } from '../../narration/key-events/keyEventStepping';
+import { findMilestoneAfter } from '../../narration/steps/milestones';
 import { enableScenarioHighlights } from '../../narration/key-events/scenarioHighlight';
 import { loadProperties } from '../../properties/registry';
 import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
@@ -57,7 +57,7 @@ it.each([
   run.computeTo(1_000_000, Infinity);
   const steps: (readonly unknown[])[] = [];
   let previous = 0;
-  for (let stop = findNextStop(run, 0); stop !== null; stop = findNextStop(run, stop)) {
+  for (let stop = findMilestoneAfter(run, 0); stop !== null; stop = findMilestoneAfter(run, stop)) {
     run.seekEvent(stop);
     const phrase = getCurrentCaption(run, false, 'auto')?.phrase;
     if (phrase?.key !== HIGHLIGHT_PHRASE_KEY) continue;

@@ -1,5 +1,5 @@
 /** The embedded view: cluster, caption, leader bar, Play button and a link to the full app. */
-import { ExternalLink, Pause, Play, SkipBack, SkipForward } from 'lucide-react';
+import { ExternalLink, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -135,8 +135,8 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
       />
       {steps && (
         <>
-          <Button label={t('frame.back')} icon={SkipBack} onPress={controls.keyEventBack} />
-          <Button label={t('frame.on')} icon={SkipForward} onPress={controls.keyEventForward} />
+          <Button label={t('frame.back')} icon={StepBack} onPress={controls.storyBack} />
+          <Button label={t('frame.on')} icon={StepForward} onPress={controls.storyForward} />
           <span className="frame__clock mono">{times.instant(session.playhead.us)}</span>
         </>
       )}

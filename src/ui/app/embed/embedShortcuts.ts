@@ -7,15 +7,15 @@ import type { RunControls } from '../../state/player/runControls';
 
 type PlaybackAction = keyof Pick<
   RunControls,
-  'toggle' | 'storyForward' | 'storyBack' | 'keyEventForward' | 'keyEventBack' | 'toStart' | 'toEnd'
+  'toggle' | 'storyForward' | 'storyBack' | 'skipForward' | 'skipBack' | 'toStart' | 'toEnd'
 >;
 
 const KEYS: { readonly [key: string]: PlaybackAction } = {
   ' ': 'toggle',
   ArrowRight: 'storyForward',
   ArrowLeft: 'storyBack',
-  'Shift+ArrowRight': 'keyEventForward',
-  'Shift+ArrowLeft': 'keyEventBack',
+  'Shift+ArrowRight': 'skipForward',
+  'Shift+ArrowLeft': 'skipBack',
   Home: 'toStart',
   End: 'toEnd',
 };

@@ -12,8 +12,6 @@ import { getTimeFormatter } from '../../../i18n/timeFormatter';
 import { LECTURES } from '../../../lessons/lectures';
 import { groupBy } from '../../../lib/collections/groupBy';
 import { narrationTexts } from '../../../narration/narrationTexts';
-import { getRoundCaption } from '../../../narration/rounds/roundSummary';
-import { hasRounds } from '../../../narration/rounds/rounds';
 import { menuGroups } from '../../../scenario/library/algorithmCatalog';
 import type { Scenario } from '../../../scenario/types';
 import { readCaption } from '../../features/caption/readCaption';
@@ -40,7 +38,7 @@ const MAX_PRESSES = 40;
 const PLAYED_MS = 45_000;
 
 function readText(app: App): string {
-  const { text, prompt = '' } = readCaption(app, hasRounds(app.session) ? getRoundCaption : null);
+  const { text, prompt = '' } = readCaption(app);
   return `${text} ${prompt}`.trim();
 }
 

@@ -1,6 +1,6 @@
 /**
  * The caption: one timestamped sentence about what is happening in the cluster. Screen readers get
- * the same text through a separate live region, once per key event.
+ * the same text through a separate live region, once per step.
  */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -10,7 +10,6 @@ import { GlossaryText } from '../glossary/GlossaryText';
 import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
 import type { CaptionContent } from './readCaption';
 import { useHighlightCaptionNodes } from './useCaption';
-import { useReadingPause } from './useReadingPause';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 import './caption.css';
 
@@ -37,9 +36,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const { text, prompt, when, aloud } = content;
   const now = useTimeFormatter().instant(session.playhead.us);
   useHighlightCaptionNodes(content);
-  // Playback does not wait for a caption to be read during a comparison, because all compared
-  // clusters share one clock.
-  const waitMs = useReadingPause(content, speaker === undefined);
+  const waitMs = useStore(stores.player, ({ readingPause }) => readingPause?.ms ?? 0);
   return (
     <div className="caption" tabIndex={-1} data-terms>
       <p

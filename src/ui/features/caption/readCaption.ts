@@ -2,18 +2,24 @@
 import i18next from 'i18next';
 import { getTimeFormatter } from '../../../i18n/timeFormatter';
 import type { TranslatablePhrase } from '../../../engine/protocol';
-import { getCurrentCaption, formatCaptionText } from '../../../narration/captions/currentCaption';
+import {
+  findStepOfLastEvent,
+  formatCaptionText,
+  getCurrentCaption,
+} from '../../../narration/captions/currentCaption';
 import type { StuckClusterDiagnosis } from '../../../narration/cluster-status/stuckClusterDetection';
 import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
-import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { formatPhrase } from '../../../narration/phraseFormat';
-import type { getRoundCaption as GetRoundCaption } from '../../../narration/rounds/roundSummary';
+import { getRoundCaption } from '../../../narration/rounds/roundSummary';
 import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import type { App } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
+import { isSilencedByLesson, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
+import { getHeldCaption } from '../../state/stores/playerStore';
+import { getStepOptions } from '../../state/stores/stepsStore';
+import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import { quizStore } from '../../state/stores/quizStore';
 
@@ -23,6 +29,8 @@ import { quizStore } from '../../state/stores/quizStore';
  */
 const MAX_CHARS = 176;
 const MAX_CHARS_NARROW = 116;
+/** A presented step has the whole width, and a smaller font if it is long. */
+const MAX_CHARS_PRESENTED = 150;
 
 export interface CaptionContent {
   readonly text: string;
@@ -31,12 +39,10 @@ export interface CaptionContent {
   readonly when: string;
   readonly end: StuckClusterDiagnosis | null;
   /**
-   * True if screen readers should announce the text: for key events, manual steps and a stuck
+   * True if screen readers should announce the text: for steps and a stuck
    * cluster, but not for status updates during playback.
    */
   readonly aloud: boolean;
-  /** The key event that the sentence describes during playback. */
-  readonly keyEvent: KeyEvent | null;
 }
 
 /** Empty during playback, or once the playhead has left the breakpoint. */
@@ -48,17 +54,21 @@ function describeBreakpoint({ session, stores }: App): string {
   return isAtBreakpoint ? i18next.t('time.stopped', { what: i18next.t(key, values) }) : '';
 }
 
+/** The step of a fault explains why the run is stuck. Later steps tell their own news. */
+function isAtLaterStep({ session }: App): boolean {
+  const { us } = session.playhead;
+  if (isAtRunEnd(session) || session.commands.some(({ outcome }) => outcome?.us === us))
+    return false;
+  return findStepOfLastEvent(session)?.us === us;
+}
+
 /** `maxChars` lowers the length limit where space is tight. */
-export function readCaption(
-  app: App,
-  getRoundCaption: typeof GetRoundCaption | null,
-  maxChars = Infinity,
-): CaptionContent {
+export function readCaption(app: App, maxChars = Infinity): CaptionContent {
   const { session, stores, mode } = app;
   const times = getTimeFormatter(session.scenario);
   const translate = createPhraseTranslator(i18next, session.algorithm);
   const say = (phrase: TranslatablePhrase): string => formatPhrase(phrase, translate);
-  const { playing, pace, mainStep } = stores.player.getState();
+  const { playing, pace } = stores.player.getState();
   const { panel } = stores.view.getState();
   const isChoicePanelOpen = panel === 'choosing';
   const { present } = pageStore.getState();
@@ -73,26 +83,28 @@ export function readCaption(
   // repeating that events are on hold.
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
-  const silent = { when: '', end, aloud: true, keyEvent: null };
-  // Describing the current state would give away the answer to the lesson's question, or compete with a step's text.
+  const silent = { when: '', end, aloud: true };
   if (isSilenced) return { ...silent, text: '', end: null };
   if (quizCaption !== null) return { ...silent, text: quizCaption, end: null };
   const opening = mode.getState().kind === 'run' && presentedRun?.getOpening(session, stores);
   if (opening && !presented?.prompt) return { ...silent, text: opening };
   if (presented !== undefined) {
-    const { prefix = '', phrase, prompt } = presented;
-    return { ...silent, text: prefix + say(phrase), prompt, end: null };
+    const { prefix = '', prompt } = presented;
+    const caption = { more: null, us: null, keyEvent: null, ...presented };
+    const text = formatCaptionText(session, caption, say, MAX_CHARS_PRESENTED);
+    return { ...silent, text: prefix + text, prompt, end: null };
   }
   const isNarrow = present || isSmallPage();
   const layoutLimit = isNarrow ? MAX_CHARS_NARROW : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length;
-  const round = getRoundCaption?.(session, say, playing, availableChars) ?? null;
+  const round = hasRounds(session) ? getRoundCaption(session, say, playing, availableChars) : null;
   if (round !== null) return { ...silent, text: `${stopped} ${round}`.trim() };
-  if (end !== null) {
+  if (end !== null && (playing || !isAtLaterStep(app))) {
     const when = times.instant(session.playhead.us);
     return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
   }
-  const caption = getCurrentCaption(session, playing, pace, mainStep);
+  const held = getHeldCaption(stores.player.getState(), session);
+  const caption = held ?? getCurrentCaption(session, playing, pace, getStepOptions(app));
   const hint = i18next.t(
     present
       ? 'caption.startPresented'
@@ -111,13 +123,7 @@ export function readCaption(
   return {
     text: showsHint ? withHint : text,
     when: us === null ? '' : times.instant(us),
-    end: null,
-    aloud: !playing || keyEvent !== null || mainStep !== null,
-    keyEvent,
+    end,
+    aloud: !playing || keyEvent !== null || held !== null,
   };
 }
-
-export const isSilencedByLesson = ({
-  active,
-}: ReturnType<App['stores']['lesson']['getState']>): boolean =>
-  active !== null && (active.isNarrated || isAwaitingAnswer(active));

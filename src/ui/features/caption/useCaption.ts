@@ -4,29 +4,29 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
+import { isSilencedByLesson, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
 import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import { quizStore } from '../../state/stores/quizStore';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import type { CaptionContent } from './readCaption';
-import { isSilencedByLesson, readCaption } from './readCaption';
-import { useRoundCaption } from './useRoundCaption';
+import { readCaption } from './readCaption';
 
 export function useCaption(maxChars?: number): CaptionContent {
   const app = useApp();
-  const { session, stores } = app;
+  const { stores } = app;
   useTranslation();
   useSessionTick();
   useStore(stores.player, ({ playing }) => playing);
   useStore(stores.player, ({ pace }) => pace);
   useStore(stores.view, ({ panel }) => panel);
+  useStore(stores.steps, ({ everyEvent }) => everyEvent);
   useStore(stores.time, ({ stopped }) => stopped);
   useStore(stores.lesson, shouldHideStuckRunWarning);
   useStore(stores.lesson, isSilencedByLesson);
   useStore(pageStore, ({ present }) => present);
   useStore(presentedRunStore);
   useStore(quizStore, (quiz) => quiz?.caption);
-  return readCaption(app, useRoundCaption(session), maxChars);
+  return readCaption(app, maxChars);
 }
 
 /** Shows the label of every node that the caption or a lesson's step mentions. The first is its subject. */

@@ -16,6 +16,7 @@ import { stepThroughImmediateEffects } from '../../state/player/stepThroughImmed
 import type { RunControls } from '../../state/player/runControls';
 import type { PlaybackDriver } from '../../state/player/playbackDriver';
 import { createPlaybackControls } from '../../state/player/playbackControls';
+import { getStepOptions } from '../../state/stores/stepsStore';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createComparisonStepControls, seekToAllAnswers } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
@@ -116,7 +117,7 @@ export function createComparisonControls(
     ...createComparisonStepControls(
       together,
       pauseAndMove,
-      () => stores.view.getState().messages === 'all',
+      () => getStepOptions({ session: together, stores }).everyEvent,
       stores.lesson,
     ),
     // Rounds are the same span of time in every cluster.

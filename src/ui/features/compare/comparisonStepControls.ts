@@ -1,23 +1,23 @@
 /**
- * Steps to the next or previous notable event in any of the compared runs. It computes ahead as
- * needed, and discards that work if no event is found.
+ * Moves to the next or previous step in any of the compared runs. It computes ahead as
+ * needed, and discards that work if no step is found.
  */
 import { getKeyEvents } from '../../../narration/key-events/keyEventList';
-import {
-  findNextNotableEvent,
-  findPreviousNotableEvent,
-} from '../../../narration/key-events/notableEvents';
+import { findMilestoneAfter, findMilestoneBefore } from '../../../narration/steps/milestones';
+import { findStepAfter } from '../../../narration/steps/stepList';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import type { Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Session } from '../../../session/types';
+import { completeStep } from '../../state/player/completeStep';
+import { findStepBehind } from '../../state/player/stepFinders';
 import { notifyNothingAhead } from '../../state/player/notifyNothingAhead';
 import type { LessonStore } from '../../state/stores/lessonStore';
 import type { RunControls } from '../../state/player/runControls';
 import { stepToExerciseEnd } from '../../state/player/stepToExerciseEnd';
 import type { CombinedSession } from './combinedSession';
 
-/** How far ahead to search for the next notable event, in simulated time. */
+/** How far ahead to search for the next step, in simulated time. */
 const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;
 
@@ -58,6 +58,11 @@ function findNextPosition({ runs }: CombinedSession, find: EventFinder): RunPosi
     const behind = runs.filter(
       ({ ended, frontier }) => ended === null && frontier.us < Math.min(wantedUs, limitUs),
     );
+    if (behind.length === 0 && first !== null) {
+      completeStep(first.run, first.event);
+      // The step may have grown past that of another run.
+      if (find(first.run, from.get(first.run) ?? 0) !== first.event) continue;
+    }
     if (behind.length === 0) return first;
     const earliestUs = Math.min(...behind.map(({ frontier }) => frontier.us));
     for (const run of behind) run.computeTo(Math.min(earliestUs + CHUNK_US, wantedUs), Infinity);
@@ -90,7 +95,7 @@ export function seekToAllAnswers(together: CombinedSession): void {
 
 export type PlaybackStepControls = Pick<
   RunControls,
-  'storyForward' | 'storyBack' | 'keyEventForward' | 'keyEventBack' | 'nextLeader'
+  'storyForward' | 'storyBack' | 'skipForward' | 'skipBack' | 'nextLeader'
 >;
 
 /**
@@ -123,16 +128,16 @@ export function createComparisonStepControls(
     });
   const back = (find: EventFinder) => (): void =>
     pauseAndMove(() => go(findPreviousPosition(together, find), ''));
-  const story = forward(findNextNotableEvent, 'notice.noKeyEvent');
-  const storyBefore = back(findPreviousNotableEvent);
+  const story = forward(
+    (run, events) => findStepAfter(run, events)?.until ?? null,
+    'notice.noStep',
+  );
+  const storyBefore = back(findStepBehind);
   return {
     storyForward: () => (everyEvent() ? pauseAndMove(() => void together.stepForward()) : story()),
     storyBack: () => (everyEvent() ? pauseAndMove(() => void together.stepBack()) : storyBefore()),
-    keyEventForward: forward(
-      (run, events) => getKeyEvents(run).next(events)?.until ?? null,
-      'notice.noKeyEvent',
-    ),
-    keyEventBack: back((run, events) => getKeyEvents(run).previous(events)?.until ?? 0),
+    skipForward: forward(findMilestoneAfter, 'notice.noMilestone'),
+    skipBack: back(findMilestoneBefore),
     nextLeader: forward(
       (run, events) => getKeyEvents(run).nextLeaderEstablished(events)?.until ?? null,
       'notice.noNextLeader',

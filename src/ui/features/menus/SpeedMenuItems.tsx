@@ -39,17 +39,15 @@ export function SpeedMenuItems(): ReactNode {
 
 function PlaybackItems(): ReactNode {
   const { t } = useTranslation();
-  // The menu offers the kind of step that the playback bar does not.
-  const step = hasRounds(useApp().session) ? 'event' : 'story';
   return (
     <>
       <MenuSection label={t('menus.goTo')}>
         <PageActionMenuItem action="nextLeader" />
         <PageActionMenuItem action="replay" icon={RotateCcw} />
-        {step === 'story' && <PageActionMenuItem action="keyEventBack" />}
-        {step === 'story' && <PageActionMenuItem action="keyEventForward" />}
-        <PageActionMenuItem action={`${step}Back`} />
-        <PageActionMenuItem action={`${step}Forward`} />
+        <PageActionMenuItem action="skipBack" />
+        <PageActionMenuItem action="skipForward" />
+        <PageActionMenuItem action="eventBack" />
+        <PageActionMenuItem action="eventForward" />
         <PageActionMenuItem action="toStart" />
         <PageActionMenuItem action="toEnd" />
         <PageActionMenuItem action="goTo" />

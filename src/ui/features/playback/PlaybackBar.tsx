@@ -132,24 +132,23 @@ export function PlaybackButtons(): ReactNode {
   );
 }
 
-/** Steps by one event, or by one round under textbook timing. */
+/** Moves by one step, which an exercise calls a round. */
 function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   useSessionTick();
-  if (!hasRounds(app.session)) return <ActionButton action={`event${direction}`} />;
-  const { icon, blocked } = PAGE_ACTIONS[`event${direction}`];
-  const reason = blocked(app);
+  const isRound = hasRounds(app.session);
+  const reason = PAGE_ACTIONS[`event${direction}`].blocked(app);
   return (
     <ActionButton
       action={`story${direction}`}
-      icon={icon}
-      label={t(`time.round${direction}`)}
-      {...(direction === 'Forward' && {
-        showLabel: true,
-        variant: 'outlined',
-        className: 'transport__round',
-      })}
+      {...(isRound && { label: t(`time.round${direction}`) })}
+      {...(isRound &&
+        direction === 'Forward' && {
+          showLabel: true,
+          variant: 'outlined',
+          className: 'transport__round',
+        })}
       disabledReason={reason === null ? null : t(reason)}
     />
   );

@@ -28,13 +28,12 @@ import {
   findStopBehind,
   getQuietUs,
   hasCaptions,
-  hasOwnSteps,
   isAtStop,
   isBefore,
-  isUntouched,
   playTo,
   seekToStop,
 } from './stopNavigation';
+import { hasOwnSteps, isUntouched } from './presentedSteps';
 import { forgetPlace, recordAdvance, rememberPlace } from './lecturePlace';
 import { quizStore } from '../../state/stores/quizStore';
 
@@ -89,8 +88,8 @@ export function stepPresentationBack(app: App): void {
   rememberPlace(app);
   if (active === null) {
     if (isPlainExercise(app)) app.controls.stepToRound(findPreviousRound);
-    else if (stores.time.getState().moveByStep !== null) app.controls.keyEventBack();
-    else jumpTo(app, findStopBehind(session) ?? computeStart(session));
+    else if (stores.time.getState().moveByStep !== null) app.controls.skipBack();
+    else jumpTo(app, findStopBehind(app) ?? computeStart(session));
     return;
   }
   const { at, run, loaded, revealed } = active;
@@ -108,8 +107,10 @@ export function stepPresentationBack(app: App): void {
     if (at > 0) goToLessonSceneEnd(app, at - 1);
   } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
   else {
-    const stop = hasStops(app, active) ? findStopBehind(session) : undefined;
-    if (active.solved === null && stop !== undefined && isBefore(from, stop)) jumpTo(app, stop);
+    const stop = hasStops(app, active) ? findStopBehind(app) : undefined;
+    // A scene that starts inside a step has not stopped at the rest of it.
+    const isInScene = stop && isBefore(from, stop) && (stop.toldAt ?? Infinity) > from.event;
+    if (active.solved === null && isInScene) jumpTo(app, stop);
     else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
@@ -131,12 +132,12 @@ function jumpTo({ session, controls }: App, stop: Playhead): void {
 function playRunToNextStop(app: App): void {
   const { session, stores, controls } = app;
   // A counterexample has steps of its own.
-  if (stores.time.getState().moveByStep !== null) return controls.keyEventForward();
-  const stop = findStopAhead(session);
+  if (stores.time.getState().moveByStep !== null) return controls.skipForward();
+  const stop = findStopAhead(app);
   if (stop !== undefined) return playTo(app, stop);
   if (hasOwnSteps(session)) return;
   // One more press shows how things stay, which may be that a fault has changed nothing.
-  if (isAtStop(session) && session.playhead.us !== getRunEndUs(session.scenario))
+  if (isAtStop(app) && session.playhead.us !== getRunEndUs(session.scenario))
     return playTo(app, computePosition(session, session.playhead.us + getQuietUs(session)));
   controls.pause();
   const key = stores.branch.getState() === null ? 'present.noStop' : 'present.noStopInBranch';
@@ -190,7 +191,7 @@ async function playSceneToNextStop(app: App, active: ActiveLesson): Promise<void
   if (isAwaitingAnswer(active) && !(await playSceneWithoutAnswering(app))) return;
   const { playing } = stores.player.getState();
   const endUs = getRunEndUs(session.scenario) ?? session.playhead.us + getQuietUs(session);
-  const stop = hasStops(app, active) ? findStopAhead(session) : undefined;
+  const stop = hasStops(app, active) ? findStopAhead(app) : undefined;
   const isInside =
     stop !== undefined && (stop.us < endUs || stop.event < (active.run?.until?.event ?? 0));
   playTo(app, isInside ? stop : computePosition(session, endUs), () => updateLessonProgress(app));

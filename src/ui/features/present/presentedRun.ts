@@ -2,14 +2,22 @@
 import i18next from 'i18next';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
 import { takeSentences } from '../../../lib/wordLimit';
+import { findFirst } from '../../../lib/collections/findFirst';
 import type { Micros, TranslatablePhrase } from '../../../engine/protocol';
 import { getStatusAfter } from '../../../measure/statusHistory';
-import { getCurrentCaption } from '../../../narration/captions/currentCaption';
+import { describeStatus } from '../../../narration/captions/currentCaption';
+import { describeInitialLeader } from '../../../narration/cluster-status/explainLeadershipStatus';
 import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
-import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
+import {
+  HIGHLIGHT_PHRASE_KEY,
+  getKeyEvents,
+  scenarioHighlightHooks,
+} from '../../../narration/key-events/keyEventList';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
-import { listStops, stopsAtRounds } from '../../../narration/pacing/presentationStops';
+import { isToldInRounds } from '../../../narration/steps/chapters';
+import { iterateNews } from '../../../narration/steps/news';
+import { changesLeadership } from '../../../narration/steps/stepList';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView } from '../../../session/types';
@@ -19,16 +27,20 @@ import { getTimeFormatter } from '../../../i18n/timeFormatter';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import { isRewound, undoRewind } from './lecturePlace';
+import { iteratePresentedSteps } from './presentedSteps';
 
 /** About two lines of a caption. */
 const MAX_OPENING_WORDS = 22;
+/** The class does not remember a sentence for longer than this many others. */
+const MAX_REMEMBERED_NEWS = 100;
 
 /** Returns the faults and repairs that have only just happened. A lesson or an exercise asks its own questions. */
 function listFreshFaults(
   run: RunView,
-  { player, lesson }: RunStores,
+  stores: RunStores,
   { event, us } = run.playhead,
 ): readonly KeyEvent[] {
+  const { player, lesson } = stores;
   if (player.getState().playing) return [];
   const asksAboutScript = us > 0 && lesson.getState().active === null && !hasRounds(run);
   const now = getKeyEvents(run).all.filter((one) => one.us === us && one.event < event);
@@ -42,12 +54,13 @@ function listFreshFaults(
       ),
   );
   const last = faults.at(-1);
-  if (last === undefined || stopsAtRounds(run)) return faults;
+  if (last === undefined || isToldInRounds(run)) return faults;
   // Dropping a message takes effect in an event of its own, which is still part of the fault.
-  const hasMovedOn = listStops(run).some(
-    (stop) =>
-      stop.event > last.until && stop.event <= event && run.trace.kind(stop.event - 1) !== 'drop',
+  const next = findFirst(
+    iteratePresentedSteps(run, stores, last.until, 1),
+    (step) => run.trace.kind(step.event - 1) !== 'drop',
   );
+  const hasMovedOn = next !== undefined && next.event <= event;
   return hasMovedOn ? [] : faults;
 }
 
@@ -57,22 +70,35 @@ function describeLastingState(run: RunView, stopUs: Micros): PresentedCaption | 
   const isAtFreshEvent = run.trace.timeUs(event - 1) === us && us - stopUs < getDetectionUs(run);
   if (isAtFreshEvent || (run.ended?.reason !== 'until' && findWhyRunIsStuck(run) !== null))
     return undefined;
-  const { leaderConflict, leadershipStatus } = getCurrentCaption(run, false, 'auto') ?? {};
-  const phrase = leaderConflict?.brief ?? leadershipStatus;
-  return phrase ? { phrase } : undefined;
+  // These captions already say who leads, and why.
+  const headline = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
+  if (headline !== null || (event > 0 && changesLeadership(run, event - 1))) return undefined;
+  const { phrase, brief = phrase } = describeStatus(run);
+  return { phrase: brief };
 }
 
 /** What happens a second time is still a stop, so its caption says that it is a repeat. */
-function tell(run: RunView, phrase: TranslatablePhrase, us: Micros): PresentedCaption {
+function tell(
+  run: RunView,
+  caption: PresentedCaption,
+  firstUs: Micros,
+  us = firstUs,
+): PresentedCaption {
   const translate = createPhraseTranslator(i18next, run.algorithm);
+  const { phrase } = caption;
   const text = formatPhrase(phrase, translate);
+  const earlier: TranslatablePhrase[] = [];
+  for (const news of iterateNews(run, run.trace.countAt(firstUs - 1), -1))
+    if (earlier.push(news.phrase) === MAX_REMEMBERED_NEWS) break;
   const isRepeat = [
-    ...listStops(run).flatMap((stop) => (stop.us < us ? stop.phrase : [])),
-    ...getKeyEvents(run).all.flatMap((one) => (one.us < us ? (one.faultPhrase ?? one.phrase) : [])),
+    ...earlier,
+    ...getKeyEvents(run).all.flatMap((one) =>
+      one.us < firstUs ? (one.faultPhrase ?? one.phrase) : [],
+    ),
   ].some((one) => one.key === phrase.key && formatPhrase(one, translate) === text);
-  if (!isRepeat) return { phrase };
+  if (!isRepeat) return caption;
   const time = getTimeFormatter(run.scenario).instant(us);
-  return { phrase, prefix: i18next.t('present.again', { time }) };
+  return { ...caption, prefix: i18next.t('present.again', { time }) };
 }
 
 export const presentedRun: PresentedRun = {
@@ -82,23 +108,25 @@ export const presentedRun: PresentedRun = {
     const { playing, moving } = stores.player.getState();
     if (playing) return undefined;
     const { event, us } = run.playhead;
-    const stop = stopsAtRounds(run)
+    const stop = isToldInRounds(run)
       ? undefined
-      : listStops(run).findLast((one) => one.event <= event);
+      : findFirst(iteratePresentedSteps(run, stores, event, -1), (one) => one.event <= event);
     // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
     const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
     if (fault === undefined) {
       if (stop === undefined) return undefined;
-      if (moving) return tell(run, stop.phrase, stop.us);
+      const tellStop = (): PresentedCaption =>
+        tell(run, stop.caption, run.trace.timeUs(stop.first), stop.us);
+      if (moving) return tellStop();
       // A scene may end on a later event of the stop's instant, which is then its point.
       const isPastStop =
         stop.event < event && stores.lesson.getState().active?.end?.event === event;
-      if (stop.us === us) return isPastStop ? undefined : tell(run, stop.phrase, us);
+      if (stop.us === us) return isPastStop ? undefined : tellStop();
       return describeLastingState(run, stop.us);
     }
     // That the leader loses its majority is for the class to find out.
     return {
-      ...tell(run, fault.faultPhrase ?? fault.phrase, fault.us),
+      ...tell(run, { phrase: fault.faultPhrase ?? fault.phrase }, fault.us),
       prompt: i18next.t('present.predict'),
     };
   },

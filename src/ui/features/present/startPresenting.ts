@@ -7,7 +7,8 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import { isPlainExercise } from './exerciseRounds';
 import { presentedRun } from './presentedRun';
-import { computeStart, isUntouched, seekToStop } from './stopNavigation';
+import { isUntouched } from './presentedSteps';
+import { computeStart, seekToStop } from './stopNavigation';
 import { watchPlace } from './lecturePlace';
 
 /** False if the user has changed the run, or has paused it at a moment to show. */

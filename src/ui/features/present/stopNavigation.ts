@@ -3,14 +3,18 @@ import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSumm
 import type { Micros } from '../../../engine/protocol';
 import { seekSessionToPosition } from '../../../lessons';
 import { countStartupEvents } from '../../../lib/countStartupEvents';
-import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../../../narration/key-events/keyEventList';
+import { findFirst } from '../../../lib/collections/findFirst';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { paceMove } from '../../../narration/pacing/movePacing';
-import { listStops, stopsAtRounds } from '../../../narration/pacing/presentationStops';
+import { isToldInRounds } from '../../../narration/steps/chapters';
+import { iterateImportantSteps } from '../../../narration/steps/importantSteps';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { getDetectionUs } from '../../../session/detectionTime';
-import type { Playhead, RunView, Session } from '../../../session/types';
+import type { Playhead, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
+import { completeStep } from '../../state/player/completeStep';
 import { CombinedSession } from '../compare/combinedSession';
+import { hasOwnSteps, isStop, iteratePresentedSteps } from './presentedSteps';
 
 /** A search ends after this many failure detection times, beyond the last command. */
 const SEARCHED_DETECTIONS = 20;
@@ -20,32 +24,43 @@ const SEARCH_STEP_US = 1000;
 const getRuns = (session: Session): readonly Session[] =>
   session instanceof CombinedSession ? session.runs : [session];
 
-export const isUntouched = ({ commands }: RunView): boolean =>
-  commands.every(({ origin }) => origin !== 'hand');
-
-/** True if the scenario's own steps, such as those of a figure, are the only stops. */
-export const hasOwnSteps = (run: RunView): boolean =>
-  run.scenario.point?.steps !== undefined && isUntouched(run);
-
 export const hasCaptions = (session: Session): boolean =>
-  getRuns(session).length <= MAX_LABELED_CLUSTERS || stopsAtRounds(session);
+  getRuns(session).length <= MAX_LABELED_CLUSTERS || isToldInRounds(session);
 
-/** Compared clusters share only their clock, so they stop after all events of an instant. */
-function listPositions(session: Session): readonly Playhead[] {
+/** A stop may say where its news is, which can be before its end. */
+type Stop = Playhead & { readonly toldAt?: number };
+
+/** Returns the nearest stop in the direction `by` that matches. */
+function findStop(
+  { session, stores }: App,
+  by: 1 | -1,
+  matches: (stop: Playhead) => boolean,
+): Stop | undefined {
   const runs = getRuns(session);
-  if (runs.length === 1)
-    return listStops(session).filter(
-      ({ phrase }) => !hasOwnSteps(session) || phrase.key === HIGHLIGHT_PHRASE_KEY,
-    );
-  // Without captions, only a change of status shows.
-  const listMoments = (run: Session): readonly { readonly us: Micros }[] =>
-    hasCaptions(session)
-      ? listStops(run)
-      : [...run.statusChanges, ...run.commands.flatMap(({ outcome }) => outcome ?? [])];
+  if (runs.length === 1) {
+    const steps = iteratePresentedSteps(session, stores, session.playhead.event, by);
+    return findFirst(steps, (step) => isStop(session, stores, step) && matches(step));
+  }
+  // Compared clusters share only their clock, so they stop after all events of an instant.
+  const toStop = ({ us }: { readonly us: Micros }): Playhead => ({
+    us,
+    event: session.trace.countAt(us),
+  });
+  const iterateMoments = (run: Session): Iterable<{ readonly us: Micros }> => {
+    if (hasCaptions(session))
+      return iterateImportantSteps(
+        run,
+        run.trace.countAt(session.playhead.us - Math.max(0, by)),
+        by,
+      );
+    // Without captions, only a change of status shows.
+    const outcomes = run.commands.flatMap(({ outcome }) => outcome ?? []);
+    return [...run.statusChanges, ...outcomes].sort((a, b) => by * (a.us - b.us));
+  };
   return runs
-    .flatMap(listMoments)
-    .map(({ us }) => ({ us, event: session.trace.countAt(us) }))
-    .sort((a, b) => a.us - b.us);
+    .flatMap((run) => findFirst(iterateMoments(run), (one) => matches(toStop(one))) ?? [])
+    .map(toStop)
+    .sort((a, b) => by * (a.us - b.us))[0];
 }
 
 export const isBefore = (a: Playhead, b: Playhead): boolean =>
@@ -54,7 +69,7 @@ export const isBefore = (a: Playhead, b: Playhead): boolean =>
 /** After a fault, the rest of its instant is no stop of its own where stops are whole instants. */
 function isAhead(session: Session, stop: Playhead): boolean {
   const { playhead } = session;
-  const isByTime = playhead.us > 0 && (stopsAtRounds(session) || getRuns(session).length > 1);
+  const isByTime = playhead.us > 0 && (isToldInRounds(session) || getRuns(session).length > 1);
   if (isByTime) return playhead.us < stop.us;
   // The user's fault has its caption already, even if its key event includes later events.
   const isTold =
@@ -69,7 +84,9 @@ function isAhead(session: Session, stop: Playhead): boolean {
 }
 
 /** Simulates as far as the next stop. If there is none, discards what it has simulated. */
-export function findStopAhead(session: Session): Playhead | undefined {
+export function findStopAhead(app: App): Playhead | undefined {
+  const { session } = app;
+  const findNext = (): Playhead | undefined => findStop(app, 1, (one) => isAhead(session, one));
   const runs = getRuns(session);
   const frontiers = runs.map(({ frontier }) => frontier);
   const { playhead, commands, scenario } = session;
@@ -88,8 +105,14 @@ export function findStopAhead(session: Session): Playhead | undefined {
     );
   for (let us = playhead.us; ; us = getNextUs(us)) {
     const isComputed = session.computeTo(Math.min(us, endUs), MAX_SEARCH_EVENTS);
-    const stop = listPositions(session).find((one) => isAhead(session, one));
-    if (stop !== undefined && stop.us <= Math.min(us, endUs)) return stop;
+    const stop = findNext();
+    if (stop !== undefined && stop.us <= Math.min(us, endUs)) {
+      for (const run of runs)
+        completeStep(run, runs.length > 1 ? run.trace.countAt(stop.us) : stop.event);
+      const whole = findNext();
+      // In a comparison, another cluster may have a step before the end of this one.
+      if (whole !== undefined && (runs.length === 1 || whole.us <= us)) return whole;
+    }
     const events = session.frontier.event - frontiers[0]!.event;
     if (us >= endUs || !isComputed || events > MAX_SEARCH_EVENTS) break;
   }
@@ -98,15 +121,17 @@ export function findStopAhead(session: Session): Playhead | undefined {
   return undefined;
 }
 
-export function findStopBehind(session: Session): Playhead | undefined {
-  const { playhead, ended } = session;
+export function findStopBehind(app: App): Stop | undefined {
+  const { playhead, ended } = app.session;
   // The picture no longer changes after a run has ended.
   const here = { ...playhead, us: Math.min(playhead.us, ended?.us ?? Infinity) };
-  return listPositions(session).findLast((stop) => isBefore(stop, here));
+  return findStop(app, -1, (stop) => isBefore(stop, here));
 }
 
-export const isAtStop = (session: Session): boolean =>
-  listPositions(session).some(({ us }) => us === session.playhead.us);
+export function isAtStop(app: App): boolean {
+  const { us } = app.session.playhead;
+  return findStop(app, -1, (stop) => stop.us <= us)?.us === us;
+}
 
 /** Returns the time in which every cluster would have noticed a failure. */
 export const getQuietUs = (session: Session): Micros =>
@@ -125,7 +150,7 @@ export function computePosition(session: Session, wantedUs: Micros): Playhead {
 export function computeStart(session: Session): Playhead {
   // A comparison is about its faults.
   const faultUs = getRuns(session).length > 1 ? (session.commands[0]?.us ?? 0) : 0;
-  if (faultUs > 0 && !stopsAtRounds(session))
+  if (faultUs > 0 && !isToldInRounds(session))
     return computePosition(session, Math.min(session.playhead.us, faultUs - 1));
   const all = computePosition(session, 0);
   if (hasOwnSteps(session)) return all;

@@ -4,10 +4,7 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/key-events/keyEventList';
-import {
-  findNextNotableEvent,
-  findPreviousNotableEvent,
-} from '../../../narration/key-events/notableEvents';
+import { findMilestoneAfter, findMilestoneBefore } from '../../../narration/steps/milestones';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { notifyNothingAhead } from './notifyNothingAhead';
 import { clearSearchNotices } from '../stores/noticeStore';
@@ -19,7 +16,9 @@ import { createSteadyMovement } from './stepAnimation';
 import { stepToExerciseEnd } from './stepToExerciseEnd';
 import { isAtRunEnd } from './isAtRunEnd';
 import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
-import { findNextStop, findPreviousStop } from '../../../narration/key-events/keyEventStepping';
+import { getStepOptions } from '../stores/stepsStore';
+import { completeStep } from './completeStep';
+import { createStepFinder, findStepBehind } from './stepFinders';
 import {
   getRoundEndUs,
   getRoundNumber,
@@ -111,8 +110,8 @@ export function createPlaybackControls({
     ...search,
     storyForward: preferStory(1, search.storyForward),
     storyBack: preferStory(-1, search.storyBack),
-    keyEventForward: preferStory(1, search.keyEventForward),
-    keyEventBack: preferStory(-1, search.keyEventBack),
+    skipForward: preferStory(1, search.skipForward),
+    skipBack: preferStory(-1, search.skipBack),
     play: () => setPlaying(canPlay()),
     pause: () => setPlaying(false),
     toggle: () => setPlaying(!stores.player.getState().playing && canPlay()),
@@ -120,12 +119,20 @@ export function createPlaybackControls({
     eventBack: () => pauseAndMove(() => void session.stepBack()),
     toStart: () => pauseAndMove(() => seekToStart(session)),
     toEnd: () => {
-      const { playhead, frontier, scenario } = session;
-      const isAtFrontier = player.isSeeking() || playhead.us >= frontier.us;
+      const { playhead, frontier, scenario, furthestPlayed, delayUs, trace } = session;
+      // A search for a step simulates slightly further than the user has played.
+      const isJustAhead = (us: Micros): boolean => frontier.us - us <= CHUNK_US + delayUs.max;
+      const isAtFrontier =
+        player.isSeeking() ||
+        playhead.us >= frontier.us ||
+        (playhead.event >= furthestPlayed && isJustAhead(playhead.us) && !hasRounds(session));
       const endUs = getRunEndUs(scenario);
       if (isAtFrontier && endUs !== null) seekAsync(endUs);
       else if (isAtFrontier && hasRounds(session) && scenario.branch === undefined)
         pauseAndMove(() => stepToExerciseEnd(session));
+      else if (isAtFrontier && playhead.us < frontier.us) pauseAndMove(() => undefined);
+      else if (furthestPlayed < frontier.event && isJustAhead(trace.timeUs(furthestPlayed - 1)))
+        pauseAndMove(() => session.seekEvent(furthestPlayed));
       else pauseAndMove(() => session.seekUs(frontier.us));
     },
     animate: (movement) => pauseAndMove(() => player.animate(movement)),
@@ -149,8 +156,8 @@ type SearchControls = Pick<
   | 'stepToRound'
   | 'storyForward'
   | 'storyBack'
-  | 'keyEventForward'
-  | 'keyEventBack'
+  | 'skipForward'
+  | 'skipBack'
   | 'seekToKeyEvent'
   | 'nextLeader'
 >;
@@ -180,22 +187,16 @@ function createSearchControls(
         session.computeTo(Math.min(us + CHUNK_US, untilUs), Infinity);
         at = findTarget(playhead.event);
       }
-      if (at !== null) return moveTo(at);
+      if (at !== null) {
+        completeStep(session, at);
+        return moveTo(findTarget(playhead.event) ?? at);
+      }
       if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
       notifyNothingAhead(stores.lesson, notFoundKey);
     });
-  const showsAllMessages = (): boolean => stores.view.getState().messages === 'all';
-  /** Creates a search that examines each event only once, however often it is called. */
-  const createFinder = (
-    findNext: (from: number, searchedUpTo: number) => number | null,
-  ): ((from: number) => number | null) => {
-    let searchedUpTo = 0;
-    return (from) => {
-      const next = findNext(from, searchedUpTo);
-      searchedUpTo = session.frontier.event;
-      return next;
-    };
-  };
+  // An exercise's buttons are labeled with rounds, even for a program.
+  const isEveryEvent = (): boolean =>
+    !hasRounds(session) && getStepOptions({ session, stores }).everyEvent;
   const animateTo = (us: Micros, event?: number): void =>
     player.animate(createSteadyMovement(session, us, event));
   const stepToRound: RunControls['stepToRound'] = (chooseRound) => {
@@ -211,8 +212,8 @@ function createSearchControls(
     stepToRound(({ playhead: { us } }) =>
       by > 0 ? getRoundNumber(us + 1) : getRoundNumber(us) - 1,
     );
-  /** Under textbook timing, the messages are seen traveling on the way to a stop. */
-  const moveToStop = (event: number): void => {
+  /** Under textbook timing, the messages are seen traveling on the way. */
+  const skipTo = (event: number): void => {
     if (!hasRounds(session)) session.seekEvent(event);
     else
       animateTo(
@@ -223,34 +224,27 @@ function createSearchControls(
   return {
     stepToRound,
     storyForward: () => {
-      if (hasRounds(session)) stepByRound(1);
-      else if (showsAllMessages()) pauseAndMove(() => void session.stepForward());
-      else
-        search(
-          createFinder((from, upTo) => findNextNotableEvent(session, Math.max(from, upTo))),
-          'notice.noKeyEvent',
-        );
+      if (isEveryEvent()) pauseAndMove(() => void session.stepForward());
+      else if (hasRounds(session)) stepByRound(1);
+      else search(createStepFinder(session), 'notice.noStep');
     },
     storyBack: () => {
-      if (hasRounds(session)) return stepByRound(-1);
-      pauseAndMove(() => {
-        if (showsAllMessages()) session.stepBack();
-        else session.seekEvent(findPreviousNotableEvent(session, session.playhead.event));
-      });
+      if (isEveryEvent()) pauseAndMove(() => void session.stepBack());
+      else if (hasRounds(session)) stepByRound(-1);
+      else pauseAndMove(() => session.seekEvent(findStepBehind(session, session.playhead.event)));
     },
-    keyEventForward: () => {
+    skipForward: () => {
       player.finishAnimation();
-      const findStop = createFinder((from, upTo) => findNextStop(session, from, upTo));
-      search(findStop, 'notice.noKeyEvent', moveToStop);
+      search((from) => findMilestoneAfter(session, from), 'notice.noMilestone', skipTo);
     },
-    keyEventBack: () => {
+    skipBack: () => {
       player.finishAnimation();
-      pauseAndMove(() => moveToStop(findPreviousStop(session, session.playhead.event)));
+      pauseAndMove(() => skipTo(findMilestoneBefore(session, session.playhead.event)));
     },
     seekToKeyEvent: (number) =>
       search(
         () => (number === 0 ? 0 : (getKeyEvents(session).all[number - 1]?.until ?? null)),
-        'notice.noKeyEvent',
+        'notice.noStep',
       ),
     nextLeader: () =>
       search(

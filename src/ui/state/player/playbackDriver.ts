@@ -1,10 +1,9 @@
 /**
  * Converts wall-clock time to simulated time and moves the playhead on each frame. It carries
  * fractional microseconds between frames, eases speed changes and spreads long seeks over several
- * frames. It does not draw.
+ * frames. `StepPacer` says where it stops. It does not draw.
  */
 import type { Micros } from '../../../engine/protocol';
-import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventList';
 import { getRunHistory } from '../../../narration/runHistoryIndex';
 import { advanceAutoPlayback } from '../../../narration/pacing/advanceAutoPlayback';
 import type { AutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
@@ -18,12 +17,12 @@ import { closeNotice, noticeStore, showNotice } from '../stores/noticeStore';
 import type { RunStores } from '../stores/createRunStores';
 import { createReadingPauseTimer } from './readingPauseTimer';
 import { isAtRunEnd } from './isAtRunEnd';
-import { createMainStepPauses } from './mainStepPauses';
 import { createLoopController } from './playbackLoopController';
 import { roundSpeedForDisplay } from './playbackSpeed';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import type { Movement } from './stepAnimation';
 import { createStepAnimation } from './stepAnimation';
+import { StepPacer } from './stepPacer';
 
 /** The number of events that take about 6 ms to simulate with all properties checked. */
 export const MAX_EVENTS_PER_FRAME = 2000;
@@ -78,11 +77,17 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   const animation = createStepAnimation(session, stores.player, onSettled);
   const loop = createLoopController({ session, stores });
   const waitForReading = createReadingPauseTimer(session, stores.player);
-  /** Stops at the end of the loop or at the first breakpoint hit. */
-  const advanceTo = (us: Micros, eventsMax: number): boolean =>
-    (stores.time.getState().gate ?? session).advanceTo(loop.clamp(us), eventsMax);
-  // Compared clusters share one clock, so none of them may hold up the others.
-  const mainSteps = paceAt === undefined ? createMainStepPauses(session, stores, advanceTo) : null;
+  const pacer = new StepPacer({
+    session,
+    stores,
+    // Stops at the end of the loop or at the first breakpoint hit.
+    advanceTo: (us, eventsMax) =>
+      (stores.time.getState().gate ?? session).advanceTo(loop.clamp(us), eventsMax),
+    isLooping: loop.canWrapAround,
+    isShared: paceAt !== undefined,
+    onHighlight: () => pauseAtHighlight(ports),
+  });
+  const { advanceTo } = pacer;
 
   const continueSeek = (): boolean => {
     if (goalUs === null) return false;
@@ -119,45 +124,28 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
     exactUs += currentSpeed * 1000 * seconds;
     return advanceTo(Math.floor(exactUs), MAX_EVENTS_PER_FRAME);
   };
-  /**
-   * Pauses playback at the scenario's most important moment, so that the user can read the caption.
-   * Does not apply to lessons or loops, which have their own stopping points.
-   */
-  const pauseAtHighlight = (from: number): boolean => {
-    if (loop.canWrapAround() || stores.lesson.getState().active !== null) return false;
-    const event =
-      scenarioHighlightHooks.findReached?.(session, from, session.playhead.event) ?? null;
-    if (event === null) return false;
-    session.seekEvent(event);
-    exactUs = session.playhead.us;
-    stores.player.setState({ playing: false });
-    onSettled();
-    announceHighlightPause(ports);
-    return true;
-  };
   const advancePlayback = ({ elapsedMs, wallMs }: FrameTiming): boolean => {
     const { playing, pace } = stores.player.getState();
     if (waitForReading(wallMs)) return true;
-    const { event } = session.playhead;
-    if (!loop.canWrapAround() && mainSteps?.followSchedule(elapsedMs)) {
-      if (stores.player.getState().playing) pauseAtHighlight(event);
-      return true;
+    if (!playing) {
+      pacer.reset();
+      return false;
     }
-    mainSteps?.expire(elapsedMs);
-    if (!playing) return false;
     if (loop.update(elapsedMs) === 'rests') return true;
     if (Math.abs(exactUs - session.playhead.us) >= 1) exactUs = session.playhead.us;
-    const from = session.playhead.event;
+    const scheduledUs = pacer.beginFrame(elapsedMs);
     const reached =
-      pace === 'auto'
-        ? advanceAtAutoSpeed(elapsedMs / 1000)
-        : advanceAtFixedSpeed(pace, elapsedMs / 1000);
+      scheduledUs !== null
+        ? scheduledUs < session.playhead.us || advanceTo(scheduledUs, MAX_EVENTS_PER_FRAME)
+        : pace === 'auto'
+          ? advanceAtAutoSpeed(elapsedMs / 1000)
+          : advanceAtFixedSpeed(pace, elapsedMs / 1000);
     if (!reached) exactUs = session.playhead.us;
-    // A breakpoint paused playback.
+    // A breakpoint or a highlight paused playback.
     if (!stores.player.getState().playing) return true;
-    if (pauseAtHighlight(from)) return true;
-    if (!loop.canWrapAround() && mainSteps?.waitIfPassed(from)) return true;
-    if (reached === stores.player.getState().behind) stores.player.setState({ behind: !reached });
+    pacer.endFrame();
+    const behind = !reached && !pacer.hasStopped;
+    if (behind !== stores.player.getState().behind) stores.player.setState({ behind });
     if (isAtRunEnd(session) && !loop.canWrapAround()) {
       stores.player.setState({ playing: false });
       onSettled();
@@ -195,8 +183,10 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   };
 }
 
-/** Explains why playback stopped. The notice closes as soon as the playhead moves on. */
-function announceHighlightPause({ session, stores, onSettled }: PlaybackDriverDependencies): void {
+/** Pauses at the scenario's most important moment, with a notice that closes as soon as the playhead moves on. */
+function pauseAtHighlight({ session, stores, onSettled }: PlaybackDriverDependencies): void {
+  stores.player.setState({ playing: false });
+  onSettled();
   const resume = (): void => {
     stores.player.setState({ playing: true });
     onSettled();

@@ -105,7 +105,7 @@ describe('playback', () => {
     controls.nextLeader();
     const { frontier, playhead } = session;
     const hash = session.hashAt();
-    for (const press of [controls.nextLeader, controls.keyEventForward]) {
+    for (const press of [controls.nextLeader, controls.skipForward]) {
       noticeStore.setState(noticeStore.getInitialState());
       press();
       expect([session.frontier, session.playhead]).toEqual([frontier, playhead]);
@@ -117,7 +117,7 @@ describe('playback', () => {
 
   it('does not search past the end of the scenario', async () => {
     const END_MS = 1500;
-    for (const press of ['keyEventForward', 'nextLeader', 'storyForward'] as const) {
+    for (const press of ['skipForward', 'nextLeader', 'storyForward'] as const) {
       noticeStore.setState(noticeStore.getInitialState());
       const { session, controls } = await setUp({ untilMs: END_MS });
       let before = session.playhead;
@@ -131,17 +131,17 @@ describe('playback', () => {
     }
   });
 
-  it('skips routine events in Focus mode but not in All mode', async () => {
+  it('skips routine events unless every event is shown', async () => {
     const { session, controls } = await setUp();
     controls.nextLeader();
     const start = session.playhead.event;
-    stores.view.setState({ messages: 'all' });
+    stores.steps.setState({ everyEvent: true });
     controls.storyForward();
     expect(session.playhead.event).toBe(start + 1);
     controls.storyBack();
     expect(session.playhead.event).toBe(start);
     for (let step = 0; step < 60; step++) controls.eventForward();
-    stores.view.setState({ messages: 'focus' });
+    stores.steps.setState({ everyEvent: false });
     controls.storyBack();
     expect(session.playhead.event).toBeLessThan(start + 30);
   });
@@ -372,7 +372,9 @@ describe('a breakpoint', () => {
       for (let frame = 0; frame < 2000 && stores.player.getState().playing; frame++) paint(16);
       expect(stores.player.getState()).toMatchObject({ playing: false, behind: false });
       expect(session.playhead.event).toBe(session.leadershipPeriods[0]!.fromEvent + 1);
-      expect(session.frontier.event).toBe(session.playhead.event);
+      // Automatic playback looks ahead to the end of the step.
+      const aheadUs = session.trace.timeUs(session.frontier.event - 1) - session.playhead.us;
+      expect(aheadUs).toBeLessThanOrEqual(pace === 'auto' ? session.delayUs.max : 0);
       expect(urlCalls.at(-1)).toBe('settled');
     });
   }

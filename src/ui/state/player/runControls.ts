@@ -32,14 +32,12 @@ export interface RunControls {
   toggle(): void;
   eventForward(): void;
   eventBack(): void;
-  /**
-   * Steps to the next event that has a caption, or to the next event if all messages are shown.
-   * Under textbook timing, steps by one round.
-   */
+  /** Moves by one step, which is a round under textbook timing. */
   storyForward(): void;
   storyBack(): void;
-  keyEventForward(): void;
-  keyEventBack(): void;
+  /** Skips to the next fault, repair, new leader, violation or highlight. */
+  skipForward(): void;
+  skipBack(): void;
   /** Seeks to just after the key event with this number, starting at 1. Zero seeks to the start. */
   seekToKeyEvent(number: number): void;
   /** Seeks to the moment when the next leader is established. */

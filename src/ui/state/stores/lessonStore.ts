@@ -182,3 +182,7 @@ export function restoreScenarioEndTime(store: LessonStore, scenario: Scenario): 
   const untilMs = run?.scene.scenario.untilMs;
   return { ...rest, ...(untilMs !== undefined && { untilMs }) };
 }
+
+/** A caption would give away the answer to the lesson's question, or compete with a narrated scene's text. */
+export const isSilencedByLesson = ({ active }: ReturnType<LessonStore['getState']>): boolean =>
+  active !== null && (active.isNarrated || isAwaitingAnswer(active));

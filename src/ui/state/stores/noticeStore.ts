@@ -42,7 +42,12 @@ export function showNotice(notice: Omit<Notice, 'id'>): void {
  */
 export const VERSION_WARNING_KEY = 'opened.otherVersion';
 
-const SEARCH_NOTICE_KEYS = new Set(['notice.noKeyEvent', 'notice.noNextLeader', 'time.atQuestion']);
+const SEARCH_NOTICE_KEYS = new Set([
+  'notice.noStep',
+  'notice.noMilestone',
+  'notice.noNextLeader',
+  'time.atQuestion',
+]);
 const RUN_NOTICE_KEYS = new Set([VERSION_WARNING_KEY, ...SEARCH_NOTICE_KEYS]);
 
 /** Removes the notifications that nothing lies ahead, which a change to the run makes untrue. */

@@ -4,7 +4,8 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { MainStep } from '../../../narration/pacing/mainSteps';
+import type { Caption } from '../../../narration/captions/runStepCaption';
+import type { RunView } from '../../../session/types';
 
 /** Simulated ms per real second, or `auto` to adapt the speed to what is happening in the run. */
 export type PlaybackSpeed = 'auto' | number;
@@ -21,8 +22,12 @@ export interface PlayerState {
   readonly auto: { readonly msPerSecond: number; readonly why: string };
   /** Set while playback waits for a caption to be read. Each wait is a new object. */
   readonly readingPause: { readonly ms: number } | null;
-  /** The step of an election that the caption shows instead of a key event during playback. */
-  readonly mainStep: MainStep | null;
+  /** The caption that playback keeps up until it has been read, and the position at which it appeared. */
+  readonly held: {
+    readonly caption: Caption;
+    readonly revision: number;
+    readonly event: number;
+  } | null;
   /** True if the device cannot keep up with the requested speed. */
   readonly behind: boolean;
   /**
@@ -38,6 +43,12 @@ export interface PlayerState {
 
 export type PlayerStore = StoreApi<PlayerState>;
 
+/** Returns null while paused, and once the run has changed or the playhead has gone back. */
+export function getHeldCaption({ playing, held }: PlayerState, run: RunView): Caption | null {
+  const isCurrent = playing && held?.revision === run.revision && held.event <= run.playhead.event;
+  return isCurrent ? held.caption : null;
+}
+
 export function createPlayerStore(): PlayerStore {
   return createStore<PlayerState>(() => ({
     playing: false,
@@ -45,7 +56,7 @@ export function createPlayerStore(): PlayerStore {
     pace: 'auto',
     auto: { msPerSecond: 50, why: 'default' },
     readingPause: null,
-    mainStep: null,
+    held: null,
     behind: false,
     computing: null,
     tick: 0,

@@ -1,14 +1,14 @@
 /** Lets presentation mode, which loads lazily, decide what the views of a paused run say, and where a branch returns to. */
 import { createStore } from 'zustand/vanilla';
-import type { TranslatablePhrase } from '../../../engine/protocol';
 import type { ClusterStatus } from '../../../measure/clusterStatus';
+import type { Caption } from '../../../narration/captions/runStepCaption';
 import type { RunView } from '../../../session/types';
 import type { RunStores } from './createRunStores';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 
-export interface PresentedCaption {
-  readonly phrase: TranslatablePhrase;
-  /** Sets the sentence apart from the same one at an earlier stop. */
+export interface PresentedCaption extends Partial<Caption> {
+  readonly phrase: Caption['phrase'];
+  /** Sets the sentence apart from the same one at an earlier step. */
   readonly prefix?: string;
   /** The question that follows a fault. */
   readonly prompt?: string;

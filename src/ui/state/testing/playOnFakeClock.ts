@@ -1,9 +1,11 @@
 /** Plays a run frame by frame with the page's playback driver, and records its captions. */
-import type { TranslatablePhrase } from '../../../engine/protocol';
 import { getCurrentCaption } from '../../../narration/captions/currentCaption';
+import type { Caption } from '../../../narration/captions/runStepCaption';
 import type { Session } from '../../../session/types';
 import { createFrameLoop } from '../../lib/frameLoop';
 import { createRunStores } from '../stores/createRunStores';
+import { getHeldCaption } from '../stores/playerStore';
+import { createPlaybackControls } from '../player/playbackControls';
 import { createPlaybackDriver } from '../player/playbackDriver';
 
 const FRAME_MS = 50;
@@ -23,24 +25,27 @@ export function playOnFakeClock(session: Session) {
     hidden: () => false,
     onVisibility: noop,
   });
-  createPlaybackDriver({ session, stores, frames, onSettled: noop });
+  const player = createPlaybackDriver({ session, stores, frames, onSettled: noop });
+  const address = { edited: noop, settled: noop, moving: noop, opened: noop };
+  const controls = createPlaybackControls({ session, stores, frames, player, address });
   stores.player.setState({ playing: true });
   frames.invalidate();
   const getCaption = () => {
-    const { pace, mainStep } = stores.player.getState();
-    return getCurrentCaption(session, true, pace, mainStep)!;
+    const state = stores.player.getState();
+    return getHeldCaption(state, session) ?? getCurrentCaption(session, true, state.pace)!;
   };
   /** The captions that the page shows, which it updates on ticks. */
   const shown: { readonly key: string; readonly fromMs: number }[] = [];
   /** The same, with an entry for every change of a value. */
-  const sentences: { readonly phrase: TranslatablePhrase; readonly fromMs: number }[] = [];
+  const sentences: (Caption & { readonly fromMs: number })[] = [];
   let lastTick = -1;
-  const recordCaption = (phrase: TranslatablePhrase): void => {
+  const recordCaption = (caption: Caption): void => {
+    const { phrase } = caption;
     const { key } = phrase;
     const { tick } = stores.player.getState();
     if (tick !== lastTick && key !== shown.at(-1)?.key) shown.push({ key, fromMs: wallMs });
     if (tick !== lastTick && JSON.stringify(phrase) !== JSON.stringify(sentences.at(-1)?.phrase))
-      sentences.push({ phrase, fromMs: wallMs });
+      sentences.push({ ...caption, fromMs: wallMs });
     lastTick = tick;
   };
   const listFlashes = () =>
@@ -51,7 +56,7 @@ export function playOnFakeClock(session: Session) {
     for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
       paint((wallMs += FRAME_MS));
       const { phrase, us } = getCaption();
-      recordCaption(phrase);
+      recordCaption(getCaption());
       const id = `${phrase.key}.${us}`;
       shownMs.set(id, (shownMs.get(id) ?? 0) + FRAME_MS);
     }
@@ -60,5 +65,14 @@ export function playOnFakeClock(session: Session) {
       .map(([id]) => id.split('.')[1])
       .join(' ');
   };
-  return { session, player: stores.player, play, getCaption, shown, listFlashes, sentences };
+  return {
+    session,
+    controls,
+    player: stores.player,
+    play,
+    getCaption,
+    shown,
+    listFlashes,
+    sentences,
+  };
 }

@@ -111,7 +111,6 @@ export const voting: SpecialCaseDefinition = {
       'LE1',
       'quiet.word.RENEW',
     ],
-    stops: { first: ['PR1', 'EL1', 'VR2', 'VR1', 'VO3', 'RN2.true', 'RN1', 'RN3.false', 'LE1'] },
     roundClauses,
     explainNoLeader: describeElection,
     underLeader: describeLease,

@@ -2,14 +2,27 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import type { NodeId } from '../../../../engine/protocol';
 import { getAlgorithmI18nNamespace } from '../../../../i18n/initTranslations';
 import { capitalizeNodeName, formatNodeNames } from '../../../../lib/nodeNames';
 import { hasPrimary } from '../../../../measure/clusterStatus';
 import { getStatus } from '../../../../measure/measureAtPlayhead';
+import { describeStatus } from '../../../../narration/captions/currentCaption';
 import { getCaptionTermLabelKey } from '../../../../narration/rounds/electionRoundLabels';
 import { listStatusParts } from '../../../lib/labels/formatStatus';
+import { usePhraseFormatter } from '../../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { isSilencedByLesson } from '../../../state/stores/lessonStore';
+
+/** Says why the node leads, or why none does. */
+function StatusReason(): ReactNode {
+  const { session, stores } = useApp();
+  const say = usePhraseFormatter(session.algorithm);
+  if (useStore(stores.lesson, isSilencedByLesson)) return null;
+  const { phrase, brief = phrase } = describeStatus(session);
+  return <div className="overview__reason">{session.playhead.event > 0 && say(brief)}</div>;
+}
 
 export function OverviewLeader(props: {
   /** Show the section only if several nodes claim leadership. */
@@ -52,6 +65,7 @@ export function OverviewLeader(props: {
         {lines.map((line) => (
           <p key={line}>{line}</p>
         ))}
+        {!props.onlyIfDisputed && <StatusReason />}
       </div>
     </div>
   );

@@ -1,4 +1,4 @@
-/** Shows the open scenario's whole description, and what to watch for at each key event. */
+/** Shows the open scenario's whole description, and what to watch for. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../../state/context/appContext';
@@ -34,7 +34,7 @@ export function ScenarioDescription(): ReactNode {
                     controls.seekToKeyEvent(keyEvent);
                   }}
                 >
-                  {t('about.keyEvent', { keyEvent })}
+                  {t('about.hint', { number: index + 1 })}
                 </Button>
                 <span dir="auto">{say}</span>
               </li>

@@ -4,16 +4,14 @@ import { useStore } from 'zustand';
 import type { Step } from '../../../../engine/protocol';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { getCurrentCaption } from '../../../../narration/captions/currentCaption';
-import { isMainStepInRun } from '../../../../narration/pacing/mainSteps';
 
 export function useCaptionEventDetails(): Step | null {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const pace = useStore(stores.player, (state) => state.pace);
-  const mainStep = useStore(stores.player, (state) => state.mainStep);
+  const held = useStore(stores.player, (state) => state.held);
   const keyEvent = playing ? (getCurrentCaption(session, playing, pace)?.keyEvent ?? null) : null;
-  const captioned =
-    playing && isMainStepInRun(session, mainStep) ? mainStep.event + 1 : keyEvent?.until;
+  const captioned = playing && held?.revision === session.revision ? held.event : keyEvent?.until;
   const event = captioned ?? session.playhead.event;
   const tick = useSessionTick();
   const { revision } = session;

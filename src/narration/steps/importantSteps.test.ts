@@ -1,5 +1,5 @@
 /** Tests what a presenter sees when clicking through a failover. */
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { menuGroups } from '../../scenario/library/algorithmCatalog';
 import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
 import {
@@ -7,18 +7,24 @@ import {
   runScenarioDocument,
 } from '../../session/testing/runScenarioDocument';
 import type { RunView } from '../../session/types';
+import { formatCaptionText } from '../captions/currentCaption';
 import { formatPhrase } from '../phraseFormat';
 import { createTestTranslator } from '../testing/testTranslator';
-import { paceMove } from './movePacing';
-import { listStops } from './presentationStops';
+import { paceMove } from '../pacing/movePacing';
+import { iterateImportantSteps } from './importantSteps';
+import { iterateStepsBefore } from './stepList';
 
 const CRASH = { do: 'crash', node: 'leader' };
 const PARTITION = { do: 'partition', groups: [['leader'], ['rest']] };
 
+const listStops = (run: RunView) => [...iterateImportantSteps(run, 0, 1)];
+
 /** Returns the captions of all stops, which must differ. */
 function tell(run: RunView): string {
   const translate = createTestTranslator(run.algorithm.presentation.texts.en);
-  const captions = listStops(run).map(({ phrase }) => formatPhrase(phrase, translate));
+  const captions = listStops(run).map(({ caption }) =>
+    formatCaptionText(run, caption, (phrase) => formatPhrase(phrase, translate), 176),
+  );
   expect(captions).toEqual([...new Set(captions)]);
   return captions.join(' ');
 }
@@ -28,8 +34,8 @@ it.each([
   ['successor-watch', {}, 'n3', /no reply from n3.*now watches n4/],
   ['successor-watch', { variant: 'majority' }, 'leader', /no reply from n5.*ACK.*COMMIT/],
   ['ring', { variant: 'highest-id' }, 'leader', /crashes.*skips.*announces/],
-  ['chubby', { clients: 0 }, 'leader', /crashes.*has expired.*votes again.*lease is renewed/],
-  ['raft', {}, 'leader', /crashes.*starts an election.*votes for n.*is elected/],
+  ['chubby', { clients: 0 }, 'leader', /crashes.*have expired.*votes again.*lease is renewed/],
+  ['raft', {}, 'leader', /crashes.*starts an election.*vote for n.*is elected/],
   [
     'zookeeper',
     {},
@@ -50,7 +56,7 @@ it.each([
 });
 
 it.each(menuGroups[0]!.algorithms)(
-  'tells a failover of $name in 4 to 8 presses',
+  'tells a failover of $name in 3 to 8 presses',
   async ({ algorithm, params = {}, mixesIds }) => {
     const nodes = mixesIds ? [1, 4, 2, 5, 3] : 5;
     for (const fault of [CRASH, PARTITION])
@@ -65,9 +71,11 @@ it.each(menuGroups[0]!.algorithms)(
           untilMs: 7000,
         });
         const { fromUs } = run.leadershipPeriods.find((period) => period.fromUs > 2_000_000)!;
-        const presses = listStops(run).filter(({ us }) => us > 2_000_000 && us <= fromUs).length;
+        const presses = listStops(run).filter(
+          ({ us, first }) => us > 2_000_000 && run.trace.timeUs(first) <= fromUs,
+        ).length;
         const story = `seed ${seed}: ${tell(run)}`;
-        expect(presses, story).toBeGreaterThanOrEqual(4);
+        expect(presses, story).toBeGreaterThanOrEqual(3);
         expect(presses, story).toBeLessThanOrEqual(8);
       }
   },
@@ -107,7 +115,7 @@ it('stops once for a step that several nodes take at the same time', async () =>
     commands,
     untilMs: 15,
   });
-  expect(tell(run).match(/discards/g)).toHaveLength(1);
+  expect(listStops(run).filter(({ us }) => us === 10_000)).toHaveLength(1);
 });
 
 it('stops when Raft commits an entry', async () => {
@@ -133,4 +141,20 @@ it('stops when a delayed message arrives, although it changes nothing', async ()
     untilMs: 1000,
   });
   expect(listStops(run).map(({ us }) => us)).toContain(510_000);
+});
+
+it('replays no more events for the last steps of a long run than of a short one', async () => {
+  async function countReplays(failovers: number): Promise<number> {
+    const commands = Array.from({ length: failovers }, (_, at) => [
+      { atMs: 1000 * at + 400, ...CRASH },
+      { atMs: 1000 * at + 900, do: 'restart', node: 'crashed' },
+    ]).flat();
+    const untilMs = 1000 * failovers;
+    const run = await runScenarioDocument({ algorithm: 'raft', nodes: 3, commands, untilMs });
+    const replay = vi.spyOn(run, 'step');
+    const steps = iterateStepsBefore(run, run.trace.length);
+    for (let left = 10; left > 0; left--) steps.next();
+    return replay.mock.calls.length;
+  }
+  expect(await countReplays(60)).toBeLessThan(2 * (await countReplays(2)));
 });

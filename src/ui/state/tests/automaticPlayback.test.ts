@@ -13,7 +13,7 @@ const startPlayback = async (document: object) =>
 
 it.each([
   [{ algorithm: 'bully' }, 'SU1 ER1 OK1 WN1 CO1 PI1'],
-  [{ algorithm: 'raft' }, 'E1 RV4 RVR3 L3'],
+  [{ algorithm: 'raft' }, 'E1 RV4 RVR3 AE3 L3'],
   [
     editScenario({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, getEntryById('ring')),
     'SU1 HI3 HI2 PA3 HI4 HI5 PI1',
@@ -59,10 +59,10 @@ it('leaves time to read each caption after a partition of Bully', async () => {
   session.seekUs(20e6);
   session.act({ do: 'partition', groups: [['n1', 'n5'], ['rest']] });
   play(60);
-  expect(sentences.filter(({ phrase }) => phrase.key.endsWith('brokenLesson'))).toHaveLength(2);
+  expect(sentences.filter(({ phrase }) => phrase.key.endsWith('brokenLesson'))).toHaveLength(1);
   const rushed = sentences.filter(
-    ({ phrase, fromMs }, at) =>
-      (sentences[at + 1]?.fromMs ?? Infinity) - fromMs < 0.9 * getSkimmingTimeMs(session, phrase),
+    (one, at) =>
+      (sentences[at + 1]?.fromMs ?? Infinity) - one.fromMs < 0.9 * getSkimmingTimeMs(session, one),
   );
   expect(rushed).toEqual([]);
 });
@@ -70,11 +70,11 @@ it('leaves time to read each caption after a partition of Bully', async () => {
 it('shows the cluster at the step while it waits, and reacts to a fault at once', async () => {
   const { session, player, play, getCaption } = await startPlayback({ algorithm: 'raft' });
   play(6);
-  expect(player.getState().mainStep?.event).toBe(session.playhead.event - 1);
+  expect(player.getState().held?.event).toBe(session.playhead.event);
   session.act({ do: 'crash', node: 'n1' });
   expect(getCaption().keyEvent?.kind).toBe('crash');
   play(0.1);
-  expect(player.getState()).toMatchObject({ mainStep: null, readingPause: null });
+  expect(player.getState()).toMatchObject({ held: null, readingPause: null });
 });
 
 it("keeps a fault's caption readable if a main step follows at once", async () => {
@@ -97,7 +97,7 @@ it('does not wait at a chosen speed', async () => {
 
 it('tells the first election and the failover of a scripted scenario', async () => {
   const { play } = await startPlayback({ algorithm: 'raft', commands: [{ ...CRASH, atMs: 400 }] });
-  expect(play(55)).toMatch(/^E1 RV4 RVR3 L3 E1 RV4 .*RVR3/);
+  expect(play(55)).toMatch(/^E1 RV4 RVR3 AE3 L3 E1 RV4 .*RVR3/);
 });
 
 it('says why a replica does not follow the master after a partition heals', async () => {

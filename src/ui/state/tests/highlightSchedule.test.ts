@@ -48,8 +48,9 @@ it.for(library.map(({ id }) => id))(
     // The first sentence is shown while the schedule loads.
     const scheduled = sentences[1]?.phrase.key.endsWith('scenarioBegins') ? sentences.slice(1) : [];
     const rushed = scheduled.filter(
-      ({ phrase, fromMs }, at) =>
-        (scheduled[at + 1]?.fromMs ?? Infinity) - fromMs < 0.9 * getSkimmingTimeMs(session, phrase),
+      (one, at) =>
+        (scheduled[at + 1]?.fromMs ?? Infinity) - one.fromMs <
+        0.9 * getSkimmingTimeMs(session, one),
     );
     expect(rushed).toEqual([]);
   },
@@ -82,6 +83,6 @@ it('leaves the schedule when the user acts', async () => {
   play(1);
   session.act({ do: 'crash', node: 'n1' });
   play(0.2);
-  expect(player.getState().mainStep).toBeNull();
+  expect(player.getState().held).toBeNull();
   expect(getCaption().keyEvent?.kind).toBe('crash');
 });

@@ -1,0 +1,48 @@
+/** Selects the steps at which a presented run stops. */
+import type { Caption } from '../../../narration/captions/runStepCaption';
+import { describeRunStep } from '../../../narration/captions/runStepCaption';
+import { HIGHLIGHT_PHRASE_KEY } from '../../../narration/key-events/keyEventList';
+import { hasRounds } from '../../../narration/rounds/rounds';
+import { getImportantStep, iterateImportantSteps } from '../../../narration/steps/importantSteps';
+import { iterateNews } from '../../../narration/steps/news';
+import { iterateStepsAfter, iterateStepsBefore } from '../../../narration/steps/stepList';
+import type { Playhead, RunView } from '../../../session/types';
+import type { RunStores } from '../../state/stores/createRunStores';
+import { getStepOptions } from '../../state/stores/stepsStore';
+
+/** The position is just after the step. */
+export interface PresentedStep extends Playhead {
+  readonly first: number;
+  readonly caption: Caption;
+}
+
+export const isUntouched = ({ commands }: RunView): boolean =>
+  commands.every(({ origin }) => origin !== 'hand');
+
+/** True if the scenario's own steps, such as those of a figure, are the only stops. */
+export const hasOwnSteps = (run: RunView): boolean =>
+  run.scenario.point?.steps !== undefined && isUntouched(run);
+
+/** While Steps is shown, each press adds a row, unless a lesson sets the stops. */
+const showsEveryStep = (run: RunView, { view, lesson }: RunStores): boolean =>
+  view.getState().panel === 'steps' && lesson.getState().active === null && !hasRounds(run);
+
+/** Yields the steps after `events` events, or else those that have begun by then, the latest first. */
+export function* iteratePresentedSteps(
+  run: RunView,
+  stores: RunStores,
+  events: number,
+  by: 1 | -1,
+): Generator<PresentedStep, void> {
+  if (!showsEveryStep(run, stores)) return yield* iterateImportantSteps(run, events, by);
+  const options = getStepOptions({ session: run, stores });
+  for (const step of (by > 0 ? iterateStepsAfter : iterateStepsBefore)(run, events, options)) {
+    const { first, until, us } = step;
+    const news = options.everyEvent ? undefined : iterateNews(run, first, 1, until).next().value;
+    const caption = news ? getImportantStep(run, news).caption : describeRunStep(run, step);
+    yield { event: until, us, first, caption };
+  }
+}
+
+export const isStop = (run: RunView, stores: RunStores, { caption }: PresentedStep): boolean =>
+  !hasOwnSteps(run) || showsEveryStep(run, stores) || caption.phrase.key === HIGHLIGHT_PHRASE_KEY;
